@@ -2,18 +2,22 @@ package io.troupe.sharding;
 
 import io.troupe.sharding.internal.admin.job.GuardedProgress;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.data.backup.format.KeyFile;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.backup.format.Verification;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * Lists and verifies the backups in a target, such as {@code file:///var/backups}. Needs neither a
- * cluster nor Pekko, and writes nothing. All methods block, and throw an {@link IOException} with a
- * message for the operator if the target cannot be read.
+ * cluster nor Pekko, and writes nothing to the target. Also makes the keys that encrypt backups.
+ * All methods block, and throw an {@link IOException} with a message for the operator if the target
+ * cannot be read.
  */
 public final class Backups {
   private Backups() {}
@@ -22,10 +26,21 @@ public final class Backups {
    * Returns the complete backups, by cluster, and the oldest first. Reads only their manifests.
    *
    * @param unreadable gets a message for each backup that is left out because its manifest is
-   *     damaged, or has a later format
+   *     damaged, is encrypted, or has a later format
    */
   public static List<Backup> list(URI target, Consumer<String> unreadable) throws IOException {
     try (BackupTarget opened = Targets.open(target)) {
+      return List.copyOf(new Catalog(opened).list(unreadable));
+    }
+  }
+
+  /**
+   * As {@link #list(URI, Consumer)}, for encrypted backups. A backup that is not encrypted, or
+   * whose key the file lacks, is unreadable.
+   */
+  public static List<Backup> list(URI target, Path keyFile, Consumer<String> unreadable)
+      throws IOException {
+    try (BackupTarget opened = Targets.open(target, Optional.of(keyFile))) {
       return List.copyOf(new Catalog(opened).list(unreadable));
     }
   }
@@ -65,5 +80,45 @@ public final class Backups {
     try (BackupTarget opened = Targets.open(target)) {
       return Verification.of(opened, id, new GuardedProgress(progress));
     }
+  }
+
+  /**
+   * As {@link #verify(URI, Consumer)}, for encrypted backups. An object that is not encrypted, or
+   * whose key the file lacks, is a problem.
+   */
+  public static List<String> verify(URI target, Path keyFile, Consumer<Progress> progress)
+      throws IOException {
+    try (BackupTarget opened = Targets.open(target, Optional.of(keyFile))) {
+      return Verification.ofAll(opened, new GuardedProgress(progress));
+    }
+  }
+
+  /** As {@link #verify(URI, String, Consumer)}, for an encrypted backup. */
+  public static List<String> verify(
+      URI target, Path keyFile, String id, Consumer<Progress> progress) throws IOException {
+    try (BackupTarget opened = Targets.open(target, Optional.of(keyFile))) {
+      return Verification.of(opened, id, new GuardedProgress(progress));
+    }
+  }
+
+  /**
+   * Makes a file for {@code troupe.sharding.backup.key-file}, with one key. Only its owner may read
+   * it.
+   *
+   * @return the id of the key, which is no secret
+   * @throws IOException also if the file exists
+   */
+  public static long createKeyFile(Path keyFile) throws IOException {
+    return KeyFile.create(keyFile);
+  }
+
+  /**
+   * Adds a key to a key file, for all further backups. The earlier keys stay, and so do the file's
+   * owner and permissions. A reader sees the old file or the new one.
+   *
+   * @return the id of the new key
+   */
+  public static long rotateKey(Path keyFile) throws IOException {
+    return KeyFile.rotate(keyFile);
   }
 }

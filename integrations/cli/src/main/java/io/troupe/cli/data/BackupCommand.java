@@ -10,6 +10,7 @@ import io.troupe.sharding.Backups;
 import io.troupe.sharding.Progress;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,10 +28,12 @@ import picocli.CommandLine.Spec;
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
     description = "Create, list and verify backups.",
-    subcommands = BackupCreateCommand.class)
+    subcommands = {BackupCreateCommand.class, BackupKeyCommand.class})
 public final class BackupCommand {
   private static final String HERE =
       "A directory on this machine, or a URI such as s3://BUCKET/PREFIX.";
+  private static final String KEYS =
+      "The keys of encrypted backups. Clear backups are then refused.";
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -42,14 +45,20 @@ public final class BackupCommand {
         "",
         "Exits with 1 if there is none, or one cannot be read."
       })
-  int list(@Parameters(paramLabel = "TARGET", description = HERE) String target)
+  int list(
+      @Parameters(paramLabel = "TARGET", description = HERE) String target,
+      @Option(names = "--key-file", paramLabel = "FILE", description = KEYS) @Nullable Path keyFile)
       throws CommandFailure {
     List<String> unreadable = new ArrayList<>();
     try (Printer out = new Printer(spec)) {
       out.progress("reading " + target);
-      List<Backup> backups = Backups.list(Arguments.here(target), unreadable::add);
+      URI uri = Arguments.here(target);
+      List<Backup> backups =
+          keyFile == null
+              ? Backups.list(uri, unreadable::add)
+              : Backups.list(uri, keyFile, unreadable::add);
       out.endProgress();
-      warnOfIncomplete(Arguments.here(target), out);
+      warnOfIncomplete(uri, out);
       if (backups.isEmpty() && unreadable.isEmpty()) {
         throw new CommandFailure(ExitCode.NO, target + " has no complete backup");
       }
@@ -102,14 +111,22 @@ public final class BackupCommand {
               names = "--backup",
               paramLabel = "ID",
               description = "Only this one, with those that it needs.")
-          @Nullable String id)
+          @Nullable String id,
+      @Option(names = "--key-file", paramLabel = "FILE", description = KEYS) @Nullable Path keyFile)
       throws CommandFailure {
     URI uri = Arguments.here(target);
     try (Printer out = new Printer(spec)) {
       Consumer<Progress> progress =
           now -> out.progress(Printer.step(now.step(), now.done(), now.total()));
-      List<String> problems =
-          id == null ? Backups.verify(uri, progress) : Backups.verify(uri, id, progress);
+      List<String> problems;
+      if (keyFile == null) {
+        problems = id == null ? Backups.verify(uri, progress) : Backups.verify(uri, id, progress);
+      } else {
+        problems =
+            id == null
+                ? Backups.verify(uri, keyFile, progress)
+                : Backups.verify(uri, keyFile, id, progress);
+      }
       out.endProgress();
       if (id == null) {
         warnOfIncomplete(uri, out);

@@ -17,7 +17,6 @@ import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.NodeBackups;
-import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.copy.Copies;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.export.StoreReader;
@@ -155,7 +154,7 @@ public final class DataJobs {
       throws IOException, InterruptedException {
     ShardAccess access = store.shards();
     LongSupplier nowMillis = ReplicaHost.get(system).surroundings()::currentTimeMillis;
-    BackupTarget target = Targets.open(source);
+    BackupTarget target = BackupModule.open(source, system.settings().config());
     try {
       Backup restored =
           new Restore(new ClusterShards(shards, access.maxObjectBytes()), target, nowMillis, job)

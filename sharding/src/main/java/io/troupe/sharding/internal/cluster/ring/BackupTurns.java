@@ -20,6 +20,11 @@ final class BackupTurns {
     if (!state.getBackups().getRunning().equals(end.getRun())) {
       return state;
     }
+    if (end.getGoesOn()) {
+      return state.toBuilder()
+          .setBackups(state.getBackups().toBuilder().setLastGood(end.getGood()))
+          .build();
+    }
     BackupState.Builder next = state.getBackups().toBuilder().clearRunning();
     if (end.hasGood()) {
       next.setLastGood(end.getGood()).clearFailure();

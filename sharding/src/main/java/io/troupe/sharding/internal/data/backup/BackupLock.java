@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.ring.BackupRun;
 import io.troupe.sharding.internal.proto.ring.BackupState;
 import io.troupe.sharding.internal.proto.ring.BeginBackup;
 import io.troupe.sharding.internal.proto.ring.EndBackup;
+import io.troupe.sharding.internal.proto.ring.GoodBackup;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Duration;
@@ -95,6 +96,16 @@ final class BackupLock {
 
   private static Refusal busy(NodeId node) {
     return new Refusal(JobRunner.busy("a backup", node));
+  }
+
+  /**
+   * Reports a good backup, and keeps the lock. Tries once, as more reports follow. Needs level 4.
+   */
+  void report(BackupRun run, GoodBackup good) {
+    ring.writeState(
+        RingCommand.newBuilder()
+            .setEndBackup(EndBackup.newBuilder().setRun(run).setGood(good).setGoesOn(true))
+            .build());
   }
 
   /** Gives the lock back. Completes also if the ring group does not answer. */

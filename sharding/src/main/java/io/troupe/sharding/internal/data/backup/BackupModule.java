@@ -4,9 +4,13 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.data.backup.cut.CutSettings;
+import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreParts;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.net.URI;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -20,9 +24,14 @@ public final class BackupModule implements NodeModule {
     return StoreParts.get(system, NodeBackups.class);
   }
 
+  /** Opens a target with the keys of a configuration. Blocks. The caller closes the target. */
+  public static BackupTarget open(URI target, Config config) throws IOException {
+    return Targets.open(target, BackupSettings.read(config).keyFile());
+  }
+
   @Override
   public List<String> check(Config config) {
-    BackupSettings.read(config);
+    BackupSettings.read(config).checkKeyFile();
     CutSettings.read(config);
     return List.of();
   }

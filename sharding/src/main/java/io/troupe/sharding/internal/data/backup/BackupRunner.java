@@ -4,11 +4,12 @@ import io.troupe.actors.spi.Surroundings;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
-import io.troupe.sharding.internal.data.backup.format.Retention;
+import io.troupe.sharding.internal.data.backup.format.NewestChain;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.ring.BackupRun;
@@ -18,25 +19,32 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs backups under the cluster's lock: chooses between a full one and an increment, applies the
- * retention, and tells the ring group the result. Thread-safe.
+ * Runs backups under the cluster's lock: chooses between a full one and an increment, has the
+ * schedule's increments go on during a long backup, and tells the ring group the result.
+ * Thread-safe.
  */
 final class BackupRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BackupRunner.class);
 
-  /** The retention lists the whole target, so it runs only so often without a special reason. */
-  private static final long RETENTION_NANOS = Duration.ofHours(1).toNanos();
+  /**
+   * Encryption and overlapping chains wait for this compatibility level. A node of an earlier
+   * release would take an encrypted chain for a damaged one, and replace it with a clear chain.
+   */
+  private static final int LEVEL = 4;
+
+  /** The old chain goes on during so many increments of the new chain at most. */
+  private static final int MAX_CATCH_UPS = 8;
 
   /** The ring group keeps so much of the reason for a failure. */
   private static final int MAX_FAILURE_CHARS = 1_000;
@@ -52,11 +60,20 @@ final class BackupRunner {
       long store,
       Cuts cuts,
       BackupLock lock,
+      BackupAge age,
       Surroundings surroundings,
       LongSupplier ids,
       Steps steps) {}
 
   private record Request(URI target, boolean isFull, boolean isScheduled, Job job) {}
+
+  /**
+   * The result of a run.
+   *
+   * @param asked the backup that was asked for
+   * @param newest the run's backup with the latest moment in the same target
+   */
+  private record Taken(BackupTask.Result asked, BackupTask.Result newest) {}
 
   /** An object that the schedule's chain has lost. */
   private record Damage(String what, long foundNanos) {}
@@ -64,33 +81,47 @@ final class BackupRunner {
   private final Setup setup;
   private final Steps steps;
 
-  /** The chain that the schedule extends, so that its manifests need not be read each time. */
-  private volatile List<Manifest> scheduledChain = List.of();
+  private final NewestChain scheduledChain;
+  private final RetentionRuns retention;
 
   private volatile @Nullable Damage damage;
-
-  private volatile long retentionDueNanos;
-
-  /** Whether the last scheduled run on this node has stored a backup. */
-  private volatile boolean hasStored;
 
   BackupRunner(Setup setup) {
     this.setup = setup;
     this.steps = setup.steps();
-    this.retentionDueNanos = steps.nowNanos();
+    this.scheduledChain = new NewestChain(setup.store());
+    this.retention =
+        new RetentionRuns(setup.settings(), setup.store(), setup.surroundings(), steps);
   }
 
   /** Takes a backup that an operator has asked for. */
   CompletionStage<Backup> onRequest(URI target, boolean isFull, Job job) {
-    return run(new Request(target, isFull, false, job))
-        .thenApply(result -> Manifests.describe(result.manifest().orElseThrow()));
+    return asConfigured(target)
+        .thenCompose(uri -> run(new Request(uri, isFull, false, job)))
+        .thenApply(taken -> Manifests.describe(taken.asked().manifest().orElseThrow()));
+  }
+
+  /** Returns the URI of the schedule's target, if the operator has only spelt that otherwise. */
+  private CompletionStage<URI> asConfigured(URI target) {
+    return setup
+        .settings()
+        .target()
+        .map(it -> steps.blocking(() -> Targets.areSame(it, target) ? it : target))
+        .orElse(CompletableFuture.completedStage(target));
   }
 
   /** Takes the next backup of the schedule. Returns why that failed; empty if it did not. */
   CompletionStage<Optional<String>> onSchedule(URI target) {
-    Job unwatched = new Job(JobKind.BACKUP, "take a backup", progress -> {}, Runnable::run);
-    return run(new Request(target, false, true, unwatched))
-        .handle((result, failure) -> Optional.ofNullable(failure).map(Job::reasonOf));
+    return run(new Request(target, false, true, unwatched()))
+        .whenComplete(
+            (taken, failure) ->
+                retention.afterBackup(
+                    Optional.ofNullable(taken).flatMap(it -> it.asked().manifest())))
+        .handle((taken, failure) -> Optional.ofNullable(failure).map(Job::reasonOf));
+  }
+
+  private static Job unwatched() {
+    return new Job(JobKind.BACKUP, "take a backup", progress -> {}, Runnable::run);
   }
 
   /** Returns a line for the operator if this node has found a broken chain in a full interval. */
@@ -101,14 +132,18 @@ final class BackupRunner {
         .map(Damage::what);
   }
 
-  private CompletionStage<BackupTask.Result> run(Request request) {
+  private CompletionStage<Taken> run(Request request) {
     return setup
         .cuts()
         .awaitLevel()
         .thenCompose(reached -> setup.lock().take(setup.ids().getAsLong()))
         .thenCompose(
             run -> {
-              CompletionStage<BackupTask.Result> taken = withTarget(request);
+              CompletionStage<Taken> taken =
+                  awaitEncryption()
+                      .thenCompose(
+                          reached ->
+                              withTarget(request.target(), target -> take(run, request, target)));
               return taken
                   .<EndBackup>handle((result, failure) -> end(run, request, result, failure))
                   .thenCompose(setup.lock()::giveBack)
@@ -116,19 +151,18 @@ final class BackupRunner {
             });
   }
 
+  private CompletionStage<Boolean> awaitEncryption() {
+    return setup.settings().keyFile().isPresent()
+        ? setup.cuts().awaitLevel(LEVEL, "encrypted backups")
+        : CompletableFuture.completedStage(true);
+  }
+
   /** With a schedule, only backups to its target say how well the cluster is protected. */
   private EndBackup end(
-      BackupRun run,
-      Request request,
-      BackupTask.@Nullable Result result,
-      @Nullable Throwable failure) {
+      BackupRun run, Request request, @Nullable Taken result, @Nullable Throwable failure) {
     EndBackup.Builder end = EndBackup.newBuilder().setRun(run);
-    if (result != null && setup.settings().target().map(request.target()::equals).orElse(true)) {
-      long tookNanos = steps.nowNanos() - result.cutNanos();
-      end.setGood(
-          GoodBackup.newBuilder()
-              .setMillis(result.cutMillis())
-              .setTookMillis(TimeUnit.NANOSECONDS.toMillis(tookNanos)));
+    if (result != null && (setup.settings().target().isEmpty() || isOfSchedule(request.target()))) {
+      end.setGood(good(result.newest()));
     } else if (failure != null && request.isScheduled()) {
       String reason = Job.reasonOf(failure);
       end.setFailure(reason.substring(0, Math.min(reason.length(), MAX_FAILURE_CHARS)));
@@ -136,52 +170,171 @@ final class BackupRunner {
     return end.build();
   }
 
-  private CompletionStage<BackupTask.Result> withTarget(Request request) {
+  private GoodBackup good(BackupTask.Result result) {
+    return GoodBackup.newBuilder()
+        .setMillis(result.cutMillis())
+        .setTookMillis(TimeUnit.NANOSECONDS.toMillis(steps.nowNanos() - result.cutNanos()))
+        .build();
+  }
+
+  private <T> CompletionStage<T> withTarget(
+      URI uri, Function<BackupTarget, CompletionStage<T>> work) {
     return steps
-        .blocking(() -> Targets.open(request.target()))
+        .blocking(() -> Targets.open(uri, setup.settings().keyFile()))
         .thenCompose(
             target -> {
-              CompletionStage<BackupTask.Result> taken =
-                  steps
-                      .blocking(() -> orderFor(request, target))
-                      .thenCompose(order -> new BackupTask(order, setup.cuts(), steps).run());
-              return taken
-                  .handle((result, failure) -> Optional.ofNullable(result))
-                  .thenCompose(result -> steps.blocking(() -> finish(request, target, result)))
-                  .thenCompose(finished -> taken);
+              CompletionStage<T> done = work.apply(target);
+              return done.handle((result, failure) -> true)
+                  .thenCompose(ended -> steps.blocking(() -> close(target)))
+                  .thenCompose(closed -> done);
             });
+  }
+
+  private CompletionStage<Taken> take(BackupRun run, Request request, BackupTarget target) {
+    return steps
+        .blocking(() -> chainIn(request.target(), target))
+        .thenCompose(chain -> take(run, request, target, chain));
   }
 
   /**
    * The schedule begins no chain for a store that has always been empty: that may be a new cluster
    * in the place of a lost one, whose backups are in the same target.
    */
-  private BackupTask.Order orderFor(Request request, BackupTarget target) throws IOException {
-    List<Manifest> known = request.isScheduled() ? scheduledChain : List.of();
-    List<Manifest> chain =
-        new Catalog(target).newestChain(setup.store(), known, what -> onDamage(request, what));
-    if (request.isScheduled()) {
-      scheduledChain = chain;
-    }
-    Optional<Manifest> newest = chain.stream().reduce((earlier, later) -> later);
+  private CompletionStage<Taken> take(
+      BackupRun run, Request request, BackupTarget target, Optional<NewestChain.Ends> chain) {
+    Optional<Manifest> last = chain.map(NewestChain.Ends::last);
     boolean isFull =
-        request.isFull() || (request.isScheduled() && !chain.isEmpty() && isOld(chain.get(0)));
-    return new BackupTask.Order(
-        target,
-        setup.store(),
-        newest.filter(parent -> !isFull),
-        request.isScheduled() && newest.isEmpty(),
-        request.job());
+        request.isFull()
+            || (request.isScheduled() && chain.filter(it -> isOld(it.full())).isPresent());
+    Optional<InterimIncrements> interim = interimFor(run, request, last.filter(any -> isFull));
+    BackupTask.Order order =
+        new BackupTask.Order(
+            target,
+            setup.store(),
+            last.filter(any -> !isFull),
+            request.isScheduled() && last.isEmpty()
+                ? BackupTask.Full.UNLESS_EMPTY
+                : BackupTask.Full.ALLOWED,
+            interim.isPresent() ? interim.get() : BackupTask.Listener.NONE,
+            request.job());
+    return store(request, order)
+        .thenCompose(
+            asked ->
+                interim
+                    .map(it -> catchUp(target, asked, it, MAX_CATCH_UPS))
+                    .orElse(CompletableFuture.completedStage(asked))
+                    .thenApply(newest -> new Taken(asked, newest)));
   }
 
-  private void onDamage(Request request, String what) {
+  /**
+   * The schedule's chain goes on during a backup to another target, and during a full backup that
+   * replaces this chain.
+   *
+   * @param replaced the end of the chain in the request's target, if a full backup replaces it
+   */
+  private Optional<InterimIncrements> interimFor(
+      BackupRun run, Request request, Optional<Manifest> replaced) {
+    BackupSettings settings = setup.settings();
+    boolean isSameTarget = isOfSchedule(request.target());
+    if (settings.target().isEmpty()
+        || setup.cuts().level() < LEVEL
+        || (isSameTarget && replaced.isEmpty())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new InterimIncrements(
+            replaced.filter(any -> isSameTarget),
+            settings.interval(),
+            setup.age().ofLastGood().orElse(settings.interval()),
+            (earlier, listener) -> takeInterim(run, earlier, listener),
+            steps));
+  }
+
+  private CompletionStage<BackupTask.Result> takeInterim(
+      BackupRun run, Optional<Manifest> earlier, BackupTask.Listener listener) {
+    return withTarget(
+            setup.settings().target().orElseThrow(),
+            target ->
+                steps
+                    .blocking(() -> interimParent(target, earlier))
+                    .thenCompose(parent -> extend(target, parent, listener)))
+        .thenApply(
+            result -> {
+              setup.lock().report(run, good(result));
+              return result;
+            });
+  }
+
+  /** An increment that has failed may be stored all the same, so the target is asked. */
+  private Manifest interimParent(BackupTarget target, Optional<Manifest> earlier)
+      throws IOException {
+    return earlier.isPresent()
+        ? new Catalog(target).endOfChain(earlier.get())
+        : chainIn(setup.settings().target().orElseThrow(), target)
+            .orElseThrow(() -> new Refusal(target + " needs a full backup first"))
+            .last();
+  }
+
+  /**
+   * Adds increments to a new chain until it is ahead of the old chain, and returns the newest
+   * backup of both. The first increment has all that changed during the full backup, and may take
+   * long too. A failure here does not fail the full backup.
+   */
+  private CompletionStage<BackupTask.Result> catchUp(
+      BackupTarget target, BackupTask.Result last, InterimIncrements interim, int triesLeft) {
+    Optional<BackupTask.Result> later = interim.laterThan(last);
+    if (later.isEmpty() || triesLeft == 0) {
+      return CompletableFuture.completedStage(later.orElse(last));
+    }
+    return extend(target, last.manifest().orElseThrow(), interim)
+        .thenCompose(next -> catchUp(target, next, interim, triesLeft - 1))
+        .exceptionally(
+            failure -> {
+              LOG.warn("An increment of a new chain has failed: {}", Job.reasonOf(failure));
+              return interim.laterThan(last).orElse(last);
+            });
+  }
+
+  /** Adds an increment to a chain in the schedule's target. */
+  private CompletionStage<BackupTask.Result> extend(
+      BackupTarget target, Manifest parent, BackupTask.Listener listener) {
+    Job job = unwatched();
+    return store(
+        new Request(setup.settings().target().orElseThrow(), false, true, job),
+        new BackupTask.Order(
+            target, setup.store(), Optional.of(parent), BackupTask.Full.REFUSED, listener, job));
+  }
+
+  private CompletionStage<BackupTask.Result> store(Request request, BackupTask.Order order) {
+    return new BackupTask(order, setup.cuts(), steps)
+        .run()
+        .thenApply(
+            result -> {
+              result.manifest().ifPresent(backup -> log(request, Manifests.describe(backup)));
+              if (isOfSchedule(request.target())) {
+                result.manifest().ifPresent(scheduledChain::add);
+              }
+              return result;
+            });
+  }
+
+  private Optional<NewestChain.Ends> chainIn(URI uri, BackupTarget target) throws IOException {
+    NewestChain chain = isOfSchedule(uri) ? scheduledChain : NewestChain.once(setup.store());
+    return chain.look(target, what -> onDamage(uri, what));
+  }
+
+  private boolean isOfSchedule(URI target) {
+    return setup.settings().target().equals(Optional.of(target));
+  }
+
+  private void onDamage(URI target, String what) {
     String line =
         "a chain of backups is broken, so a new one is begun: "
             + what
             + ". Find out what changes the target; `troupe backup verify TARGET` says which backups"
             + " are lost";
     LOG.warn("The target needs attention: {}", line);
-    if (setup.settings().target().equals(Optional.of(request.target()))) {
+    if (isOfSchedule(target)) {
       damage = new Damage(line, steps.nowNanos());
     }
   }
@@ -191,23 +344,12 @@ final class BackupRunner {
     return Math.abs(ageMillis) >= setup.settings().fullInterval().toMillis();
   }
 
-  /** Returns the schedule's chain with its next backup, which may begin a new one. */
-  private List<Manifest> chainWith(Manifest next) {
-    return Stream.concat(scheduledChain.stream().limit(next.getNumber()), Stream.of(next)).toList();
-  }
-
-  /** Closes the target. A failure here does not fail a backup that is complete. */
-  private boolean finish(Request request, BackupTarget target, Optional<BackupTask.Result> result) {
-    Optional<Manifest> taken = result.flatMap(BackupTask.Result::manifest);
-    try (target) {
-      taken.ifPresent(backup -> log(request, Manifests.describe(backup)));
-      if (request.isScheduled()) {
-        taken.ifPresent(backup -> scheduledChain = chainWith(backup));
-        deleteOld(target, taken);
-      }
+  /** A failure here does not fail a backup that is complete. */
+  private static boolean close(BackupTarget target) {
+    try {
+      target.close();
     } catch (IOException | RuntimeException e) {
-      LOG.warn(
-          "Old backups could not be deleted, or the target not be closed: {}", Job.reasonOf(e));
+      LOG.warn("The target of a backup could not be closed: {}", Job.reasonOf(e));
     }
     return true;
   }
@@ -218,25 +360,6 @@ final class BackupRunner {
       LOG.info(line, backup.id(), backup.records(), backup.bytes());
     } else {
       LOG.debug(line, backup.id(), backup.records(), backup.bytes());
-    }
-  }
-
-  /** Runs at once after a full backup, and after a first failure, as the target may be full. */
-  private void deleteOld(BackupTarget target, Optional<Manifest> taken) throws IOException {
-    long nowNanos = steps.nowNanos();
-    boolean isUrgent = taken.map(backup -> backup.getNumber() == 0).orElse(hasStored);
-    hasStored = taken.isPresent();
-    if (isUrgent || nowNanos - retentionDueNanos >= 0) {
-      retentionDueNanos = nowNanos + RETENTION_NANOS;
-      List<String> deleted =
-          Retention.apply(
-              target,
-              setup.store(),
-              setup.settings().keep(),
-              setup.surroundings().currentTimeMillis());
-      if (!deleted.isEmpty()) {
-        LOG.info("The backups of {} are older than troupe.sharding.backup.keep: deleted", deleted);
-      }
     }
   }
 }

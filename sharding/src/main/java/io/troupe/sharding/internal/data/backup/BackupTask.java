@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.data.backup.cut.Cut;
 import io.troupe.sharding.internal.data.backup.cut.Cuts;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
+import io.troupe.sharding.internal.data.backup.format.Manifests;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Moment;
@@ -26,7 +27,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
 /** Copies a cut into a target, as a full backup or an increment. One step runs at a time. */
 final class BackupTask {
@@ -41,15 +41,39 @@ final class BackupTask {
    */
   private static final int SHARDS_AT_ONCE = 4;
 
+  /** Says whether a full backup is stored when no increment can be. */
+  enum Full {
+    ALLOWED,
+    UNLESS_EMPTY,
+    REFUSED
+  }
+
+  /** Is told of each cut that is copied. */
+  interface Listener {
+    Listener NONE = (writer, moment) -> {};
+
+    /** The cut is taken, and nothing of it is written yet. */
+    void beforeCopy(BackupWriter writer, Moment moment);
+
+    /** The cut is closed, in whatever way. The task goes on when the result completes. */
+    default CompletionStage<Boolean> afterCopy() {
+      return CompletableFuture.completedStage(true);
+    }
+  }
+
   /**
    * The backup to be taken.
    *
    * @param store when the store was founded, in milliseconds since 1970
    * @param parent the backup to which an increment is added if possible; empty for a full one
-   * @param skipsEmpty whether to store no full backup that has no records
    */
   record Order(
-      BackupTarget target, long store, Optional<Manifest> parent, boolean skipsEmpty, Job job) {}
+      BackupTarget target,
+      long store,
+      Optional<Manifest> parent,
+      Full full,
+      Listener listener,
+      Job job) {}
 
   /**
    * A cut that was copied.
@@ -78,7 +102,7 @@ final class BackupTask {
         .job()
         .reportAsync(new Progress("holding the shards", 0, 0))
         .thenCompose(reported -> cuts.takeBase())
-        .thenCompose(cut -> copy(cut).whenComplete((result, failure) -> cut.close()))
+        .thenCompose(this::copyAndClose)
         .exceptionallyCompose(
             failure -> {
               if (!(Stages.causeOf(failure) instanceof Cut.Lost lost)) {
@@ -94,12 +118,20 @@ final class BackupTask {
             });
   }
 
+  private CompletionStage<Result> copyAndClose(Cut cut) {
+    CompletionStage<Result> copied = copy(cut).whenComplete((result, failure) -> cut.close());
+    return copied
+        .handle((result, failure) -> order.listener())
+        .thenCompose(Listener::afterCopy)
+        .thenCompose(told -> copied);
+  }
+
   private CompletionStage<Result> copy(Cut cut) {
     long cutNanos = steps.nowNanos();
     Optional<CutPosition> base =
         order
             .parent()
-            .flatMap(BackupTask::positionOf)
+            .flatMap(parent -> Manifests.position(parent.getMoment()))
             .filter(position -> position.getGenerationsCount() == cut.shards());
     return Stages.all(
             IntStream.range(0, cut.shards())
@@ -107,7 +139,9 @@ final class BackupTask {
         .thenCompose(
             summaries -> {
               boolean isIncrement = summaries.stream().allMatch(ShardSummary::getHasBase);
-              if (order.parent().isPresent() && !isIncrement) {
+              if (!isIncrement && order.full() == Full.REFUSED) {
+                throw new Refusal("not all shards know the last backup of the chain");
+              } else if (order.parent().isPresent() && !isIncrement) {
                 LOG.info(
                     "The backup is a full one: not all shards know the last one in its target");
               }
@@ -116,14 +150,6 @@ final class BackupTask {
                   .thenCompose(copy -> copy.run(momentOf(cut, summaries)));
             })
         .thenApply(manifest -> new Result(manifest, cut.millis(), cutNanos));
-  }
-
-  private static Optional<CutPosition> positionOf(Manifest backup) {
-    try {
-      return Optional.of(CutPosition.parseFrom(backup.getMoment().getPosition()));
-    } catch (InvalidProtocolBufferException ofLaterRelease) {
-      return Optional.empty();
-    }
   }
 
   private static BaseCut baseOf(CutPosition position, int shard) {
@@ -171,6 +197,7 @@ final class BackupTask {
     }
 
     private CompletionStage<Optional<Manifest>> run(Moment moment) {
+      order.listener().beforeCopy(writer, moment);
       return report()
           .thenCompose(reported -> steps.repeat(this::copyPages))
           .thenCompose(all -> steps.blocking(() -> complete(moment)))
@@ -207,7 +234,7 @@ final class BackupTask {
 
     private Optional<Manifest> complete(Moment moment) throws IOException {
       cut.close();
-      if (isFull && records == 0 && order.skipsEmpty()) {
+      if (isFull && records == 0 && order.full() == Full.UNLESS_EMPTY) {
         return Optional.empty();
       }
       try {

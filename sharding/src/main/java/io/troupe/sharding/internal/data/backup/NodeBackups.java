@@ -74,7 +74,8 @@ public final class NodeBackups {
     long store = ring.newestState().getFoundedMillis();
     BackupRunner runner =
         new BackupRunner(
-            new BackupRunner.Setup(settings, store, cuts, lock, host.surroundings(), ids, steps));
+            new BackupRunner.Setup(
+                settings, store, cuts, lock, age, host.surroundings(), ids, steps));
     if (isScheduled()) {
       Schedule regular = new Schedule(settings, ring, lock, age, runner, steps);
       regular.start();

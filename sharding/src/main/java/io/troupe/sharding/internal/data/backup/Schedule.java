@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 final class Schedule {
   private static final Logger LOG = LoggerFactory.getLogger(Schedule.class);
 
-  private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+  static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
   /** A backup that failed is tried again after so long, or after the interval if that is less. */
   private static final Duration RETRY = Duration.ofMinutes(1);

@@ -76,18 +76,29 @@ public final class Cuts {
 
   /** Completes at compatibility level 2, and fails as {@link #take} does without it. */
   public CompletionStage<Boolean> awaitLevel() {
+    return awaitLevel(2, "backups and exports");
+  }
+
+  /** Completes at a compatibility level, and fails with the name of what needs that level. */
+  public CompletionStage<Boolean> awaitLevel(int level, String features) {
     int[] checks = {0};
     return steps.repeat(
         () -> {
-          if (shards.get(0).isAtLevel2()) {
+          if (level() >= level) {
             return CompletableFuture.completedStage(false);
           } else if (++checks[0] > MAX_LEVEL_CHECKS) {
             throw new JournalException.Unavailable(
-                "backups and exports need compatibility level 2: upgrade all nodes, and do not set"
-                    + " troupe.compatibility.max-level below 2");
+                ("%s need compatibility level %d: upgrade all nodes, and do not set"
+                        + " troupe.compatibility.max-level below %d")
+                    .formatted(features, level, level));
           }
           return steps.pause(LEVEL_PAUSE);
         });
+  }
+
+  /** Returns the compatibility level that all nodes understand. */
+  public int level() {
+    return shards.get(0).level();
   }
 
   /** No shard is held before all have answered: one without a leader would break every hold. */

@@ -28,6 +28,9 @@ public final class BackupWriter {
   /** A piece is no larger, unless it holds a single record. */
   private static final int PIECE_BYTES = 4 << 20;
 
+  /** A smaller backup is read back and not listed: a directory would list its whole chain. */
+  private static final int READ_BACK_BYTES = 1 << 20;
+
   private enum Stage {
     WRITING,
     FAILED,
@@ -78,6 +81,23 @@ public final class BackupWriter {
       BackupTarget target, Manifest parent, RandomGenerator random) {
     BackupId id = BackupId.of(parent).withNumber(parent.getNumber() + 1);
     return new BackupWriter(target, id, Optional.of(parent), random);
+  }
+
+  /** Returns the random name of this attempt. */
+  public String attemptName() {
+    return attempt.name();
+  }
+
+  /** Notes that the increments after the present end of the chain before are later than this. */
+  public synchronized void overlapAfter(Manifest endOfOldChain) {
+    if (endOfOldChain.getChain() + 1 == manifest.getChain()) {
+      manifest.setOverlapFrom(endOfOldChain.getNumber() + 1);
+    }
+  }
+
+  /** Notes that this increment is later than an attempt that is being written to the next chain. */
+  public synchronized void takeDuring(String attemptName) {
+    manifest.setTakenDuring(attemptName);
   }
 
   /** Adds a record, and stores a piece if that is full. */
@@ -141,16 +161,30 @@ public final class BackupWriter {
     if (complete.getNumber() > 0) {
       catalog.parentOf(complete);
     }
-    Optional<String> lost =
-        complete.getPiecesCount() == 0
-            ? Optional.empty()
-            : Catalog.firstLost(List.of(complete), target.list(attempt.prefix()));
+    Optional<String> lost = firstLostPiece(complete);
     if (lost.isPresent()) {
       throw !catalog.exists(attempt.backup())
           ? new UnreadableBackupException(
               lost.get(), "was deleted or changed meanwhile: take the backup again")
           : overtaken();
     }
+  }
+
+  private Optional<String> firstLostPiece(Manifest complete) throws IOException {
+    if (Manifests.describe(complete).bytes() > READ_BACK_BYTES) {
+      return Catalog.firstLost(List.of(complete), target.list(attempt.prefix()));
+    }
+    for (int index = 0; index < complete.getPiecesCount(); index++) {
+      int bytes = complete.getPieces(index).getBytes();
+      try {
+        if (catalog.read(attempt.piece(index), bytes + 1).length != bytes) {
+          return Optional.of(attempt.piece(index));
+        }
+      } catch (UnreadableBackupException e) {
+        return Optional.of(attempt.piece(index));
+      }
+    }
+    return Optional.empty();
   }
 
   private IOException overtaken() {

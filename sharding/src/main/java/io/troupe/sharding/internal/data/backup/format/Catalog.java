@@ -41,7 +41,7 @@ public final class Catalog {
    * missing or has another size. This reads all manifests of that chain.
    */
   public Optional<Manifest> newest(long store) throws IOException {
-    return newestChain(store, List.of(), damage -> {}).stream().reduce((earlier, later) -> later);
+    return NewestChain.once(store).look(target, damage -> {}).map(NewestChain.Ends::last);
   }
 
   /** Returns the first piece of some backups that a listing lacks, or has with another size. */
@@ -58,60 +58,31 @@ public final class Catalog {
     return Optional.empty();
   }
 
-  /**
-   * Returns the chain that ends with {@link #newest}, from its full backup on; empty if a full
-   * backup is needed. While the chain that the caller knows is the newest, and whole, this takes
-   * two reads and a listing of that chain.
-   *
-   * @param known may be empty
-   * @param damage is told of an object that the newest chain has lost
-   */
-  public List<Manifest> newestChain(long store, List<Manifest> known, Consumer<String> damage)
-      throws IOException {
-    if (!known.isEmpty() && isNewestAndWhole(known)) {
-      return known;
+  /** Returns the last backup in the chain of a given one. Reads only the later manifests. */
+  public Manifest endOfChain(Manifest backup) throws IOException {
+    Manifest end = backup;
+    while (exists(BackupId.of(end).withNumber(end.getNumber() + 1))) {
+      Manifest next = manifest(BackupId.of(end).withNumber(end.getNumber() + 1));
+      requireParent(end, next);
+      end = next;
     }
-    List<BackupTarget.Entry> entries = target.list(BackupId.prefixOf(store));
-    NavigableSet<BackupId> ids = idsIn(entries);
-    if (!known.isEmpty()) {
-      BackupId last = BackupId.of(known.get(known.size() - 1));
-      if (ids.ceiling(last) == null) {
-        damage.accept(last.manifest() + " is missing");
-        return List.of();
+    return end;
+  }
+
+  /** Fails if the key of a chain's first or last manifest is missing. Ignores damage. */
+  void requireKeysOfChain(BackupId last) throws IOException {
+    for (BackupId id : List.of(last, last.withNumber(0))) {
+      try {
+        manifest(id);
+      } catch (UnreadableBackupException.MissingKey e) {
+        throw e;
+      } catch (UnreadableBackupException e) {
+        // The other manifest may still tell.
       }
-    }
-    try {
-      List<Manifest> chain = ids.isEmpty() ? List.of() : chainTo(manifest(ids.last()));
-      Optional<String> lost = firstLost(chain, entries);
-      lost.ifPresent(piece -> damage.accept(piece + " is missing, or has another size"));
-      return lost.isEmpty() ? chain : List.of();
-    } catch (UnreadableBackupException e) {
-      damage.accept(e.getMessage());
-      return List.of();
     }
   }
 
-  private boolean isNewestAndWhole(List<Manifest> chain) throws IOException {
-    Manifest last = chain.get(chain.size() - 1);
-    BackupId id = BackupId.of(last);
-    List<BackupTarget.Entry> entries = target.list(id.chainName() + "/");
-    Map<String, Long> sizes = sizesIn(entries);
-    for (Manifest backup : chain) {
-      if (sizes.getOrDefault(BackupId.of(backup).manifest(), 0L) != Envelope.wrap(backup).length) {
-        return false;
-      }
-    }
-    try {
-      return firstLost(chain, entries).isEmpty()
-          && idsIn(entries).last().equals(id)
-          && !exists(new BackupId(id.store(), id.chain() + 1, 0))
-          && manifest(id).equals(last);
-    } catch (UnreadableBackupException e) {
-      return false;
-    }
-  }
-
-  private static Map<String, Long> sizesIn(List<BackupTarget.Entry> listing) {
+  static Map<String, Long> sizesIn(List<BackupTarget.Entry> listing) {
     Map<String, Long> sizes = new HashMap<>();
     listing.forEach(entry -> sizes.put(entry.name(), entry.bytes()));
     return sizes;
@@ -163,13 +134,12 @@ public final class Catalog {
   public void requireNoneLostAfter(Manifest chosen, Instant time) throws IOException {
     BackupId id = BackupId.of(chosen);
     List<BackupTarget.Entry> entries = target.list("");
-    NavigableSet<BackupId> later = idsIn(entries).tailSet(id, false);
-    for (BackupId lost : incompleteIn(entries).tailSet(id, false).descendingSet()) {
-      BackupId before = later.lower(lost);
+    NavigableSet<BackupId> later = takenAfter(chosen, idsIn(entries));
+    for (BackupId lost : takenAfter(chosen, incompleteIn(entries)).descendingSet()) {
       boolean isTooLate =
-          (before != null && before.store() == lost.store())
+          hasBackupFrom(time, later.headSet(lost, false), lost.store())
               || (lost.store() != id.store() && !Instant.ofEpochMilli(lost.store()).isBefore(time));
-      if (!isTooLate) {
+      if (!isTooLate && !wasTakenDuring(chosen, lost, entries)) {
         throw new IOException(
             ("backup %s in %s has pieces but no manifest: it is being taken, was interrupted, or"
                     + " has lost its manifest. To restore the earlier backup of %s, add --backup"
@@ -177,6 +147,37 @@ public final class Catalog {
                 .formatted(lost, target, Manifests.describe(chosen).time(), id));
       }
     }
+  }
+
+  /** Returns the backups that may have been taken after one. */
+  private static NavigableSet<BackupId> takenAfter(Manifest backup, NavigableSet<BackupId> ids) {
+    NavigableSet<BackupId> later = new TreeSet<>(ids.tailSet(BackupId.of(backup), false));
+    later.addAll(laterInChainBefore(backup, ids));
+    return later;
+  }
+
+  /** Returns whether one of these backups is of a store, and not before a time. */
+  private boolean hasBackupFrom(Instant time, NavigableSet<BackupId> ids, long store)
+      throws IOException {
+    for (BackupId id : ids) {
+      if (id.store() == store && !isBefore(manifest(id), time)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isBefore(Manifest backup, Instant time) {
+    return Instant.ofEpochMilli(backup.getMoment().getMillis()).isBefore(time);
+  }
+
+  /** Returns whether an increment is known to be later than all attempts at another backup. */
+  private static boolean wasTakenDuring(
+      Manifest increment, BackupId other, List<BackupTarget.Entry> entries) {
+    return entries.stream()
+        .flatMap(entry -> BackupId.ofPiece(entry.name()).stream())
+        .filter(attempt -> attempt.backup().equals(other))
+        .allMatch(attempt -> attempt.name().equals(increment.getTakenDuring()));
   }
 
   /** Returns the backup with an id. */
@@ -206,8 +207,8 @@ public final class Catalog {
     for (BackupId id : ids.descendingSet()) {
       if (!ofStores.containsKey(id.store())) {
         Manifest manifest = manifest(id);
-        if (Instant.ofEpochMilli(manifest.getMoment().getMillis()).isBefore(time)) {
-          ofStores.put(id.store(), manifest);
+        if (isBefore(manifest, time)) {
+          ofStores.put(id.store(), lastOfOverlap(manifest, ids, time));
         }
       }
     }
@@ -225,6 +226,27 @@ public final class Catalog {
                   .collect(Collectors.joining(" or ")));
     }
     return ofStores.values().iterator().next();
+  }
+
+  /** Returns a backup, unless the chain before it has a later one that is still before a time. */
+  private Manifest lastOfOverlap(Manifest backup, NavigableSet<BackupId> ids, Instant time)
+      throws IOException {
+    for (BackupId id : laterInChainBefore(backup, ids).descendingSet()) {
+      Manifest later = manifest(id);
+      if (isBefore(later, time)) {
+        return later;
+      }
+    }
+    return backup;
+  }
+
+  /** Returns the increments of the chain before a backup's that were taken after that backup. */
+  static NavigableSet<BackupId> laterInChainBefore(Manifest backup, NavigableSet<BackupId> ids) {
+    BackupId first =
+        new BackupId(backup.getStore(), backup.getChain() - 1, backup.getOverlapFrom());
+    return backup.getOverlapFrom() == 0
+        ? Collections.emptyNavigableSet()
+        : ids.subSet(first, true, first.withNumber(Integer.MAX_VALUE), true);
   }
 
   /**
@@ -326,6 +348,8 @@ public final class Catalog {
         target.read(name).orElseThrow(() -> new UnreadableBackupException(name, "is missing"));
     try (in) {
       return in.readNBytes(maxBytes);
+    } catch (UnreadableBackupException e) {
+      throw e;
     } catch (IOException e) {
       throw new IOException("cannot read " + name + " in " + target + ": " + e.getMessage(), e);
     }

@@ -22,6 +22,11 @@ final class Envelope {
   /** Likewise for receipts with the digests of their commands. */
   private static final int VERSION_OF_DIGESTS = 3;
 
+  /**
+   * The content is a whole object of an earlier version, as {@link EncryptedTarget} encrypts it.
+   */
+  static final int VERSION_OF_ENCRYPTION = 4;
+
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
   static final int OWN_BYTES = HEADER_BYTES + Integer.BYTES;
@@ -54,20 +59,37 @@ final class Envelope {
 
   /** Checks an object, and returns its content. */
   static <M> M open(String name, byte[] object, Parser<M> parser) throws UnreadableBackupException {
-    int compared = Math.min(object.length, MAGIC.length);
-    if (!Arrays.equals(object, 0, compared, MAGIC, 0, compared)) {
-      throw new UnreadableBackupException(name, "is damaged, or was not written by Troupe");
-    }
-    ByteBuffer bytes = ByteBuffer.wrap(object);
+    requireMagic(name, object);
     int length = object.length - OWN_BYTES;
-    if (length < 0 || length < bytes.getInt(MAGIC.length + Integer.BYTES)) {
+    if (length < 0 || length < lengthIn(object)) {
       throw new UnreadableBackupException(name, "is truncated to " + object.length + " bytes");
     }
     if (checksum(object) != computeChecksum(object, length)) {
       throw new UnreadableBackupException(name, "is damaged: its checksum is wrong");
     }
-    int version = bytes.getInt(MAGIC.length);
-    if (version < FIRST_VERSION || version > VERSION_OF_DIGESTS) {
+    requireKnown(name, versionIn(object));
+    if (versionIn(object) == VERSION_OF_ENCRYPTION) {
+      throw new UnreadableBackupException.MissingKey(
+          name,
+          "is encrypted, but no key file is given: set troupe.sharding.backup.key-file on the"
+              + " node, or add --key-file to list or verify backups");
+    }
+    try {
+      return parser.parseFrom(object, HEADER_BYTES, length);
+    } catch (InvalidProtocolBufferException e) {
+      throw new UnreadableBackupException(name, "is damaged: its content cannot be parsed");
+    }
+  }
+
+  static void requireMagic(String name, byte[] object) throws UnreadableBackupException {
+    int compared = Math.min(object.length, MAGIC.length);
+    if (!Arrays.equals(object, 0, compared, MAGIC, 0, compared)) {
+      throw new UnreadableBackupException(name, "is damaged, or was not written by Troupe");
+    }
+  }
+
+  static void requireKnown(String name, int version) throws UnreadableBackupException {
+    if (version < FIRST_VERSION || version > VERSION_OF_ENCRYPTION) {
       throw new UnreadableBackupException(
           name,
           "has format "
@@ -75,14 +97,17 @@ final class Envelope {
               + ", but this release reads formats "
               + FIRST_VERSION
               + " to "
-              + VERSION_OF_DIGESTS
+              + VERSION_OF_ENCRYPTION
               + ": use the release of Troupe that wrote it, or a later one");
     }
-    try {
-      return parser.parseFrom(object, HEADER_BYTES, length);
-    } catch (InvalidProtocolBufferException e) {
-      throw new UnreadableBackupException(name, "is damaged: its content cannot be parsed");
-    }
+  }
+
+  static int versionIn(byte[] header) {
+    return ByteBuffer.wrap(header).getInt(MAGIC.length);
+  }
+
+  static int lengthIn(byte[] header) {
+    return ByteBuffer.wrap(header).getInt(MAGIC.length + Integer.BYTES);
   }
 
   /** Returns the checksum at the end of an object. */

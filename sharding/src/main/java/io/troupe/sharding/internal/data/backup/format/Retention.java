@@ -50,7 +50,8 @@ public final class Retention {
 
   /**
    * Deletes each chain whose last backup is older than {@code keep}, if a later chain has a full
-   * backup that is intact. That one is read whole when there is a chain to delete.
+   * backup that is intact. That one is read whole when there is a chain to delete. A chain stays if
+   * its key is missing, or if it ends at a later moment than the intact chain.
    *
    * @param store when the store was founded, in milliseconds since 1970
    * @return the names of the deleted chains
@@ -65,19 +66,39 @@ public final class Retention {
   private List<String> deleteChainsBefore(Instant limit) throws IOException {
     List<BackupId> old = new ArrayList<>();
     for (BackupId last : chains.values()) {
-      if (!last.equals(ids.last()) && timeOf(last).isBefore(limit)) {
+      if (!last.equals(ids.last()) && timeOf(last).isBefore(limit) && hasKeysOf(last)) {
         old.add(last);
       }
     }
     List<String> deleted = new ArrayList<>();
     int intact = old.isEmpty() ? 0 : newestIntactChainAfter(old.get(0));
     for (BackupId last : old) {
-      if (last.chain() < intact) {
+      if (last.chain() < intact && !isAheadOf(last, intact)) {
         deleteChain(last);
         deleted.add(last.chainName());
       }
     }
     return deleted;
+  }
+
+  private boolean hasKeysOf(BackupId last) throws IOException {
+    try {
+      catalog.requireKeysOfChain(last);
+      return true;
+    } catch (UnreadableBackupException.MissingKey e) {
+      return false;
+    }
+  }
+
+  private boolean isAheadOf(BackupId last, int laterChain) throws IOException {
+    BackupId full = new BackupId(last.store(), laterChain, 0);
+    Manifest end;
+    try {
+      end = catalog.manifest(chains.getOrDefault(full, full));
+    } catch (UnreadableBackupException e) {
+      end = catalog.manifest(full);
+    }
+    return Catalog.laterInChainBefore(end, ids).contains(last);
   }
 
   private Instant timeOf(BackupId id) throws IOException {

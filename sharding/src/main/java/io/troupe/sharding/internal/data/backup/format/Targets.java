@@ -4,9 +4,11 @@ import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.sharding.spi.BackupTargetProvider;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,9 +19,21 @@ public final class Targets {
 
   private Targets() {}
 
-  /** Opens a target, which the caller closes. A URI without a scheme is a directory. */
+  /**
+   * Opens a target, which the caller closes. With a key file, all that is written is encrypted, and
+   * all that is read must be.
+   */
+  public static BackupTarget open(URI target, Optional<Path> keyFile) throws IOException {
+    if (keyFile.isEmpty()) {
+      return open(target);
+    }
+    KeyFile keys = KeyFile.read(keyFile.get());
+    return new EncryptedTarget(open(target), keys);
+  }
+
+  /** Opens a target without keys. A URI without a scheme is a directory. */
   public static BackupTarget open(URI target) throws IOException {
-    String scheme = Objects.requireNonNullElse(target.getScheme(), FILE).toLowerCase(Locale.ROOT);
+    String scheme = schemeOf(target);
     if (scheme.equals(FILE)) {
       return new DirectoryTarget(directoryOf(target));
     }
@@ -38,6 +52,28 @@ public final class Targets {
             + (scheme.equals("s3")
                 ? "add the artifact troupe-s3 to the class path"
                 : "use " + String.join(" or ", known)));
+  }
+
+  /** Returns whether two URIs name one target, in spite of further slashes or of links. Blocks. */
+  public static boolean areSame(URI one, URI other) {
+    if (!schemeOf(one).equals(schemeOf(other))) {
+      return false;
+    } else if (!schemeOf(one).equals(FILE)) {
+      return withSingleSlashes(one).equals(withSingleSlashes(other));
+    }
+    try {
+      return Files.isSameFile(directoryOf(one), directoryOf(other));
+    } catch (IOException oneIsMissing) {
+      return false;
+    }
+  }
+
+  private static String withSingleSlashes(URI target) {
+    return (target.getSchemeSpecificPart() + "/").replaceAll("/+", "/");
+  }
+
+  private static String schemeOf(URI target) {
+    return Objects.requireNonNullElse(target.getScheme(), FILE).toLowerCase(Locale.ROOT);
   }
 
   private static Path directoryOf(URI target) throws IOException {

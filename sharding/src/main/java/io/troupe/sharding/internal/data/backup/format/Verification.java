@@ -73,6 +73,9 @@ public final class Verification {
         if (parent != null) {
           Catalog.requireParent(parent, manifest);
         }
+      } catch (UnreadableBackupException.MissingKey | UnreadableBackupException.NotEncrypted e) {
+        note(last.withNumber(number), e);
+        return; // the rest of the chain would say the same, and leave no room for other problems
       } catch (UnreadableBackupException e) {
         note(last.withNumber(number), e);
       }

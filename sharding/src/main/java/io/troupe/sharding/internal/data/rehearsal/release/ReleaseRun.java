@@ -6,9 +6,9 @@ import io.troupe.sharding.ReleaseRehearsal.Kind;
 import io.troupe.sharding.ReleaseRehearsal.Result;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.common.ScratchSpace;
+import io.troupe.sharding.internal.data.backup.BackupModule;
 import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
-import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.rehearsal.release.Release.Code;
 import io.troupe.sharding.internal.data.restore.ChainReader;
 import io.troupe.sharding.internal.data.saved.SampleOrder;
@@ -68,7 +68,7 @@ public final class ReleaseRun {
       throw new IllegalArgumentException("the rehearsal has no behavior: add one with withEntity");
     }
     Config config = IsolatedSystem.configOf(release);
-    try (BackupTarget target = Targets.open(part.target())) {
+    try (BackupTarget target = BackupModule.open(part.target(), config)) {
       Catalog catalog = new Catalog(target);
       Manifest backup =
           part.id().isPresent() ? catalog.find(part.id().get()) : catalog.lastBefore(Instant.MAX);

@@ -18,7 +18,7 @@ import troupe.shaded.protobuf.ByteString;
  */
 public final class ChangeIndex {
   /** An increment can begin at so many of the last bases. After an older one, a backup is full. */
-  static final int MAX_BASES = 10_000;
+  public static final int MAX_BASES = 10_000;
 
   private final ShardKeys keys;
   private final Overlay overlay;

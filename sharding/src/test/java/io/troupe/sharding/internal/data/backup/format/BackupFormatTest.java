@@ -284,7 +284,7 @@ class BackupFormatTest {
   void a_later_format_is_named_and_neither_passed_over_nor_continued() throws IOException {
     Manifest full = backups.full(1);
     Path file = backups.manifest(backups.increment(full, 2));
-    ByteBuffer later = ByteBuffer.wrap(Files.readAllBytes(file)).putInt(8, 4);
+    ByteBuffer later = ByteBuffer.wrap(Files.readAllBytes(file)).putInt(8, 5);
     CRC32C crc = new CRC32C();
     crc.update(later.array(), 0, later.limit() - 4);
     Files.write(file, later.putInt(later.limit() - 4, (int) crc.getValue()).array());
@@ -294,7 +294,7 @@ class BackupFormatTest {
     assertThat(unreadable)
         .singleElement()
         .asString()
-        .contains("has format 4, but this release reads formats 1 to 3");
+        .contains("has format 5, but this release reads formats 1 to 4");
     assertThatThrownBy(() -> catalog.lastBefore(Instant.MAX)).hasMessage(unreadable.get(0));
     assertThat(catalog.newest(STORE)).isEmpty();
   }
@@ -353,11 +353,14 @@ class BackupFormatTest {
   @Test
   void the_last_backup_is_found_by_its_count_whatever_the_clocks_said() throws IOException {
     Manifest full = backups.full(1);
-    List<Manifest> known = List.of(full, backups.increment(full, 5));
-    assertThat(catalog.newestChain(STORE, known, Assertions::fail)).isSameAs(known);
+    Manifest increment = backups.increment(full, 5);
+    NewestChain chain = new NewestChain(STORE);
+    assertThat(chain.look(backups.target, Assertions::fail))
+        .contains(new NewestChain.Ends(full, increment));
     Manifest second = backups.full(4);
 
-    assertThat(catalog.newestChain(STORE, known, Assertions::fail)).containsExactly(second);
+    assertThat(chain.look(backups.target, Assertions::fail))
+        .contains(new NewestChain.Ends(second, second));
     assertThat(catalog.lastBefore(Instant.MAX)).isEqualTo(second);
     assertThat(catalog.lastBefore(Instant.ofEpochMilli(at(4).getMillis()))).isEqualTo(full);
     assertThatThrownBy(() -> catalog.lastBefore(Instant.EPOCH))

@@ -26,8 +26,12 @@ final class WrittenBackups {
   final Random random = new Random(1);
 
   WrittenBackups(Path directory) {
+    this(directory, new DirectoryTarget(directory));
+  }
+
+  WrittenBackups(Path directory, BackupTarget target) {
     this.directory = directory;
-    this.target = new DirectoryTarget(directory);
+    this.target = target;
   }
 
   static BackupRecord state(String id, int bytes) {

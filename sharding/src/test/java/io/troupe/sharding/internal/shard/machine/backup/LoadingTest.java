@@ -8,10 +8,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
+import io.troupe.sharding.Backups;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.data.backup.format.BackupWriter;
+import io.troupe.sharding.internal.data.backup.format.Catalog;
 import io.troupe.sharding.internal.data.backup.format.Manifests;
+import io.troupe.sharding.internal.data.backup.format.MemoryTarget;
 import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -45,6 +48,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
 import org.assertj.core.api.AbstractStringAssert;
@@ -181,6 +185,55 @@ class LoadingTest {
 
     assertThat(restore(BackupChoice.lastBefore(Instant.ofEpochMilli(NOW + 5))))
         .isEqualTo(done(wanted));
+  }
+
+  @Test
+  void an_encrypted_backup_is_refused_before_anything_is_written_unless_the_key_fits()
+      throws IOException {
+    Path keys = backups.resolveSibling("keys.json");
+    Backups.createKeyFile(keys);
+    BackupTarget withOldKey = Targets.open(backups.toUri(), Optional.of(keys));
+    old.backUp(withOldKey, false, NOW, random);
+    long newKey = Backups.rotateKey(keys);
+    BackupTarget withBoth = Targets.open(backups.toUri(), Optional.of(keys));
+    old.write("a|0", WRITER.append("a|0", 3, 3));
+    Manifest last = old.backUp(withBoth, false, NOW, random);
+
+    assertRefused(restore(BackupChoice.newest())).contains("troupe.sharding.backup.key-file");
+    assertRefused(fresh.restore(withOldKey, BackupChoice.newest(), NOW, progress -> {}))
+        .contains("key " + newKey);
+    assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
+    assertThat(fresh.restore(withBoth, BackupChoice.newest(), NOW, progress -> {}))
+        .isEqualTo(done(last));
+  }
+
+  @Test
+  @Tag("ci")
+  void a_chain_of_8640_increments_is_restored() throws IOException {
+    BackupTarget source = new MemoryTarget();
+    Manifest last = old.backUp(source, true, NOW, random);
+    for (int number = 1; number <= 8_640; number++) {
+      long offset = last.getMoment().getPassedOffset() + 1;
+      EventRecord.Builder event =
+          EventRecord.newBuilder()
+              .setEvent(Event.newBuilder().setSequenceNr(number))
+              .setPrevious(number - 1)
+              .setOffset(offset);
+      BackupWriter writer = BackupWriter.increment(source, last, random);
+      writer.add(
+          BackupRecord.newBuilder()
+              .setHistory(
+                  History.newBuilder().setPersistenceId("long").setHighest(number).addEvents(event))
+              .build());
+      last = writer.complete(last.getMoment().toBuilder().setPassedOffset(offset).build());
+    }
+
+    assertThat(fresh.restore(source, BackupChoice.newest(), NOW, progress -> {}))
+        .isEqualTo(done(last));
+    assertThat(new Catalog(target).records(fresh.backUp(target, true, NOW, random), 0))
+        .filteredOn(record -> record.getHistory().getPersistenceId().equals("long"))
+        .flatMap(record -> record.getHistory().getEventsList())
+        .hasSize(8_640);
   }
 
   @Test

@@ -1,0 +1,129 @@
+package io.troupe.sharding.internal.data.backup.format;
+
+import static io.troupe.sharding.internal.data.backup.format.WrittenBackups.STORE;
+import static io.troupe.sharding.internal.data.backup.format.WrittenBackups.at;
+import static io.troupe.sharding.internal.data.backup.format.WrittenBackups.id;
+import static io.troupe.sharding.internal.data.backup.format.WrittenBackups.state;
+import static io.troupe.sharding.internal.data.backup.format.WrittenBackups.withPiece;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.ring.EndBackup;
+import io.troupe.sharding.internal.proto.ring.GoodBackup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A full backup of the hour 3 is being written, and the old chain has gone on to the hour 5. */
+class OverlappingChainsTest {
+  private static final Path GOLDEN =
+      Path.of("src/test/resources/golden/backup-level-4-overlap.txt");
+
+  private final WrittenBackups backups;
+  private final Catalog catalog;
+  private final BackupWriter slow;
+  private final Manifest ofHour2;
+  private final Manifest ofHour4;
+  private final Manifest ofHour5;
+
+  OverlappingChainsTest(@TempDir Path directory) throws IOException {
+    backups = new WrittenBackups(directory);
+    catalog = new Catalog(backups.target);
+    ofHour2 = backups.increment(backups.full(1), 2);
+    slow = withPiece(BackupWriter.full(backups.target, STORE, backups.random));
+    slow.overlapAfter(ofHour2);
+    ofHour4 = during(slow, ofHour2, 4);
+    ofHour5 = during(slow, ofHour4, 5);
+  }
+
+  private Manifest during(BackupWriter other, Manifest parent, int hours) throws IOException {
+    BackupWriter writer = BackupWriter.increment(backups.target, parent, backups.random);
+    writer.takeDuring(other.attemptName());
+    writer.add(state("a", 1));
+    return writer.complete(at(hours));
+  }
+
+  private Manifest before(int hours) throws IOException {
+    return BackupChoice.lastBefore(Instant.ofEpochMilli(at(hours).getMillis()))
+        .in(catalog, Optional.empty());
+  }
+
+  @Test
+  void the_latest_moment_is_chosen_wherever_the_change_of_chains_is_interrupted()
+      throws IOException {
+    assertThat(List.of(before(3), before(5), before(99)))
+        .containsExactly(ofHour2, ofHour4, ofHour5);
+
+    Manifest full = slow.complete(at(3));
+    assertThat(List.of(before(3), before(4), before(5), before(99)))
+        .containsExactly(ofHour2, full, ofHour4, ofHour5);
+
+    BackupWriter first = withPiece(BackupWriter.increment(backups.target, full, backups.random));
+    first.overlapAfter(ofHour5);
+    Manifest ofHour7 = during(first, ofHour5, 7);
+    assertThat(List.of(before(4), before(5), before(99))).containsExactly(full, ofHour4, ofHour7);
+
+    Manifest ofHour6 = first.complete(at(6));
+    assertThat(List.of(before(6), before(7), before(99)))
+        .containsExactly(ofHour5, ofHour6, ofHour7);
+
+    Manifest ofSlowClock = backups.increment(ofHour6, 1);
+    assertThat(before(99)).isEqualTo(ofSlowClock);
+  }
+
+  @Test
+  void a_backup_without_a_manifest_that_may_be_later_is_not_passed_over() throws IOException {
+    Manifest first = backups.increment(slow.complete(at(3)), 6);
+    Files.delete(backups.manifest(first));
+    assertThatThrownBy(() -> before(99))
+        .hasMessageContainingAll(id(first), "--backup " + id(ofHour5));
+
+    Files.delete(backups.piece(first));
+    Files.delete(backups.manifest(ofHour5));
+    assertThatThrownBy(() -> before(99))
+        .hasMessageContainingAll(id(ofHour5), "--backup " + id(ofHour4));
+
+    Files.delete(backups.manifest(ofHour4));
+    assertThatThrownBy(() -> before(99))
+        .hasMessageContainingAll(id(ofHour5), "--backup " + STORE + "-2.0");
+  }
+
+  @Test
+  void the_old_chain_is_kept_while_it_has_the_latest_moment() throws IOException {
+    Manifest full = slow.complete(at(3));
+    long muchLater = at(99).getMillis();
+    assertThat(Retention.apply(backups.target, STORE, Duration.ofHours(1), muchLater)).isEmpty();
+
+    backups.increment(full, 6);
+    assertThat(Retention.apply(backups.target, STORE, Duration.ofHours(1), muchLater)).hasSize(1);
+    assertThat(before(5)).isEqualTo(full);
+  }
+
+  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  @Test
+  void the_manifests_and_the_report_to_the_ring_have_the_bytes_of_level_4() throws IOException {
+    EndBackup report =
+        EndBackup.newBuilder()
+            .setGood(GoodBackup.newBuilder().setMillis(2))
+            .setGoesOn(true)
+            .build();
+    List<String> lines =
+        List.of(
+            "increment " + HexFormat.of().formatHex(Envelope.wrap(ofHour4)),
+            "full " + HexFormat.of().formatHex(Envelope.wrap(slow.complete(at(3)))),
+            "EndBackup " + HexFormat.of().formatHex(report.toByteArray()));
+    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(GOLDEN)) {
+      Files.write(GOLDEN, lines);
+    }
+    assertThat(lines).isEqualTo(Files.readAllLines(GOLDEN));
+  }
+}
