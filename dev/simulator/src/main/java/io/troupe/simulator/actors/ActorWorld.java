@@ -181,7 +181,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   /** Runs with further writers, and with operators who take backups all the time. */
   final SimulationResult runWithBackups() {
-    backups = new BackupOperator(this, new Seed(setup.recipe().seed()));
+    backups = new BackupOperator(this, new Seed(setup.recipe().seed()), setup.settings());
     return run();
   }
 

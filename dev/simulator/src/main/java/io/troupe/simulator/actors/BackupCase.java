@@ -6,5 +6,7 @@ public enum BackupCase {
   INCREMENT_CHECKED,
   BACKUP_REFUSED,
   BACKUP_ENDED_WITH_ITS_NODE,
-  WRITTEN_DURING_BACKUP
+  WRITTEN_DURING_BACKUP,
+  /** Only in runs with a schedule. */
+  CHAINS_OVERLAPPED
 }

@@ -1,5 +1,7 @@
 package io.troupe.simulator.actors;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.ShardingAdmin;
@@ -16,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
@@ -40,6 +43,7 @@ final class BackupOperator {
   private final List<OrderedWriter> writers = new ArrayList<>();
   private final int[] bursts = new int[WRITERS];
   private final List<URI> targets;
+  private final Optional<URI> scheduled;
 
   /** The moment at which each backup was asked for, by its target and id, if it was done. */
   private final Map<String, Long> began = new HashMap<>();
@@ -47,9 +51,19 @@ final class BackupOperator {
   private boolean isWriting;
 
   BackupOperator(ActorWorld<?> world, Seed seed) {
+    this(world, seed, ConfigFactory.empty());
+  }
+
+  /** If the nodes' settings have a schedule, its target is one of the two. */
+  BackupOperator(ActorWorld<?> world, Seed seed, Config settings) {
+    this.scheduled =
+        Optional.of("troupe.sharding.backup.target")
+            .filter(settings::hasPath)
+            .map(key -> URI.create(settings.getString(key)));
     this.world = world;
     this.random = seed.stream("backups");
-    this.targets = List.of(world.path("often").toUri(), world.path("seldom").toUri());
+    this.targets =
+        List.of(scheduled.orElse(world.path("often").toUri()), world.path("seldom").toUri());
     IntStream.range(0, WRITERS)
         .forEach(
             number ->
@@ -66,6 +80,7 @@ final class BackupOperator {
     isWriting = true;
     writers.forEach(this::keepWriting);
     keepAsking();
+    scheduled.ifPresent(target -> new ScheduleWatcher(world, target).watch());
   }
 
   private void keepWriting(OrderedWriter writer) {

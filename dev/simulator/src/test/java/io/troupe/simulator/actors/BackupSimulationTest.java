@@ -2,9 +2,11 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.group.SimulationResult;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -12,6 +14,7 @@ import java.util.function.Function;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Backups under the faults of the other simulations of the store. {@code -Dsimulation.seeds=..}
@@ -32,7 +35,10 @@ class BackupSimulationTest {
   @Test
   @Tag("soak")
   void so_it_is_under_short_faults_while_shards_move() {
-    runLong(1_000, EnumSet.allOf(BackupCase.class), BackupSimulationTest::underShortFaults);
+    runLong(
+        1_000,
+        EnumSet.complementOf(EnumSet.of(BackupCase.CHAINS_OVERLAPPED)),
+        BackupSimulationTest::underShortFaults);
   }
 
   @Test
@@ -41,8 +47,43 @@ class BackupSimulationTest {
     // Few outages are crashes, and those seldom meet a backup.
     runLong(
         100,
-        EnumSet.complementOf(EnumSet.of(BackupCase.BACKUP_ENDED_WITH_ITS_NODE)),
+        EnumSet.complementOf(
+            EnumSet.of(BackupCase.BACKUP_ENDED_WITH_ITS_NODE, BackupCase.CHAINS_OVERLAPPED)),
         recipe -> StoreSimulation.runWithBackups(StoreScenario.draw(recipe)));
+  }
+
+  @Test
+  @Tag("ci")
+  void so_it_is_while_chains_overlap(@TempDir Path directory) {
+    Coverage coverage = run(1, 2, recipe -> withSchedule(recipe, directory));
+
+    assertThat(coverage.of(BackupCase.CHAINS_OVERLAPPED.name())).isPositive();
+  }
+
+  @Test
+  @Tag("soak")
+  void so_it_is_in_many_runs_with_overlapping_chains(@TempDir Path directory) {
+    runLong(300, EnumSet.allOf(BackupCase.class), recipe -> withSchedule(recipe, directory));
+  }
+
+  private static SimulationResult withSchedule(Recipe recipe, Path directory) {
+    ActorScenario drawn = EntityScenario.draw(recipe);
+    String schedule =
+        """
+        troupe.sharding.backup {
+          target = "%s", interval = 1s, full-interval = 4s, max-rate = 64 KiB
+        }
+        """
+            .formatted(directory.resolve("seed-" + recipe.seed()).toUri());
+    return EntitySimulation.runWithBackups(
+        new ActorScenario(
+            recipe,
+            drawn.nodes(),
+            drawn.moves(),
+            drawn.horizonNanos(),
+            drawn.operationIntervalNanos(),
+            ConfigFactory.parseString(schedule).withFallback(drawn.settings()),
+            drawn.plan()));
   }
 
   private static SimulationResult underShortFaults(Recipe recipe) {

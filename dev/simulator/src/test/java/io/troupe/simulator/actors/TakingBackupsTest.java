@@ -9,6 +9,10 @@ import io.troupe.sharding.Backups;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.data.backup.BackupModule;
+import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.data.backup.format.Manifests;
+import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
@@ -16,6 +20,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.simulator.Loss;
 import java.io.File;
 import java.io.IOException;
@@ -25,7 +30,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -180,6 +187,147 @@ class TakingBackupsTest {
 
           assertThat(List.of(hasChain(1), hasChain(2))).containsExactly(false, true);
         });
+  }
+
+  @Test
+  @Tag("ci")
+  void the_newest_moment_is_never_older_than_20_s_while_a_full_backup_takes_two_minutes() {
+    run(
+        3,
+        SLOW + schedule("interval = 10s, full-interval = 300s"),
+        () -> {
+          put(0, "id", 1);
+          world.await("no chain begins", () -> hasChain(1));
+          Duration oldest = Duration.ZERO;
+          long fullTookMillis = 0;
+          // The writes go on, so the new chain's first increment takes a minute too.
+          for (int second = 0; second < 520; second++) {
+            put(0, "id" + second, 28_000);
+            world.pass(Duration.ofSeconds(1));
+            oldest = Collections.max(List.of(oldest, ageOfNewest(), reportedAge(second % 3)));
+            if (fullTookMillis == 0 && second > 400 && hasChain(2)) {
+              fullTookMillis = nowMillis() - lastFull().time().toEpochMilli();
+            }
+          }
+
+          System.out.println("full backup: " + fullTookMillis + " ms; oldest moment: " + oldest);
+          assertThat(fullTookMillis).isGreaterThan(120_000);
+          assertThat(oldest).isLessThan(Duration.ofSeconds(20));
+          assertThat(newest().chain()).endsWith("-2");
+          BackupContent content = contentOf(newest());
+          assertThat(IntStream.range(0, 500)).allMatch(id -> content.revision("id" + id) == 1);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"target", "elsewhere"})
+  @Tag("ci")
+  void increments_go_on_during_a_full_backup_of_the_operator_and_leave_a_scrub_its_turn(
+      String name) {
+    run(
+        3,
+        SLOW + schedule("interval = 2s"),
+        () -> {
+          idsIn(0, 12).forEach(id -> put(0, id, 60_000));
+          world.pass(Duration.ofSeconds(15));
+          world.await("a backup runs", () -> reportedAge(0).toMillis() / 500 == 1);
+          URI withSlash = URI.create(directory.toUri() + name + "/");
+          CompletableFuture<AdminResult<Backup>> full =
+              ShardingAdmin.get(world.life(1).system())
+                  .backup(withSlash, true, progress -> {})
+                  .toCompletableFuture();
+
+          for (int second = 0; second < 8; second++) {
+            put(0, "meanwhile", 1);
+            world.pass(Duration.ofSeconds(1));
+            assertThat(List.of(ageOfNewest(), reportedAge(2))).allMatch(age -> age.toSeconds() < 3);
+          }
+          world.await("a cut is always open", () -> openCuts(1) == 0);
+          assertThat(listed()).noneMatch(backup -> backup.id().endsWith("-2.1"));
+
+          assertThat(done(full).isFull()).isTrue();
+          assertThat(ageOfNewest()).isLessThan(Duration.ofSeconds(3));
+          assertThat(newest().chain()).endsWith(name.equals("target") ? "-2" : "-1");
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void the_schedule_takes_a_new_key_without_a_restart_and_writes_nothing_with_a_wrong_one()
+      throws IOException {
+    Path keys = directory.resolve("keys.json");
+    Path rotated = directory.resolve("rotated.json");
+    Path wrong = directory.resolve("wrong.json");
+    Backups.createKeyFile(keys);
+    Backups.createKeyFile(wrong);
+    long newKey = Backups.rotateKey(Files.copy(keys, rotated));
+    Path kept = Files.copy(rotated, directory.resolve("kept.json"));
+    run(
+        3,
+        schedule("interval = 1s, key-file = \"" + keys + "\""),
+        () -> {
+          for (Path next : List.of(rotated, wrong)) {
+            put(0, "id", 1);
+            world.pass(Duration.ofSeconds(3));
+            assertThat(problems(0)).isEmpty();
+            assertThat(next.toFile().renameTo(keys.toFile())).isTrue();
+          }
+          world.pass(Duration.ofSeconds(5));
+          assertThat(problems(0)).singleElement().asString().contains("key " + newKey);
+        });
+
+    assertThat(Backups.verify(target(), kept, progress -> {})).isEmpty();
+    assertThat(Backups.list(target(), kept, why -> {})).filteredOn(Backup::isFull).hasSize(1);
+  }
+
+  @Test
+  @Tag("ci")
+  void with_a_key_nothing_is_written_while_a_node_of_an_earlier_release_may_run()
+      throws IOException {
+    Path keys = directory.resolve("keys.json");
+    Backups.createKeyFile(keys);
+    run(
+        3,
+        "troupe.compatibility.max-level = 3\n"
+            + schedule("interval = 1s, key-file = \"" + keys + "\""),
+        () -> {
+          put(0, "id", 1);
+          world.pass(Duration.ofSeconds(10));
+          assertThat(problems(1))
+              .singleElement()
+              .asString()
+              .contains("encrypted backups need compatibility level 4");
+          assertThat(Path.of(target())).doesNotExist();
+        });
+  }
+
+  private String schedule(String settings) {
+    return "troupe.sharding.backup { target = \"%s\", %s }".formatted(target(), settings);
+  }
+
+  private long nowMillis() {
+    return world.timeOfDayMillis(world.nodes().get(0));
+  }
+
+  private Duration reportedAge(int node) {
+    return BackupModule.backupsOf(world.life(node).system()).ageOfLastGood().orElseThrow();
+  }
+
+  private Duration ageOfNewest() {
+    return Duration.ofMillis(nowMillis() - newest().time().toEpochMilli());
+  }
+
+  private Backup lastFull() {
+    return listed().stream().filter(Backup::isFull).reduce((earlier, later) -> later).orElseThrow();
+  }
+
+  /** Returns the backup that a restore would choose. */
+  private Backup newest() {
+    try (BackupTarget opened = Targets.open(target())) {
+      return Manifests.describe(BackupChoice.newest().in(new Catalog(opened), Optional.empty()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private boolean hasChain(int chain) {
