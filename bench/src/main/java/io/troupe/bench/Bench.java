@@ -2,6 +2,7 @@ package io.troupe.bench;
 
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.entity.BackupBenchmark;
+import io.troupe.bench.entity.BackupChainBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
 import io.troupe.bench.entity.OverloadBenchmark;
 import io.troupe.bench.entity.QueriesBenchmark;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Command;
       QueriesBenchmark.class,
       StartBenchmark.class,
       BackupBenchmark.class,
+      BackupChainBenchmark.class,
       MoveBenchmark.class
     })
 final class Bench {

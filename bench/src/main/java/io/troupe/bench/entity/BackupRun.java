@@ -165,28 +165,34 @@ final class BackupRun {
     long now = System.currentTimeMillis();
     try (BackupTarget opened = Targets.open(target.toUri())) {
       BackupWriter writer = BackupWriter.full(opened, now, random);
-      byte[] payload = new byte[EVENT_BYTES];
+
       long passed = 0;
       for (String id : shuffledIds()) {
         passed += MICROS_BETWEEN_EVENTS;
-        random.nextBytes(payload);
-        Serialized.Builder counted =
-            Serialized.newBuilder()
-                .setSerializerId(TallySerializer.IDENTIFIER)
-                .setManifest(Tally.Counted.class.getSimpleName())
-                .setPayload(ByteString.copyFrom(payload));
-        EventRecord.Builder event =
-            EventRecord.newBuilder()
-                .setEvent(Event.newBuilder().setSequenceNr(1).setTimestamp(now).setEvent(counted))
-                .setWriter(new UUID(random.nextLong(), random.nextLong()).toString())
-                .setOffset(passed);
-        History.Builder history =
-            History.newBuilder().setPersistenceId(id).setHighest(1).addEvents(event);
-        writer.add(BackupRecord.newBuilder().setHistory(history).build());
+        writer.add(history(id, passed, now, random));
       }
       writer.complete(
           Moment.newBuilder().setMillis(now).setShards(1).setPassedOffset(passed).build());
     }
+  }
+
+  /** Returns the record of an entity with one event. */
+  static BackupRecord history(String id, long offset, long now, SplittableRandom random) {
+    byte[] payload = new byte[EVENT_BYTES];
+    random.nextBytes(payload);
+    Serialized.Builder counted =
+        Serialized.newBuilder()
+            .setSerializerId(TallySerializer.IDENTIFIER)
+            .setManifest(Tally.Counted.class.getSimpleName())
+            .setPayload(ByteString.copyFrom(payload));
+    EventRecord.Builder event =
+        EventRecord.newBuilder()
+            .setEvent(Event.newBuilder().setSequenceNr(1).setTimestamp(now).setEvent(counted))
+            .setWriter(new UUID(random.nextLong(), random.nextLong()).toString())
+            .setOffset(offset);
+    return BackupRecord.newBuilder()
+        .setHistory(History.newBuilder().setPersistenceId(id).setHighest(1).addEvents(event))
+        .build();
   }
 
   /** Returns all persistence ids, shuffled within each few shards. */
