@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -117,6 +118,7 @@ class DashboardEntityTest {
     browser.await("#found", "Event 3.*Event 2.*Event 1");
 
     assertThat(browser.text(".place strong")).isEqualTo(MARKUP + "|" + MARKUP);
+    assertThat(browser.text(".record .class").lines()).hasSize(13).containsOnly("java.lang.String");
     assertThat(browser.text(".record .tag").lines()).hasSize(12).containsOnly(MARKUP);
     assertThat(browser.text(".record pre").lines()).hasSize(13).allMatch(it -> it.contains("<img"));
     assertThat(browser.count("main img")).isZero();
@@ -196,6 +198,83 @@ class DashboardEntityTest {
     assertThat(browser.text(".record pre").lines()).hasSize(12).containsOnly(MARKUP);
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("view");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  /** Ends after its first command, and cannot replay the event that it has stored. */
+  private static final class Broken extends EventSourcedBehavior<String, String, String> {
+    private boolean hasCommand;
+
+    private Broken(String id) {
+      super(
+          PersistenceId.of("Broken", id),
+          SupervisorStrategy.restartWithBackoff(Duration.ofHours(1), Duration.ofHours(1), 0));
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<String, String, String> commandHandler() {
+      return (state, command) -> {
+        hasCommand = true;
+        return Effect().persist(command).thenStop();
+      };
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return (state, event) -> {
+        if (!hasCommand) {
+          throw new IllegalStateException(event);
+        }
+        return event;
+      };
+    }
+  }
+
+  @Test
+  void the_page_lists_failing_and_busy_entities_and_shows_their_ids_and_causes_as_text()
+      throws IOException {
+    EntityTypeKey<String> broken = EntityTypeKey.create(String.class, "Broken");
+    EntityTypeKey<String> item = EntityTypeKey.create(String.class, "Item");
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    sharding.init(Entity.of(broken, it -> new Broken(it.getEntityId())));
+    sharding.init(Entity.of(item, it -> Behaviors.ignore()));
+    Runnable load =
+        () -> {
+          List.of(MARKUP, "anna", "long".repeat(30))
+              .forEach(id -> sharding.entityRefFor(broken, id).tell(id));
+          IntStream.range(0, 30)
+              .forEach(i -> sharding.entityRefFor(item, i < 20 ? "hat" : "mask").tell(""));
+        };
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            Duration.ZERO, Duration.ofMillis(200), load, system.executionContext());
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+
+    browser.await("#problems", "3 of type Broken");
+    assertThat(browser.text("body")).doesNotContain("anna");
+    enterToken();
+    browser.click("#list-failing");
+    browser.await("#failing-list", "3 cannot recover.*annaBrokenat event 1, on");
+    browser.click("#list-busiest");
+    browser.await("#busiest-list", "EntitieshatItem.*maskItem.*ShardsShard");
+    browser.click("#failing-list .link");
+    browser.await("#found", "Broken.*Event 1.*java.lang.String");
+
+    assertThat(browser.text("#failing-list .link").lines()).contains(MARKUP);
+    assertThat(browser.text("#failing-list pre")).contains("IllegalStateException: " + MARKUP);
+    assertThat(browser.text("#busiest-list .link").lines()).contains(MARKUP);
+    assertThat(browser.count("main img")).isZero();
+    browser.checkLayouts("reports");
+    enterToken("w-" + TOKEN, "wanda may watch");
+    assertThat(browser.count(".report .link")).isZero();
+    assertThat(browser.text(".report")).isEmpty();
     assertThat(browser.errors()).isEmpty();
   }
 

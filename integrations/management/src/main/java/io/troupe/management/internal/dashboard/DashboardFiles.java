@@ -29,6 +29,7 @@ final class DashboardFiles {
           "health.js",
           "jobs.js",
           "projections.js",
+          "reports.js",
           "requests.js",
           "ring.js",
           "stream.js");

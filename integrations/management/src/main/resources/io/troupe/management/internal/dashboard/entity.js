@@ -18,6 +18,7 @@ function record(title, timestamp, payload, tags = []) {
   return el('li', 'record',
     el('p', '', el('strong', '', title), ...tags.map(tag => el('span', 'tag', tag)),
       el('span', 'note', timestamp ? localTime(timestamp) : '')),
+    el('p', 'note facts-of class', payload.type ?? payload.manifest ?? ''),
     el('pre', payload.text === null ? 'bad' : '', text));
 }
 
@@ -75,7 +76,7 @@ function presentState(which, place) {
 
 async function describe(which) {
   const place = await ask('entity', which);
-  const [present, {snapshots}, state, waiting] = await Promise.all([presentState(which, place),
+  const [present, {snapshots}, state, waiting] = await Promise.all([which.type ? presentState(which, place) : [],
     ask('entity/snapshots', {...which, limit: 1}), ask('entity/state', which, {mayLack: true}), ask('entity/deliveries', {...which, limit: MAX_DELIVERIES})]);
   const list = el('ol', 'records',
     ...present,
@@ -134,6 +135,14 @@ async function show(answer) {
   found.replaceChildren(el('p', 'note', 'Asking …'));
   const shown = await answer.catch(failure => [failed(failure)]);
   if (look === lastLook) found.replaceChildren(...shown);
+}
+
+/** Shows an entity that another part of the page names. */
+export function lookInto(type, id, persistenceId) {
+  byId('entity-type').value = type;
+  byId('entity-id').value = id;
+  byId('entity').scrollIntoView();
+  show(describe(persistenceId && persistenceId !== `${type}|${id}` ? {'persistence-id': persistenceId} : {type, id}));
 }
 
 byId('look').addEventListener('submit', event => {

@@ -8,6 +8,7 @@ import {showHealth, showVerdict} from './health.js';
 import {showJobs} from './jobs.js';
 import {refreshProjections} from './projections.js';
 import {refreshRole} from './requests.js';
+import './reports.js';
 import {showRing} from './ring.js';
 import {follow} from './stream.js';
 
