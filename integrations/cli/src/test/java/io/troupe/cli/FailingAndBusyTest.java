@@ -170,6 +170,12 @@ class FailingAndBusyTest {
       assertThat(Ran.at(at, "top").failed(1)).contains("node-2");
       assertThat(Ran.at(at, "top", "--seconds", "0").failed(2)).contains("--seconds");
       assertThat(Ran.at(at, "entities").failed(2)).contains("TYPE");
+      assertThat(Ran.at(at, "entities", "--limit", "5", "--failing", "Cart").failed(1))
+          .contains("node-2");
+      assertThat(server.requests())
+          .contains(
+              "GET /troupe/entities/failing?type=&limit=100",
+              "GET /troupe/entities/failing?type=Cart&limit=5");
       assertThat(Ran.at(at, "entities", "--failing", "--write-ids", "ids").failed(2))
           .contains("TYPE");
     }

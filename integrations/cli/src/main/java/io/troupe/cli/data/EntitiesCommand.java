@@ -8,11 +8,16 @@ import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Stack;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
@@ -20,6 +25,7 @@ import picocli.CommandLine.Spec;
 /** {@code troupe entities}. */
 @Command(
     name = "entities",
+    preprocessor = EntitiesCommand.AllTypes.class,
     mixinStandardHelpOptions = true,
     description = {
       "List the ids of the entities of a type that have events or a durable state, in order.",
@@ -33,7 +39,6 @@ public final class EntitiesCommand implements Callable<Integer> {
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Parameters(
-      arity = "0..1",
       paramLabel = "TYPE",
       description = "The name of the entity type. Optional with --failing.")
   private String type = "";
@@ -62,14 +67,31 @@ public final class EntitiesCommand implements Callable<Integer> {
       description = "With TYPE and --failing: write up to 10,000 ids to a new file, for a mend.")
   private @Nullable Path idFile;
 
+  /** Gives {@code --failing} the empty TYPE, which stands for all types, if it has none. */
+  static final class AllTypes implements IParameterPreprocessor {
+    @Override
+    @SuppressWarnings("JdkObsolete") // the stack is picocli's
+    public boolean preprocess(
+        Stack<String> words, CommandSpec command, ArgSpec none, Map<String, Object> info) {
+      int next = words.size() - 1;
+      while (next >= 0 && words.get(next).startsWith("-")) {
+        OptionSpec option = command.optionsMap().get(words.get(next));
+        next -= option == null ? 1 : 1 + option.arity().min();
+      }
+      if (next < 0 && words.contains("--failing")) {
+        words.push("");
+      }
+      return false;
+    }
+  }
+
   @Override
   public Integer call() throws CommandFailure {
     if (idFile != null && (!isFailing || type.isEmpty())) {
       throw CommandFailure.usage("--write-ids needs a TYPE and --failing");
     } else if (isFailing) {
       listFailing();
-    } else if (type.isEmpty()) {
-      throw CommandFailure.usage("name the TYPE of the entities, or add --failing");
+
     } else {
       listAll();
     }

@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorContext;
 import org.apache.pekko.actor.ActorPath;
@@ -22,6 +24,7 @@ import scala.runtime.BoxedUnit;
 public final class LoggedRecoveries {
 
   private static final int MAX_FRAMES = 64;
+  private static final String HANDLER = "onRecoveryFailure";
 
   private final ActorCell host;
   private final BiConsumer<ActorPath, FailedRecovery> listener;
@@ -60,13 +63,17 @@ public final class LoggedRecoveries {
     host.system().eventStream().subscribe(subscriber, Logging.Error.class);
   }
 
+  /** Throws if this version of Pekko does not fit. */
+  static void check() {
+    PekkoFeature.expect(
+        Stream.of(Eventsourced.class.getMethods()).anyMatch(it -> it.getName().equals(HANDLER)),
+        "a persistent actor has no method " + HANDLER);
+  }
+
   private static boolean isInFailure() {
     return StackWalker.getInstance()
         .walk(
-            frames ->
-                frames
-                    .limit(MAX_FRAMES)
-                    .anyMatch(it -> it.getMethodName().equals("onRecoveryFailure")));
+            frames -> frames.limit(MAX_FRAMES).anyMatch(it -> it.getMethodName().equals(HANDLER)));
   }
 
   private void report(ActorCell cell, Logging.Error error) {

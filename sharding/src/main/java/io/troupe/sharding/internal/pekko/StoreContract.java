@@ -25,6 +25,7 @@ public enum StoreContract {
           + " FailedRecovery LoggedRecoveries RecoveryListener RecoveryWatch",
       system -> {
         PekkoRegions.check();
+        LoggedRecoveries.check();
         StoreMessages.check(Artifact.PERSISTENCE_TYPED.isPresent);
       }),
   DOWNING(
