@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
  *         .withStateStore("jdbc-durable-state-store");
  * }</pre>
  *
- * <p>The tables of {@code pekko-persistence-jdbc} say which persistence ids and tags there are.
- * Other plugins are asked through their queries, and need {@link #withTags}.
+ * <p>The tables of {@code pekko-persistence-jdbc} and {@code pekko-persistence-r2dbc} say which
+ * persistence ids and tags there are. Other plugins are asked through their queries, and need
+ * {@link #withTags}.
  */
 public final class CopySource {
   private static final CopySource EMPTY =
@@ -31,8 +32,11 @@ public final class CopySource {
           null,
           null,
           List.of(),
+          new Choice(Set.of(), Set.of()),
           /* isOnlyChanges= */ false,
           /* leavesUnlistedIds= */ false);
+
+  private record Choice(Set<String> types, Set<String> splitTags) {}
 
   private final @Nullable String journal;
   private final @Nullable String snapshotStore;
@@ -40,6 +44,7 @@ public final class CopySource {
   private final @Nullable String readJournal;
   private final @Nullable Set<String> tags;
   private final List<String> ids;
+  private final Choice choice;
   private final boolean isOnlyChanges;
   private final boolean leavesUnlistedIds;
 
@@ -50,6 +55,7 @@ public final class CopySource {
       @Nullable String readJournal,
       @Nullable Set<String> tags,
       List<String> ids,
+      Choice choice,
       boolean isOnlyChanges,
       boolean leavesUnlistedIds) {
     this.journal = journal;
@@ -58,6 +64,7 @@ public final class CopySource {
     this.readJournal = readJournal;
     this.tags = tags;
     this.ids = ids;
+    this.choice = choice;
     this.isOnlyChanges = isOnlyChanges;
     this.leavesUnlistedIds = leavesUnlistedIds;
   }
@@ -76,6 +83,7 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
+        choice,
         isOnlyChanges,
         leavesUnlistedIds);
   }
@@ -89,6 +97,7 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
+        choice,
         isOnlyChanges,
         leavesUnlistedIds);
   }
@@ -102,6 +111,7 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
+        choice,
         isOnlyChanges,
         leavesUnlistedIds);
   }
@@ -119,6 +129,7 @@ public final class CopySource {
         Objects.requireNonNull(pluginId),
         tags,
         ids,
+        choice,
         isOnlyChanges,
         leavesUnlistedIds);
   }
@@ -135,6 +146,7 @@ public final class CopySource {
         readJournal,
         Set.copyOf(all),
         ids,
+        choice,
         isOnlyChanges,
         leavesUnlistedIds);
   }
@@ -151,6 +163,48 @@ public final class CopySource {
         readJournal,
         tags,
         List.copyOf(persistenceIds),
+        choice,
+        isOnlyChanges,
+        leavesUnlistedIds);
+  }
+
+  /**
+   * Copies only these entity types, and neither compares nor changes the others, so their entities
+   * may run meanwhile. The type of a persistence id is what stands before its first {@code |}; an
+   * id without that character has the empty type. Such a copy is refused below compatibility level
+   * 4.
+   *
+   * <p>A query by tag reads one store. So the copy is also refused if a chosen type has a tag in
+   * common with another type, unless {@link #withSplitTags} names that tag.
+   *
+   * @throws IllegalArgumentException if there is no type, or if one has a {@code |}
+   */
+  public CopySource withTypes(Collection<String> types) {
+    if (types.isEmpty() || types.stream().anyMatch(type -> type.contains("|"))) {
+      throw new IllegalArgumentException(
+          "name one or more types, each as it stands before the | of its persistence ids");
+    }
+    return with(new Choice(Set.copyOf(types), splitTags()));
+  }
+
+  /**
+   * Lets a copy of {@linkplain #withTypes some types} leave these tags in both stores. The copy
+   * notes no offset for such a tag, and its projections in the destination get the copied events as
+   * new ones.
+   */
+  public CopySource withSplitTags(Collection<String> splitTags) {
+    return with(new Choice(types(), Set.copyOf(splitTags)));
+  }
+
+  private CopySource with(Choice next) {
+    return new CopySource(
+        journal,
+        snapshotStore,
+        stateStore,
+        readJournal,
+        tags,
+        ids,
+        next,
         isOnlyChanges,
         leavesUnlistedIds);
   }
@@ -168,6 +222,7 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
+        choice,
         /* isOnlyChanges= */ true,
         leavesUnlistedIds);
   }
@@ -184,6 +239,7 @@ public final class CopySource {
         readJournal,
         tags,
         ids,
+        choice,
         isOnlyChanges,
         /* leavesUnlistedIds= */ true);
   }
@@ -210,6 +266,15 @@ public final class CopySource {
 
   public List<String> ids() {
     return ids;
+  }
+
+  /** Returns the chosen entity types; empty if all are copied. */
+  public Set<String> types() {
+    return choice.types();
+  }
+
+  public Set<String> splitTags() {
+    return choice.splitTags();
   }
 
   public boolean isOnlyChanges() {

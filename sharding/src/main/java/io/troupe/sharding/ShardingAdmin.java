@@ -29,6 +29,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
 import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.TimestampOffset;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 
@@ -327,6 +328,9 @@ public final class ShardingAdmin implements Extension {
    * newest snapshots, durable states and remembered entities. The application may run on those
    * plugins meanwhile, and must stop for the last call. Its entities must not run here before then.
    *
+   * <p>From the tables of the plugins for JDBC and R2DBC it copies the stored bytes, and needs no
+   * class of the application. Otherwise {@link Copied#warnings} says what was serialized again.
+   *
    * <p>All ids are read and compared before anything is written. An id that does not fit is listed
    * in {@link Copied#refused}, and the others are copied. A repeated call copies what is new, and
    * deletes the events, snapshots and states that the source has deleted. It never deletes what an
@@ -356,6 +360,21 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<SortedMap<String, Offset>> offsetsOfCopy(String journal) {
     return data.offsetsOfCopy(Objects.requireNonNull(journal));
+  }
+
+  /**
+   * Returns the offset of this store from which a projection by slices goes on after a copy from
+   * the tables of {@code pekko-persistence-r2dbc}. The stage fails with an {@code
+   * IllegalArgumentException} if the projection had not caught up, or if no such copy has brought
+   * events of the type.
+   *
+   * @param minSlice inclusive, as {@code maxSlice} is
+   * @param reached the projection's last offset in the other journal
+   */
+  public CompletionStage<Offset> offsetAfterCopy(
+      String entityType, int minSlice, int maxSlice, TimestampOffset reached) {
+    return data.offsetAfterCopy(
+        Objects.requireNonNull(entityType), minSlice, maxSlice, Objects.requireNonNull(reached));
   }
 
   /**
@@ -392,7 +411,23 @@ public final class ShardingAdmin implements Extension {
       Optional<String> stateStore,
       boolean leaveSendsAndTimers,
       Consumer<Progress> progress) {
-    return data.copyTo(journal, snapshotStore, stateStore, leaveSendsAndTimers, progress);
+    CopySource plugins = CopySource.empty();
+    plugins = journal.map(plugins::withJournal).orElse(plugins);
+    plugins = snapshotStore.map(plugins::withSnapshotStore).orElse(plugins);
+    plugins = stateStore.map(plugins::withStateStore).orElse(plugins);
+    return copyTo(plugins, leaveSendsAndTimers, progress);
+  }
+
+  /**
+   * {@linkplain #copyTo(Optional, Optional, Optional, boolean, Consumer) Copies} the store, or
+   * {@linkplain CopySource#withTypes some entity types}, back into the plugins of a source. Only
+   * the timers of those types count as waiting, and the sends from or to them.
+   *
+   * @param plugins its ids and tags and {@link CopySource#onlyChanges} have no effect
+   */
+  public CompletionStage<AdminResult<Copied>> copyTo(
+      CopySource plugins, boolean leaveSendsAndTimers, Consumer<Progress> progress) {
+    return data.copyTo(Objects.requireNonNull(plugins), leaveSendsAndTimers, progress);
   }
 
   /**

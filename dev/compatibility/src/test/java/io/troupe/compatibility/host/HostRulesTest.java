@@ -65,8 +65,10 @@ class HostRulesTest {
             "Clients java.xml",
             "CommitEvent jdk.jfr",
             "CommonNames java.naming",
-            "JdbcIndex java.sql",
-            "JdbcTables java.sql");
+            "Database java.sql",
+            "JdbcTables java.sql",
+            "R2dbcTables java.sql",
+            "Transaction java.sql");
   }
 
   @Test
@@ -170,6 +172,7 @@ class HostRulesTest {
             // These refuse their feature when it starts, with the very objects that it uses.
             "Feeds",
             "JdbcTables",
+            "R2dbcTables",
             "SerializationCheck",
             // These look at classes of the application, of its agent or of Troupe.
             "Classes",

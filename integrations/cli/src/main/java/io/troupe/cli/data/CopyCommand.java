@@ -24,7 +24,7 @@ import picocli.CommandLine.Spec;
     name = "copy",
     mixinStandardHelpOptions = true,
     description = {
-      "Copy all data from or into other persistence plugins, such as a database's.",
+      "Copy data from or into other persistence plugins, such as a database's.",
       "",
       "With --from the plugins are read, and without it they are written. They must be configured"
           + " on the node that is asked. A copy that broke off goes on when this is repeated."
@@ -75,6 +75,22 @@ public final class CopyCommand implements Callable<Integer> {
       paramLabel = "PLUGIN",
       description = "Copy durable states to this plugin; with --from, from it.")
   private @Nullable String stateStore;
+
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      description =
+          "Copy only this entity type: what stands before the | of its persistence ids. Repeat it"
+              + " for each.")
+  private List<String> types = new ArrayList<>();
+
+  @Option(
+      names = "--split-tag",
+      paramLabel = "TAG",
+      description =
+          "With --type: copy although other types have this tag too. Its projections get the copied"
+              + " events as new ones. Repeat it for each.")
+  private List<String> splitTags = new ArrayList<>();
 
   @Option(
       names = "--leave-sends-and-timers",
@@ -140,6 +156,7 @@ public final class CopyCommand implements Callable<Integer> {
       throw CommandFailure.usage(
           "name a plugin: --from, --journal, --snapshot-store or --state-store");
     }
+    addTypes(body);
     if (leaveSendsAndTimers) {
       body.put("leaveSendsAndTimers", true);
     }
@@ -155,6 +172,7 @@ public final class CopyCommand implements Callable<Integer> {
       throw CommandFailure.usage("give either --no-tags or --tag");
     }
     Map<String, Object> body = plugins(source.equals(NO_JOURNAL) ? null : source);
+    addTypes(body);
     if (readJournal != null) {
       body.put("readJournal", readJournal);
     }
@@ -175,6 +193,20 @@ public final class CopyCommand implements Callable<Integer> {
       rounds.follow(isOnlyChanges);
     } else {
       rounds.once(isOnlyChanges);
+    }
+  }
+
+  private void addTypes(Map<String, Object> body) throws CommandFailure {
+    for (String type : types) {
+      if (Arguments.decoded(type).contains("|")) {
+        throw CommandFailure.usage("a --type has a |: give only what stands before it");
+      }
+    }
+    if (types.isEmpty()) {
+      refuse(List.of("--split-tag"), "%s is for a copy of some types: name them with --type");
+    } else {
+      body.put("types", types);
+      body.put("splitTags", splitTags);
     }
   }
 

@@ -28,6 +28,8 @@ import io.troupe.sharding.internal.data.restore.Restore;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.plugins.query.SliceOffsets;
+import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.sharding.spi.Order;
@@ -49,6 +51,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.TimestampOffset;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 import org.slf4j.Logger;
@@ -192,22 +195,13 @@ public final class DataJobs {
   }
 
   public CompletionStage<AdminResult<Copied>> copyTo(
-      Optional<String> journal,
-      Optional<String> snapshotStore,
-      Optional<String> stateStore,
-      boolean leaveSendsAndTimers,
-      Consumer<Progress> progress) {
+      CopySource plugins, boolean leaveSendsAndTimers, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.COPY,
-        copyOrder("copy", Stream.of(journal, snapshotStore, stateStore)),
+        copyOrder(
+            "copy", Stream.of(plugins.journal(), plugins.snapshotStore(), plugins.stateStore())),
         progress,
-        (job, shards) -> {
-          CopySource plugins = CopySource.empty();
-          plugins = journal.map(plugins::withJournal).orElse(plugins);
-          plugins = snapshotStore.map(plugins::withSnapshotStore).orElse(plugins);
-          plugins = stateStore.map(plugins::withStateStore).orElse(plugins);
-          return copies.copyTo(plugins, leaveSendsAndTimers, job);
-        });
+        (job, shards) -> copies.copyTo(plugins, leaveSendsAndTimers, job));
   }
 
   public CompletionStage<AdminResult<Copied>> copyFrom(
@@ -236,6 +230,21 @@ public final class DataJobs {
   private static Order copyOrder(String name, Stream<Optional<String>> plugins) {
     return Order.of(name, "copy")
         .on(plugins.flatMap(Optional::stream).collect(Collectors.joining(",")));
+  }
+
+  public CompletionStage<Offset> offsetAfterCopy(
+      String type, int minSlice, int maxSlice, TimestampOffset reached) {
+    Slices slices =
+        Slices.newBuilder().setEntityType(type).setMin(minSlice).setMax(maxSlice).build();
+    return store
+        .shards()
+        .open()
+        .thenCompose(CopiedOffsets::read)
+        .thenApplyAsync(
+            notes ->
+                Offset.sequence(
+                    SliceOffsets.translate(CopiedOffsets.journalsIn(notes), slices, reached)),
+            system.dispatchers().lookup(ShardingDispatcher.USERS_CODE));
   }
 
   public CompletionStage<SortedMap<String, Offset>> offsetsOfCopy(String journal) {

@@ -47,10 +47,16 @@ public final class CopyRoutes {
   }
 
   private CompletionStage<HttpResponse> copyTo(Call call) {
-    Body body = Body.of(call, "journal", "snapshotStore", "stateStore", "leaveSendsAndTimers");
-    Optional<String> journal = body.optionalText("journal");
-    Optional<String> snapshots = body.optionalText("snapshotStore");
-    Optional<String> states = body.optionalText("stateStore");
+    Body body =
+        Body.of(
+            call,
+            "journal",
+            "snapshotStore",
+            "stateStore",
+            "leaveSendsAndTimers",
+            "types",
+            "splitTags");
+    CopySource target = sourceOf(body);
     boolean leaves = body.flag("leaveSendsAndTimers");
     List<String> plugins = pluginsOf(body);
     plugins.forEach(rules::requireTarget);
@@ -62,8 +68,8 @@ public final class CopyRoutes {
             String.join(",", plugins),
             progress ->
                 admin
-                    .copyTo(journal, snapshots, states, leaves, progress)
-                    .thenCompose(result -> withOffsets(result, admin, journal)),
+                    .copyTo(target, leaves, progress)
+                    .thenCompose(result -> withOffsets(result, admin, target.journal())),
             view -> view));
   }
 
@@ -119,6 +125,8 @@ public final class CopyRoutes {
             "ids",
             "idList",
             "leaveUnlistedIds",
+            "types",
+            "splitTags",
             "changes");
     CopySource source = sourceOf(body);
     if (source.journal().isEmpty() && source.stateStore().isEmpty()) {
@@ -147,6 +155,12 @@ public final class CopyRoutes {
     source = body.optionalText("readJournal").map(source::withReadJournal).orElse(source);
     source = body.optionalTexts("tags").map(source::withTags).orElse(source);
     source = body.flag("leaveUnlistedIds") ? source.leavingUnlistedIds() : source;
+    try {
+      source = body.optionalTexts("types").map(source::withTypes).orElse(source);
+    } catch (IllegalArgumentException e) {
+      throw Problem.badRequest("In the field \"types\", " + e.getMessage() + ".").raised();
+    }
+    source = body.optionalTexts("splitTags").map(source::withSplitTags).orElse(source);
     return body.flag("changes") ? source.onlyChanges() : source;
   }
 

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.data.copy.core.Counter;
 import io.troupe.sharding.internal.data.copy.core.Destination;
 import io.troupe.sharding.internal.data.copy.core.Refusals;
 import io.troupe.sharding.internal.data.copy.core.Staging;
+import io.troupe.sharding.internal.data.copy.core.TypeFilter;
 import io.troupe.sharding.internal.data.copy.file.ProjectionImport;
 import io.troupe.sharding.internal.data.copy.file.RowImport;
 import io.troupe.sharding.internal.data.copy.from.AdapterWarnings;
@@ -34,6 +35,7 @@ import io.troupe.sharding.internal.data.source.KnownJournal;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.data.source.QueryIndex;
 import io.troupe.sharding.internal.data.source.SourceIndex;
+import io.troupe.sharding.internal.data.tables.Tables;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.pekko.StoreContract;
@@ -125,7 +127,8 @@ public final class Copies {
     }
     Shards shards = reader.shards();
     Blocking.await(shards.all().get(0).awaitCopies());
-    try (SourceIndex index = SourceIndex.of(system, source)) {
+    Tables tables = new Tables(system, source);
+    try (SourceIndex index = SourceIndex.of(system, source, tables)) {
       KnownJournal.requireAllIds(system, source);
       if (!index.knowsTags() && source.tags().isEmpty()) {
         throw new Refusal(
@@ -135,10 +138,16 @@ public final class Copies {
       Optional<SourceEvents> events =
           source
               .journal()
+.filter(id -> tables.events(Tables.Use.READING).isEmpty())
               .map(id -> OtherPlugins.journalToRead(system, id))
               .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
-      Copied copied = copyFrom(source, index, events, shards, job);
-      copied = UnmatchedIds.addTo(copied, source.ids(), new StoreRecords(shards));
+      Copied copied = copyFrom(source, index, tables, events, shards, job);
+      copied = withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
+      TypeFilter types = new TypeFilter(source);
+      // An id without a type may have been meant for a chosen one.
+      List<String> named =
+          source.ids().stream().filter(id -> types.includes(id) || !id.contains("|")).toList();
+      copied = UnmatchedIds.addTo(copied, named, new StoreRecords(shards));
       return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
     }
   }
@@ -152,6 +161,7 @@ public final class Copies {
         copyFrom(
             CopySource.empty().withJournal(events.name()),
             QueryIndex.ofIds(system, readJournal),
+            new Tables(system, CopySource.empty()),
             Optional.of(events),
             Blocking.await(store.shards().open()),
             job);
@@ -159,18 +169,26 @@ public final class Copies {
   }
 
   private Copied copyFrom(
-      CopySource source, SourceIndex index, Optional<SourceEvents> events, Shards shards, Job job)
+      CopySource source,
+      SourceIndex index,
+      Tables tables,
+      Optional<SourceEvents> events,
+      Shards shards,
+      Job job)
       throws IOException {
     String journal = source.journal().orElse("");
     StoreDestination destination =
         new StoreDestination(system, store.run(), shards, journal, source.stateStore().orElse(""));
     StoreRecords records = destination.records();
-    CopyNotes notes = new CopyNotes(records, journal);
+    TypeFilter types = new TypeFilter(source);
+    types.requireLevel(records.level());
+    CopyNotes notes = new CopyNotes(records, journal, types);
     Refusals refusals = new Refusals();
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job)) {
       EntityReads reads =
-          new EntityReads(system, source, events, staging.spool(), store.shards().maxObjectBytes());
+          new EntityReads(
+              system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
       List<String> warnings =
           new PluginSource(source, index, reads, records, staging, refusals, job, notes).stage();
       copy.check();
@@ -202,16 +220,7 @@ public final class Copies {
     CopiedJournal noted =
         CopiedOffsets.journalsIn(notes)
             .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance());
-    if (noted.hasWritten()) {
-      noted
-          .getWritten()
-          .getEndsMap()
-          .forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end)));
-    } else {
-      noted
-          .getTagsMap()
-          .forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end.getThere())));
-    }
+    CopyNotes.endsIn(noted).forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end)));
     return offsets;
   }
 
@@ -220,9 +229,11 @@ public final class Copies {
       throws IOException {
     StoreContract.COPIES.require(system);
     StoreRecords records = new StoreRecords(reader.shards());
-    try (PluginDestination destination = new PluginDestination(system, plugins, records)) {
-      return reader.onLatestCut(
-          () -> copyTo(plugins, destination, records, leaveSendsAndTimers, job));
+    try (Tables tables = new Tables(system, plugins);
+        PluginDestination destination = new PluginDestination(system, plugins, tables, records)) {
+      Copied copied =
+          reader.onLatestCut(() -> copyTo(plugins, destination, records, leaveSendsAndTimers, job));
+      return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
     }
   }
 
@@ -233,7 +244,9 @@ public final class Copies {
       boolean leaveSendsAndTimers,
       Job job)
       throws IOException {
-    RowsLeftBehind rows = new RowsLeftBehind();
+    TypeFilter types = new TypeFilter(plugins);
+    types.requireLevel(records.level());
+    RowsLeftBehind rows = new RowsLeftBehind(types);
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, new Refusals(), job)) {
       DestinationIndex index = new DestinationIndex(system, plugins);
@@ -241,18 +254,23 @@ public final class Copies {
           Scope.ALL,
           record -> {
             if (!OwnStates.include(record.getState().getPersistenceId())) {
-              staging.add(record);
               rows.add(record);
               index.add(record);
+              if (types.includes(Scope.idOf(record))) {
+                types.meet(Scope.idOf(record));
+                staging.add(record);
+              }
             }
           },
           job::report);
+      types.requireAllMet();
       if (!leaveSendsAndTimers) {
         rows.requireNoneWaiting();
       }
       index.listInto(staging.ids());
+      List<String> ofTags = index.requireNoSharedTag(job);
       copy.check();
-      Copied copied = withWarnings(copy.write(), rows.warnings());
+      Copied copied = withWarnings(withWarnings(copy.write(), rows.warnings()), ofTags);
       return withWarnings(copied, index.noteOffsets(records, store.run(), job));
     }
   }

@@ -6,11 +6,13 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.data.export.JsonLine;
+import io.troupe.sharding.internal.data.tables.Tables;
 import io.troupe.sharding.internal.pekko.JournalClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -49,13 +51,24 @@ public final class OtherPlugins {
    * @throws IllegalArgumentException if an id is wrong
    */
   public static void check(ActorSystem system, CopySource plugins) {
-    plugins.journal().ifPresent(id -> check(system, id, "journal", AsyncWriteJournal.class));
+    check(system, plugins, (id, kind) -> false);
+  }
+
+  /**
+   * @param needsNoClass gets the id and the kind of a plugin
+   */
+  static void check(
+      ActorSystem system, CopySource plugins, BiPredicate<String, String> needsNoClass) {
+    plugins
+        .journal()
+        .ifPresent(id -> check(system, id, "journal", AsyncWriteJournal.class, needsNoClass));
     plugins
         .snapshotStore()
-        .ifPresent(id -> check(system, id, "snapshot store", SnapshotStore.class));
+        .ifPresent(id -> check(system, id, "snapshot store", SnapshotStore.class, needsNoClass));
     plugins
         .stateStore()
-        .ifPresent(id -> check(system, id, "state store", DurableStateStoreProvider.class));
+        .ifPresent(
+            id -> check(system, id, "state store", DurableStateStoreProvider.class, needsNoClass));
     plugins
         .readJournal()
         .ifPresent(
@@ -64,10 +77,16 @@ public final class OtherPlugins {
                     system,
                     id,
                     "read journal",
-                    org.apache.pekko.persistence.query.ReadJournalProvider.class));
+                    org.apache.pekko.persistence.query.ReadJournalProvider.class,
+                    needsNoClass));
   }
 
-  private static void check(ActorSystem system, String id, String kind, Class<?> wanted) {
+  private static void check(
+      ActorSystem system,
+      String id,
+      String kind,
+      Class<?> wanted,
+      BiPredicate<String, String> needsNoClass) {
     String className;
     try {
       className = system.settings().config().getString(id + ".class");
@@ -79,7 +98,8 @@ public final class OtherPlugins {
     }
     if (className.startsWith(OWN_PLUGINS)) {
       throw new IllegalArgumentException(id + " is this store itself: name another " + kind);
-    } else if (!wanted.isAssignableFrom(load(system, id, className))) {
+    } else if (!needsNoClass.test(id, kind)
+        && !wanted.isAssignableFrom(load(system, id, className))) {
       throw new IllegalArgumentException(id + " is no " + kind);
     }
   }
@@ -118,7 +138,7 @@ public final class OtherPlugins {
     Config reading = config.getConfig(readJournal);
     Config writing = config.getConfig(journal);
     Config borrowed = ConfigFactory.empty();
-    if (!reading.getString("class").startsWith(JdbcTables.PACKAGE)
+    if (!reading.getString("class").startsWith(Tables.JDBC)
         || DATABASE_KEYS.stream().anyMatch(writing::hasPath)) {
       return new JournalClient(system, journalToRead(system, journal), TIMEOUT);
     }
@@ -126,7 +146,7 @@ public final class OtherPlugins {
       borrowed = borrowed.withFallback(reading.withOnlyPath(key));
     }
     if (reading.getString("dao").contains(".legacy.")) {
-      String dao = JdbcTables.PACKAGE + "journal.dao.legacy.ByteArrayJournalDao";
+      String dao = Tables.JDBC + "journal.dao.legacy.ByteArrayJournalDao";
       borrowed = borrowed.withFallback(ConfigFactory.parseMap(Map.of("dao", dao)));
     }
     String id = "troupe-copy." + readJournal;

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.data.source;
 
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.data.tables.Tables;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,8 +39,13 @@ public interface SourceIndex extends AutoCloseable {
 
   /** Returns the best index that these plugins have. */
   static SourceIndex of(ActorSystem system, CopySource source) {
-    OtherPlugins.check(system, source);
-    return new JdbcIndex(system, source, new QueryIndex(system, source));
+    return of(system, source, new Tables(system, source));
+  }
+
+  /** Returns the best index that these plugins have. It closes their tables when it is closed. */
+  static SourceIndex of(ActorSystem system, CopySource source, Tables tables) {
+    OtherPlugins.check(system, source, tables::needsOnlySettings);
+    return new JdbcIndex(tables, source, new QueryIndex(system, source));
   }
 
   /**

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.query.ShardQueries.Paging;
+import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -17,10 +18,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.TimestampOffset;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** The queries of events and their persistence ids. Thread-safe. */
@@ -111,18 +114,30 @@ public final class EventQueries {
   }
 
   public Source<EventEnvelope, NotUsed> byOffset(Selection which, Offset after, boolean isLive) {
-    Optional<String> tag = which.tagName().filter(name -> CopiedOffsets.mayBeOfOtherJournal(after));
+    Optional<ToLongFunction<CopiedJournals>> translation = translationOf(which, after);
     Source<Item, NotUsed> items =
-        tag.isEmpty()
+        translation.isEmpty()
             ? shards.byOffset(which, Envelopes.number(after), isLive)
             : BatchSource.after(
                 () -> plugins.shards().open().thenCompose(CopiedOffsets::read),
                 notes ->
                     shards.byOffset(
                         which,
-                        CopiedOffsets.translate(CopiedOffsets.journalsIn(notes), tag.get(), after),
+                        translation.get().applyAsLong(CopiedOffsets.journalsIn(notes)),
                         isLive));
     return items.mapConcat(item -> envelopes(item, item.getOffset()));
+  }
+
+  /** Returns how the notes of copies give this store's offset, for one of another journal. */
+  private static Optional<ToLongFunction<CopiedJournals>> translationOf(
+      Selection which, Offset after) {
+    if (which.tagName().isEmpty() && after instanceof TimestampOffset time) {
+      return Optional.of(notes -> SliceOffsets.translate(notes, which.query().getSlices(), time));
+    }
+    return which
+        .tagName()
+        .filter(tag -> CopiedOffsets.mayBeOfOtherJournal(after))
+        .map(tag -> notes -> CopiedOffsets.translate(notes, tag, after));
   }
 
   /** Returns when an event was written. */

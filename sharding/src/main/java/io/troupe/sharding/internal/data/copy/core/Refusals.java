@@ -35,7 +35,7 @@ public final class Refusals {
     if (reasons.size() == MAX_IDS && !reasons.containsKey(id)) {
       Map.Entry<String, String> first = reasons.firstEntry();
       throw new IllegalStateException(
-          "more than %d ids are refused, such as %s: %s"
+          "more than %d ids are refused, such as %s: %s. If some entity types have moved already, choose the others with --type"
               .formatted(MAX_IDS, JsonLine.shown(first.getKey()), first.getValue()));
     }
     reasons.put(id, why);

@@ -1,4 +1,6 @@
-/** What all copies share: records are staged in temporary files, checked, and written in order. */
+/**
+ * The steps of every copy: records are staged in temporary files, checked, and written in order.
+ */
 @NullMarked
 package io.troupe.sharding.internal.data.copy.core;
 

@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.data.copy.from;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.data.copy.core.EventPages;
@@ -11,13 +9,10 @@ import io.troupe.sharding.internal.data.copy.core.Spool;
 import io.troupe.sharding.internal.data.source.EventTimes;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.data.source.TimeOffsets;
+import io.troupe.sharding.internal.data.tables.Tables;
 import io.troupe.sharding.internal.pekko.SnapshotClient;
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
-import io.troupe.sharding.internal.proto.backup.BackupRecord;
-import io.troupe.sharding.internal.proto.backup.DurableState;
-import io.troupe.sharding.internal.proto.backup.History;
-import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
@@ -46,41 +41,52 @@ public final class EntityReads {
   /** So often an id is read whose events are deleted meanwhile. */
   private static final int MAX_READS = 5;
 
-  /** A command holds at most so many bytes beside an object and its texts. */
-  private static final int COMMAND_BYTES = 64;
+  private final TableReads tables;
 
+  // These three are null for a plugin that is not named, or whose table is read.
   private final @Nullable SourceEvents journal;
   private final @Nullable SnapshotClient snapshots;
   private final @Nullable DurableStateStore<Object> states;
   private final EventCodec events;
   private final EventTimes times;
   private final PayloadCodec payloads;
-  private final Spool spool;
-  private final int maxObjectBytes;
+  private final Fragments fragments;
   private final PluginCalls calls = new PluginCalls();
 
   public EntityReads(
       ActorSystem system,
       CopySource source,
       Optional<SourceEvents> journal,
+      Tables ofSource,
       Spool spool,
       int maxObjectBytes) {
+    this.fragments = new Fragments(spool, maxObjectBytes);
+    this.tables = new TableReads(ofSource, fragments);
     this.journal = journal.orElse(null);
     this.snapshots =
         source
             .snapshotStore()
+            .filter(id -> tables.snapshots().isEmpty())
             .map(id -> new SnapshotClient(system, id, OtherPlugins.TIMEOUT))
             .orElse(null);
-    this.states = source.stateStore().map(id -> OtherPlugins.stateStore(system, id)).orElse(null);
+    this.states =
+        source
+            .stateStore()
+            .filter(id -> tables.states().isEmpty())
+            .map(id -> OtherPlugins.stateStore(system, id))
+            .orElse(null);
     this.events = new EventCodec(system);
     this.times = new EventTimes(system, source);
     this.payloads = new PayloadCodec(system);
-    this.spool = spool;
-    this.maxObjectBytes = maxObjectBytes;
+  }
+
+  TableReads tables() {
+    return tables;
   }
 
   /**
-   * Reads from the plugins that {@code wanted} says are read.
+   * Reads from the plugins that {@code wanted} says are read, unless a scan of a table has put the
+   * data into it.
    *
    * @param stored the highest number in the destination; earlier events are not read
    * @param isOrderedByTime whether the events' timestamps stand for their offsets
@@ -89,27 +95,42 @@ public final class EntityReads {
     return calls.run(
         isRepeated -> {
           StagedId.Builder staged = wanted.toBuilder();
-          if (wanted.getIsJournalRead()) {
-            readHistory(staged, stored, isOrderedByTime);
+          if (wanted.getIsJournalRead() && !isScanned(wanted)) {
+            readHistory(
+                staged.clearHistory().clearEvents().clearSnapshots(), stored, isOrderedByTime);
           }
-          if (wanted.getIsSnapshotStoreRead() && mayHaveSnapshot(staged)) {
+          if (wanted.getIsSnapshotStoreRead()
+              && staged.getSnapshotsCount() == 0
+              && mayHaveSnapshot(staged)) {
             readSnapshot(staged);
           }
-          if (wanted.getIsStateStoreRead()) {
+          if (wanted.getIsStateStoreRead() && wanted.getOthersCount() == 0) {
             readState(staged);
           }
-          return staged;
+          return staged
+              .setIsSnapshotExact(tables.snapshots().isPresent())
+              .setIsStateExact(tables.states().isPresent());
         },
         () -> probe(wanted.getId()));
   }
 
   /** Returns the highest sequence number of an id in the journal. */
   long highest(String id) {
-    return calls.run(isRepeated -> Objects.requireNonNull(journal).highest(id), () -> probe(id));
+    return calls.run(isRepeated -> highestOnce(id), () -> probe(id));
+  }
+
+  /** An id that has saved a snapshot after the scan of the events is read again. */
+  private static boolean isScanned(StagedId wanted) {
+    return wanted.hasHistory()
+        && wanted.getSnapshotsList().stream()
+            .allMatch(it -> it.getNumber() <= wanted.getHistory().getHighest());
   }
 
   /** Throws unless all plugins answer. */
   private void probe(String id) {
+    tables.events().ifPresent(it -> it.highest(PluginCalls.PROBE));
+    tables.snapshots().ifPresent(it -> it.newest(PluginCalls.PROBE, 0));
+    tables.states().ifPresent(it -> it.read(PluginCalls.PROBE));
     Optional.ofNullable(journal).ifPresent(it -> PluginCalls.probe(id, it::highest));
     Optional.ofNullable(snapshots)
         .ifPresent(it -> Blocking.await(it.newest(PluginCalls.PROBE, Long.MAX_VALUE)));
@@ -122,6 +143,10 @@ public final class EntityReads {
   }
 
   private void readHistory(StagedId.Builder staged, long stored, boolean isOrderedByTime) {
+    if (tables.events().isPresent()) {
+      tables.readHistory(staged, stored);
+      return;
+    }
     String id = staged.getId();
     SourceEvents source = Objects.requireNonNull(journal);
     for (int reads = 1; reads <= MAX_READS; reads++) {
@@ -131,26 +156,21 @@ public final class EntityReads {
         return;
       }
       long from = Math.max(1, Math.min(stored, highest));
-      EventPages pages = new EventPages(spool);
+      EventPages pages = new EventPages(fragments.spool());
       UnaryOperator<PersistentRepr> timed = times.of(id, from, highest);
       source.replay(
           id,
           from,
           highest,
           Long.MAX_VALUE,
-          event -> pages.add(record(timed.apply(event), isOrderedByTime)));
+          event -> fragments.addEvent(id, pages, record(timed.apply(event), isOrderedByTime)));
       boolean isWhole = pages.first() == 0 || (!pages.hasGap() && pages.last() == highest);
       long first = from == 1 && isWhole ? pages.first() : firstOf(id, highest);
       if (isListed && (first != 1 || pages.last() != highest)) {
         continue; // events were deleted, perhaps for a snapshot that is beyond the listed number
       }
       if (first != 0 ? first <= pages.first() : pages.first() == 0) {
-        if (first != 0 && pages.last() != highest) {
-          throw new RefusedIdException(
-              "its events end with number %d instead of %d".formatted(pages.last(), highest));
-        }
-        staged.addAllEvents(pages.end());
-        staged.setHistory(history(id, first == 0 ? highest : first - 1, highest));
+        Fragments.addHistory(staged, pages, first, highest);
         return;
       }
     }
@@ -172,26 +192,14 @@ public final class EntityReads {
     return first.get();
   }
 
-  private static History.Builder history(String id, long deletedTo, long highest) {
-    return History.newBuilder().setPersistenceId(id).setDeletedTo(deletedTo).setHighest(highest);
-  }
-
   private EventRecord record(PersistentRepr stored, boolean isOrderedByTime) {
     String what = "event " + stored.sequenceNr();
     Event event = orRefuse(what, () -> events.encode(stored));
-    requireSize(what, stored.persistenceId() + stored.writerUuid(), event.getSerializedSize());
     return EventRecord.newBuilder()
         .setEvent(event)
         .setWriter(Objects.requireNonNullElse(stored.writerUuid(), ""))
         .setOffset(isOrderedByTime ? stored.timestamp() * TimeOffsets.TICKS_IN_MILLI : 0)
         .build();
-  }
-
-  private void requireSize(String what, String texts, int bytes) {
-    if ((long) bytes + texts.getBytes(UTF_8).length + COMMAND_BYTES > maxObjectBytes) {
-      throw new RefusedIdException(
-          "its %s has %d bytes: raise troupe.sharding.max-object-bytes".formatted(what, bytes));
-    }
   }
 
   /**
@@ -201,21 +209,27 @@ public final class EntityReads {
   private void readSnapshot(StagedId.Builder staged) {
     String id = staged.getId();
     long highest = staged.getHistory().getHighest();
-    Optional<SelectedSnapshot> newest = snapshotUpTo(id, Long.MAX_VALUE);
-    long number = newest.map(it -> it.metadata().sequenceNr()).orElse(0L);
-    if (number > highest && Objects.requireNonNull(journal).highest(id) > highest) {
+    Optional<Snapshot> newest = snapshotUpTo(id, Long.MAX_VALUE);
+    long number = newest.map(Snapshot::getSequenceNr).orElse(0L);
+    if (number > highest && highestOnce(id) > highest) {
       newest = snapshotUpTo(id, highest);
     } else if (number > highest) {
-      staged.clearEvents().setHistory(history(id, number, number));
+      staged.clearEvents().setHistory(Fragments.history(id, number, number));
     }
-    newest.ifPresent(selected -> addSnapshot(staged, selected));
+    newest.ifPresent(snapshot -> fragments.addSnapshot(staged, snapshot));
   }
 
-  private Optional<SelectedSnapshot> snapshotUpTo(String id, long number) {
-    return Blocking.await(Objects.requireNonNull(snapshots).newest(id, number));
+  private long highestOnce(String id) {
+    return journal != null ? journal.highest(id) : tables.events().orElseThrow().highest(id);
   }
 
-  private void addSnapshot(StagedId.Builder staged, SelectedSnapshot selected) {
+  private Optional<Snapshot> snapshotUpTo(String id, long number) {
+    return snapshots != null
+        ? Blocking.await(snapshots.newest(id, number)).map(this::serialized)
+        : tables.snapshots().orElseThrow().newest(id, number);
+  }
+
+  private Snapshot serialized(SelectedSnapshot selected) {
     SnapshotMetadata metadata = selected.metadata();
     Snapshot.Builder snapshot =
         Snapshot.newBuilder()
@@ -225,10 +239,7 @@ public final class EntityReads {
     if (metadata.metadata().isDefined()) {
       snapshot.setMetadata(serialize("snapshot", metadata.metadata().get()));
     }
-    requireSize("snapshot", staged.getId(), snapshot.build().getSerializedSize());
-    SavedSnapshot.Builder saved = SavedSnapshot.newBuilder().setSnapshot(snapshot);
-    staged.addSnapshots(
-        spool.add(BackupRecord.newBuilder().setSnapshot(saved), metadata.sequenceNr()));
+    return snapshot.build();
   }
 
   private GetObjectResult<Object> stateOf(String id) {
@@ -239,6 +250,14 @@ public final class EntityReads {
   }
 
   private void readState(StagedId.Builder staged) {
+    if (tables.states().isPresent()) {
+      tables
+          .states()
+          .get()
+          .read(staged.getId())
+          .ifPresent(state -> fragments.addState(staged, state));
+      return;
+    }
     GetObjectResult<Object> found = stateOf(staged.getId());
     if (found.revision() > 0) {
       long timestamp = staged.getStateTimestamp();
@@ -248,10 +267,7 @@ public final class EntityReads {
               .setTag(staged.getStateTag())
               .setTimestamp(timestamp > 0 ? timestamp : System.currentTimeMillis());
       found.value().ifPresent(value -> state.setState(serialize("state", value)));
-      requireSize("state", staged.getId(), state.build().getSerializedSize());
-      staged.addOthers(
-          spool.add(
-              BackupRecord.newBuilder().setState(DurableState.newBuilder().setState(state)), 0));
+      fragments.addState(staged, state.build());
     }
   }
 

@@ -5,8 +5,10 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.data.copy.core.Counter;
 import io.troupe.sharding.internal.data.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.data.copy.core.Refusals;
+import io.troupe.sharding.internal.data.copy.core.SharedTags;
 import io.troupe.sharding.internal.data.copy.core.StagedIds;
 import io.troupe.sharding.internal.data.copy.core.Staging;
+import io.troupe.sharding.internal.data.copy.core.TypeFilter;
 import io.troupe.sharding.internal.data.copy.store.CopyNotes;
 import io.troupe.sharding.internal.data.copy.store.StoreRecords;
 import io.troupe.sharding.internal.data.source.SourceIndex;
@@ -33,6 +35,9 @@ import org.apache.pekko.persistence.query.Sequence;
  *
  * <p>Queries by tag do not give the events without a tag. So before such a scan, each id is asked
  * for its highest number. That number tells which ids have changed, and which events the scan saw.
+ *
+ * <p>Tables that give the stored bytes have tags and order beside the events, and need no second
+ * scan.
  */
 public final class PluginSource {
   private final CopySource source;
@@ -43,6 +48,7 @@ public final class PluginSource {
   private final Refusals refusals;
   private final Job job;
   private final CopyNotes notes;
+  private final TypeFilter types;
   private final List<String> warnings = new ArrayList<>();
 
   /** Whether an id lacks events that the scan of what is new would not find. */
@@ -73,6 +79,7 @@ public final class PluginSource {
     this.refusals = refusals;
     this.job = job;
     this.notes = notes;
+    this.types = new TypeFilter(source);
   }
 
   /** Returns sentences that say what may be missing. */
@@ -108,7 +115,7 @@ public final class PluginSource {
     if (needsWholeScan.get()) {
       starts.replaceAll((feed, start) -> Offset.noOffset());
     }
-    if (needsWholeScan.get() || needsSecondScan.get()) {
+    if (reads.tables().events().isEmpty() && (needsWholeScan.get() || needsSecondScan.get())) {
       index.scanAll(
           starts,
           (id, number, tag, offset) -> {
@@ -124,15 +131,11 @@ public final class PluginSource {
   private void listHighestNumbers(StagedIds listed, OrderedTasks tasks) throws IOException {
     try (StagedIds all = staging.newIds()) {
       Consumer<String> add =
-          id -> {
-            if (isFit(id)) {
-              all.add(StagedId.newBuilder().setId(id).setHasEventsInSource(true));
-            }
-          };
+          id -> add(all, StagedId.newBuilder().setId(id).setHasEventsInSource(true));
       source.ids().forEach(add);
       index.listEvents((id, highest) -> add.accept(id));
       if (listedIds > 0) {
-        store.listEvents(id -> all.add(StagedId.newBuilder().setId(id)));
+        store.listEvents(id -> add(all, StagedId.newBuilder().setId(id)));
       }
       Counter done = new Counter(job::report, "reading sequence numbers", 0);
       all.drain(
@@ -167,9 +170,7 @@ public final class PluginSource {
     BiConsumer<String, UnaryOperator<StagedId.Builder>> add =
         (id, mark) -> {
           count.count();
-          if (isFit(id)) {
-            listed.add(mark.apply(StagedId.newBuilder().setId(id)));
-          }
+          add(listed, mark.apply(StagedId.newBuilder().setId(id)));
         };
     for (String id : source.ids()) {
       add.accept(id, it -> it.setHasEventsInSource(true).setHasSnapshotInSource(true));
@@ -179,7 +180,7 @@ public final class PluginSource {
         index.scanAll(
             starts,
             (id, number, tag, offset) -> {
-              notes.noteEvent(tag, offset);
+              notes.noteEvent(id, number, tag, offset);
               isOrderedByTime = !(offset instanceof Sequence);
               if (isWhole && !isByTags) {
                 count.count();
@@ -194,22 +195,30 @@ public final class PluginSource {
     if (isByTags) {
       starts.putAll(ends);
     }
+    warnings.addAll(notes.requireNoSharedTag(isWhole));
     long beforeStates = listedIds;
+    SharedTags ofStates = new SharedTags(types);
     index.listStates(
-        (id, tag, timestamp) ->
-            add.accept(
-                id,
-                it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp)));
+        (id, tag, timestamp) -> {
+          ofStates.add(id, tag);
+          add.accept(
+              id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
+        });
+    warnings.addAll(ofStates.requireNone());
+    TableReads tables = reads.tables();
+    tables.scanStates(types, job, found -> add(listed, found));
     boolean hasStates = listedIds > beforeStates || !source.ids().isEmpty();
     boolean listsSnapshots = false;
-    if (isWhole && !isByTags) {
+    if (isWhole && !isByTags && !tables.scanEvents(types, job, found -> add(listed, found))) {
       index.listEvents(
           (id, highest) ->
               add.accept(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
     }
     if (isWhole) {
       listsSnapshots =
-          index.listSnapshots(id -> add.accept(id, it -> it.setHasSnapshotInSource(true)));
+          tables.scanSnapshots(types, job, found -> add(listed, found))
+              || index.listSnapshots(id -> add.accept(id, it -> it.setHasSnapshotInSource(true)));
+      types.requireAllMet();
     }
     boolean isEmpty = isWhole && listedIds == 0;
     if (isEmpty) { // it may be the wrong database, so it deletes nothing
@@ -228,12 +237,19 @@ public final class PluginSource {
 
   private boolean hasStatesHere() {
     AtomicBoolean hasAny = new AtomicBoolean();
-    store.listStates(id -> hasAny.set(true));
+    store.listStates(id -> hasAny.compareAndSet(false, types.includes(id)));
     return hasAny.get();
   }
 
-  private boolean isFit(String id) {
+  private void add(StagedIds listed, StagedId.Builder found) {
     listedIds++;
+    if (types.includes(found.getId()) && isFit(found.getId())) {
+      types.meet(found.getId());
+      listed.add(found);
+    }
+  }
+
+  private boolean isFit(String id) {
     try {
       Names.require("persistence id", id);
       return true;
@@ -282,7 +298,7 @@ public final class PluginSource {
 
   private void stageRow(String id, long number, String tag, Offset offset) {
     long order = offset instanceof Sequence it ? it.value() : TimeOffsets.ticksOf(offset);
-    if (!refusals.has(id)) {
+    if (!refusals.has(id) && types.includes(id)) {
       staging
           .ids()
           .add(

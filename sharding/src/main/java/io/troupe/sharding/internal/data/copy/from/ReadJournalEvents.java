@@ -63,6 +63,9 @@ public final class ReadJournalEvents implements SourceEvents {
             : SourceEvents.stored(
                 OtherPlugins.journalBehind(system, readJournalId.orElseThrow(), journalId));
     this.here = Persistence.get(system).adaptersFor("troupe.sharding.journal");
+    LOG.warn(
+        "EventCopy serializes events again, which drops each stored field that their classes lack."
+            + " From the tables of JDBC and R2DBC, `troupe copy --from JOURNAL` keeps the bytes");
     if (journalId == null) {
       LOG.warn(
           "EventCopy cannot find the journal behind {}, so it copies no manifests of event"

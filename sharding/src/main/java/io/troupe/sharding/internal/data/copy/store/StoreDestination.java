@@ -220,7 +220,7 @@ public final class StoreDestination implements Destination {
       return;
     }
     Optional<Snapshot> ours = store.snapshotFrom(id, 0);
-    if (ours.isPresent() && theirs.isPresent() && areSame(ours.get(), theirs.get())) {
+    if (ours.isPresent() && theirs.isPresent() && areSame(entity, ours.get(), theirs.get())) {
       return;
     }
     theirs.ifPresent(snapshot -> save(id, snapshot, written));
@@ -233,9 +233,12 @@ public final class StoreDestination implements Destination {
     }
   }
 
-  private boolean areSame(Snapshot one, Snapshot other) {
+  private boolean areSame(Entity entity, Snapshot one, Snapshot other) {
     return one.getSequenceNr() == other.getSequenceNr()
-        && objects.areSameSerialized(one.getState(), other.getState());
+        && (entity.staged().getIsSnapshotExact()
+            ? one.getState().equals(other.getState())
+                && one.getMetadata().equals(other.getMetadata())
+            : objects.areSameSerialized(one.getState(), other.getState()));
   }
 
   private void save(String id, Snapshot snapshot, Written written) {

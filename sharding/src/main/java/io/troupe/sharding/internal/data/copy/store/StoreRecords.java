@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadIds;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
@@ -30,6 +31,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.Parser;
@@ -132,6 +134,37 @@ public record StoreRecords(Shards shards) {
     List<Shard> all = shards.all();
     List<Long> passed = Blocking.await(Stages.all(all.stream().map(Shard::passedOffset)));
     return all.get(passed.indexOf(Collections.max(passed)));
+  }
+
+  /** Passes on the id of each event with a tag after an offset. */
+  void listTagged(String tag, long after, Consumer<String> each) {
+    LongFunction<Query.Builder> from =
+        offset ->
+            Query.newBuilder()
+                .setByOffset(
+                    ReadByOffset.newBuilder().setTag(tag).setAfter(offset).setTo(Long.MAX_VALUE));
+    List<Shard> all = shards.all();
+    List<Boolean> areEmpty =
+        Blocking.await(
+            Stages.all(
+                all.stream()
+                    .map(
+                        shard ->
+                            shard
+                                .read(from.apply(after).build())
+                                .thenApply(page -> page.getIsEnd() && page.getItemsCount() == 0))));
+    for (int shard = 0; shard < all.size(); shard++) {
+      Page page = Page.newBuilder().setCompleteTo(after).setIsEnd(areEmpty.get(shard)).build();
+      while (!page.getIsEnd()) {
+        page = read(all.get(shard), from.apply(page.getCompleteTo()));
+        page.getItemsList().forEach(item -> each.accept(item.getPersistenceId()));
+      }
+    }
+  }
+
+  /** Returns the compatibility level. */
+  public int level() {
+    return shards.all().get(0).level();
   }
 
   /** Returns an offset that no stored event exceeds, and that all later ones do. */

@@ -18,6 +18,11 @@ import java.util.Optional;
  * @param source the plugin id of the state store; empty for files, which replace nothing
  */
 record StoreStates(StoreRecords store, StoredObjects objects, String source) {
+  /**
+   * The hash leaves out serializer and manifest, and the store takes an equal number for a repeat.
+   */
+  private static final long SPARE_BIT = 2;
+
   void check(Entity entity) {
     changeOf(entity);
   }
@@ -39,26 +44,33 @@ record StoreStates(StoreRecords store, StoredObjects objects, String source) {
     if (ours == null) {
       return theirs.map(state -> change(id, state));
     }
-    boolean isCopied = entity.staged().getIsStateStoreRead() && ours.getChange() == hash(id, ours);
+    boolean isCopied =
+        entity.staged().getIsStateStoreRead()
+            && (ours.getChange() | SPARE_BIT) == (hash(id, ours) | SPARE_BIT);
     if (theirs.isEmpty()) {
       StateRecord deleted =
           ours.toBuilder().clearState().setRevision(ours.getRevision() + 1).build();
       return Optional.of(change(id, deleted).setReplaces(ours.getChange()))
           .filter(deletion -> isCopied && ours.hasState());
-    } else if (areSame(ours, theirs.get())
+    } else if (areSame(
+            ours, theirs.get(), source.isEmpty() || (isCopied && entity.staged().getIsStateExact()))
         && (!isCopied || ours.getTag().equals(theirs.get().getTag()))) {
       return Optional.empty();
     } else if (!isCopied) {
       throw new RefusedIdException(
           "the store has another state, at revision " + ours.getRevision());
     }
-    return Optional.of(change(id, theirs.get()).setReplaces(ours.getChange()));
+    ChangeState.Builder change = change(id, theirs.get()).setReplaces(ours.getChange());
+    return Optional.of(
+        change.getChange() == ours.getChange()
+            ? change.setChange(ours.getChange() ^ SPARE_BIT)
+            : change);
   }
 
-  private boolean areSame(StateRecord one, StateRecord other) {
+  private boolean areSame(StateRecord one, StateRecord other, boolean comparesBytes) {
     return one.getRevision() == other.getRevision()
         && one.hasState() == other.hasState()
-        && (source.isEmpty()
+        && (comparesBytes
             ? one.getState().equals(other.getState())
             : objects.areSameSerialized(one.getState(), other.getState()));
   }

@@ -25,7 +25,7 @@ import org.apache.pekko.persistence.journal.Tagged;
  * journal's own must not get them: they look at the class of a payload, and {@link Tagged} hides
  * it.
  */
-final class OtherJournal implements AutoCloseable {
+final class OtherJournal implements Targets.Journal {
   private static final String PLACEHOLDER = "deleted";
 
   private final JournalClient journal;
@@ -54,30 +54,20 @@ final class OtherJournal implements AutoCloseable {
         "event " + event.sequenceNr(), () -> journal.adaptForReading(event));
   }
 
-  long highest(String id) {
+  @Override
+  public long highest(String id) {
     return Blocking.await(journal.highest(id));
   }
 
-  /**
-   * Checks that the journal has nothing but earlier events of an id.
-   *
-   * @param stored its highest number here
-   * @return for how many of the id's events a recovery gets anything
-   */
-  long check(Entity entity, long stored) {
+  /** Counts the events for which a recovery gets anything. */
+  @Override
+  public long countExpected(Entity entity) {
     String id = entity.id();
-    History history = entity.history();
-    if (stored > history.getHighest()) {
-      requireHighest(history, stored);
-    } else if (stored > history.getDeletedTo()
-        && entity.event(stored).filter(event -> has(id, event)).isEmpty()) {
-      throw new RefusedIdException(
-          "the destination has other events: its event " + stored + " differs, or is deleted");
-    }
     return entity.events(0).filter(event -> !replayOf(id, event).isEmpty()).count();
   }
 
-  private boolean has(String id, EventRecord record) {
+  @Override
+  public boolean has(String id, EventRecord record) {
     long number = record.getEvent().getSequenceNr();
     List<Object> wanted = replayOf(id, record);
     List<Object> found = new ArrayList<>();
@@ -88,7 +78,8 @@ final class OtherJournal implements AutoCloseable {
             .allMatch(at -> objects.areSame(wanted.get(at), found.get(at)));
   }
 
-  void append(String id, List<EventRecord> records) {
+  @Override
+  public void append(String id, List<EventRecord> records) {
     List<PersistentRepr> events = new ArrayList<>();
     for (EventRecord record : records) {
       events.add(withTags(objects.event(id, record), Set.copyOf(record.getEvent().getTagsList())));
@@ -152,7 +143,8 @@ final class OtherJournal implements AutoCloseable {
   }
 
   /** Deletes what is deleted here, and counts what a recovery gets. */
-  void finish(History history, long replayed) {
+  @Override
+  public void finish(History history, long replayed) {
     String id = history.getPersistenceId();
     if (isCassandra) {
       skipInCassandra(id, history.getDeletedTo());
@@ -161,7 +153,7 @@ final class OtherJournal implements AutoCloseable {
       appendPlaceholder(id, history.getHighest());
     }
     if (history.getDeletedTo() > 0) {
-      requireHighest(history, highest(id));
+      Targets.requireHighest(history, highest(id));
       Blocking.await(journal.deleteTo(id, history.getDeletedTo()));
     }
     long[] last = {0};
@@ -177,17 +169,10 @@ final class OtherJournal implements AutoCloseable {
                   count[0] += event.sequenceNr() == last[0] ? 0 : 1; // an adapter may split it
                   last[0] = event.sequenceNr();
                 }));
-    requireHighest(history, stored);
+    Targets.requireHighest(history, stored);
     if (count[0] != replayed) {
       throw new RefusedIdException(
           "the journal replays " + count[0] + " events instead of " + replayed);
-    }
-  }
-
-  private static void requireHighest(History history, long stored) {
-    if (stored != history.getHighest()) {
-      throw new RefusedIdException(
-          "its highest number in the journal is " + stored + " instead of " + history.getHighest());
     }
   }
 

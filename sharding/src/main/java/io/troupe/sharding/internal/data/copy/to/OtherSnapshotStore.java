@@ -13,7 +13,7 @@ import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 
 /** The snapshot store of another plugin, as the destination of a copy. */
-final class OtherSnapshotStore {
+final class OtherSnapshotStore implements Targets.Snapshots {
   private final SnapshotClient store;
   private final StoredObjects objects;
 
@@ -22,7 +22,12 @@ final class OtherSnapshotStore {
     this.objects = objects;
   }
 
-  Optional<SnapshotMetadata> newest(String id) {
+  @Override
+  public long newestNumber(String id) {
+    return newest(id).map(SnapshotMetadata::sequenceNr).orElse(-1L);
+  }
+
+  private Optional<SnapshotMetadata> newest(String id) {
     return Blocking.await(store.newest(id, Long.MAX_VALUE)).map(SelectedSnapshot::metadata);
   }
 
@@ -30,28 +35,18 @@ final class OtherSnapshotStore {
     return newest(entity.id()).filter(there -> there.sequenceNr() > entity.newestSnapshot());
   }
 
-  /** A snapshot that may be the only record of deleted events is never deleted. */
-  void check(Entity entity) {
+  @Override
+  public void check(Entity entity) {
     entity.snapshots().forEach(snapshot -> objects.payload(nameOf(snapshot), snapshot.getState()));
-    if (entity.history().getDeletedTo() > Math.max(0, entity.newestSnapshot())
-        && later(entity).isPresent()) {
-      throw new RefusedIdException(
-          "the destination has a snapshot that the store has not, and the events before it are"
-              + " deleted: delete that snapshot there if it is obsolete");
-    }
   }
 
   private static String nameOf(Snapshot snapshot) {
     return "snapshot " + snapshot.getSequenceNr();
   }
 
-  /** Returns how many snapshots were written. */
-  long save(Entity entity) {
-    return entity.snapshots().filter(snapshot -> save(entity.id(), snapshot)).count();
-  }
-
   /** An actor may have replaced its snapshot after an earlier copy. */
-  private boolean save(String id, Snapshot snapshot) {
+  @Override
+  public boolean save(String id, Snapshot snapshot) {
     long number = snapshot.getSequenceNr();
     String what = nameOf(snapshot);
     Object state = objects.payload(what, snapshot.getState());
@@ -73,11 +68,8 @@ final class OtherSnapshotStore {
     return true;
   }
 
-  /**
-   * Deletes the snapshots after the store's newest, from which a recovery would begin. Call it once
-   * the journal is known to have the same events. Returns whether there were any.
-   */
-  boolean deleteLater(Entity entity) {
+  @Override
+  public boolean deleteLater(Entity entity) {
     SnapshotMetadata deleted = null;
     for (Optional<SnapshotMetadata> next = later(entity); next.isPresent(); next = later(entity)) {
       if (next.get().equals(deleted)) {

@@ -12,7 +12,7 @@ import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 
 /** The durable state store of another plugin. A state with a lower revision there is replaced. */
-final class OtherStateStore {
+final class OtherStateStore implements Targets.States {
   private final String pluginId;
   private final DurableStateUpdateStore<Object> store;
   private final StoredObjects objects;
@@ -27,12 +27,13 @@ final class OtherStateStore {
     this.objects = objects;
   }
 
-  boolean has(String id) {
+  @Override
+  public boolean has(String id) {
     return await(store.getObject(id)).value().isPresent();
   }
 
-  /** Checks that the store has this state or an earlier one. */
-  void check(String id, StateRecord state) {
+  @Override
+  public void check(String id, StateRecord state) {
     GetObjectResult<Object> stored = await(store.getObject(id));
     if (!isBehind(stored, state)) {
       requireSame(stored, state);
@@ -41,8 +42,8 @@ final class OtherStateStore {
     }
   }
 
-  /** Returns whether the store was changed. */
-  boolean save(String id, StateRecord state) {
+  @Override
+  public boolean save(String id, StateRecord state) {
     GetObjectResult<Object> stored = await(store.getObject(id));
     boolean isBehind = isBehind(stored, state);
     if (isBehind) {

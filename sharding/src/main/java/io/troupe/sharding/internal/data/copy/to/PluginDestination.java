@@ -12,7 +12,11 @@ import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.data.copy.core.StoredObjects;
 import io.troupe.sharding.internal.data.copy.store.StoreRecords;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
+import io.troupe.sharding.internal.data.tables.JdbcEventTable;
+import io.troupe.sharding.internal.data.tables.Tables;
+import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -26,29 +30,52 @@ import org.jspecify.annotations.Nullable;
 public final class PluginDestination implements Destination, AutoCloseable {
   private final StoreRecords store;
   private final PluginCalls calls = new PluginCalls();
-  private final @Nullable OtherJournal journal;
-  private final @Nullable OtherSnapshotStore snapshots;
-  private final @Nullable OtherStateStore states;
+  private final Targets.@Nullable Journal journal;
+  private final Targets.@Nullable Snapshots snapshots;
+  private final Targets.@Nullable States states;
   private boolean hasDeletedEvents;
   private boolean hasSnapshots;
 
   /**
-   * Starts the plugins.
+   * Starts the plugins whose tables cannot be written.
    *
    * @throws IllegalArgumentException if an id is wrong
    */
-  public PluginDestination(ActorSystem system, CopySource plugins, StoreRecords store) {
+  public PluginDestination(
+      ActorSystem system, CopySource plugins, Tables tables, StoreRecords store) {
     if (plugins.journal().or(plugins::snapshotStore).or(plugins::stateStore).isEmpty()) {
       throw new IllegalArgumentException("name a journal, a snapshot store or a state store");
     }
     OtherPlugins.check(system, plugins);
     StoredObjects objects = new StoredObjects(system);
     this.store = store;
-    this.journal = plugins.journal().map(id -> new OtherJournal(system, id, objects)).orElse(null);
+    this.journal = plugins.journal().map(id -> journalOf(system, id, tables, objects)).orElse(null);
     this.snapshots =
-        plugins.snapshotStore().map(id -> new OtherSnapshotStore(system, id, objects)).orElse(null);
+        tables
+            .snapshots(Tables.Use.WRITING)
+            .<Targets.Snapshots>map(TableSnapshots::new)
+            .or(
+                () ->
+                    plugins.snapshotStore().map(id -> new OtherSnapshotStore(system, id, objects)))
+            .orElse(null);
     this.states =
-        plugins.stateStore().map(id -> new OtherStateStore(system, id, objects)).orElse(null);
+        tables
+            .states(Tables.Use.WRITING)
+            .<Targets.States>map(
+                table -> new TableStates(plugins.stateStore().orElseThrow(), table, objects))
+            .or(() -> plugins.stateStore().map(id -> new OtherStateStore(system, id, objects)))
+            .orElse(null);
+  }
+
+  private static Targets.Journal journalOf(
+      ActorSystem system, String id, Tables tables, StoredObjects objects) {
+    Optional<JdbcEventTable> table = tables.writableEvents();
+    return table.isEmpty()
+        ? new OtherJournal(system, id, objects)
+        : new TableJournal(
+            table.get(),
+            objects,
+            event -> new JournalClient(system, id, OtherPlugins.TIMEOUT).adaptForReading(event));
   }
 
   @Override
@@ -69,7 +96,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
         work,
         () -> {
           Optional.ofNullable(journal).ifPresent(it -> PluginCalls.probe(id, it::highest));
-          Optional.ofNullable(snapshots).ifPresent(it -> it.newest(PluginCalls.PROBE));
+          Optional.ofNullable(snapshots).ifPresent(it -> it.newestNumber(PluginCalls.PROBE));
           Optional.ofNullable(states).ifPresent(it -> it.has(PluginCalls.PROBE));
         });
   }
@@ -90,16 +117,42 @@ public final class PluginDestination implements Destination, AutoCloseable {
     boolean asks = staged.hasHistory() || entity.newestSnapshot() >= 0;
     long stored = journal != null && asks ? journal.highest(entity.id()) : 0;
     if (staged.hasHistory()) {
-      staged.setReplayedEvents(requireNonNull(journal).check(entity, stored));
+      staged.setReplayedEvents(checkEvents(requireNonNull(journal), entity, stored));
     } else if (stored > 0) {
       throw new RefusedIdException(
           "the destination has events, to which the snapshot may not belong");
     }
     if (snapshots != null) {
-      snapshots.check(entity);
+      checkSnapshots(snapshots, entity);
     }
     state.ifPresent(it -> requireNonNull(states).check(entity.id(), it));
     return stored;
+  }
+
+  /**
+   * Checks that the journal has nothing but earlier events of an id, and counts what it must get.
+   */
+  private static long checkEvents(Targets.Journal journal, Entity entity, long stored) {
+    History history = entity.history();
+    if (stored > history.getHighest()) {
+      Targets.requireHighest(history, stored);
+    } else if (stored > history.getDeletedTo()
+        && entity.event(stored).filter(event -> journal.has(entity.id(), event)).isEmpty()) {
+      throw new RefusedIdException(
+          "the destination has other events: its event " + stored + " differs, or is deleted");
+    }
+    return journal.countExpected(entity);
+  }
+
+  /** A snapshot that may be the only record of deleted events is never deleted. */
+  private static void checkSnapshots(Targets.Snapshots snapshots, Entity entity) {
+    snapshots.check(entity);
+    if (entity.history().getDeletedTo() > Math.max(0, entity.newestSnapshot())
+        && snapshots.newestNumber(entity.id()) > entity.newestSnapshot()) {
+      throw new RefusedIdException(
+          "the destination has a snapshot that the store has not, and the events before it are"
+              + " deleted: delete that snapshot there if it is obsolete");
+    }
   }
 
   @Override
@@ -113,7 +166,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
 
   /** A write that has failed may be stored all the same. */
   private int append(String id, List<EventRecord> events, boolean isRepeated) {
-    OtherJournal other = requireNonNull(journal);
+    Targets.Journal other = requireNonNull(journal);
     if (!isRepeated || other.highest(id) < Entity.numberOf(events.get(0))) {
       other.append(id, events);
     }
@@ -124,7 +177,13 @@ public final class PluginDestination implements Destination, AutoCloseable {
   @Override
   public void finish(Entity entity, Written written) {
     if (snapshots != null) {
-      written.snapshots().add(call(entity.id(), again -> snapshots.save(entity)));
+      written
+          .snapshots()
+          .add(
+              call(
+                  entity.id(),
+                  again ->
+                      entity.snapshots().filter(it -> snapshots.save(entity.id(), it)).count()));
     }
     if (entity.staged().hasHistory()) {
       call(
@@ -143,6 +202,6 @@ public final class PluginDestination implements Destination, AutoCloseable {
 
   @Override
   public void close() {
-    Optional.ofNullable(journal).ifPresent(OtherJournal::close);
+    Optional.ofNullable(journal).ifPresent(Targets.Journal::close);
   }
 }

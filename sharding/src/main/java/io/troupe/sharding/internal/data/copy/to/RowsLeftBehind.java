@@ -1,17 +1,31 @@
 package io.troupe.sharding.internal.data.copy.to;
 
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.data.copy.core.TypeFilter;
+import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Counts the keys, sends and timers of a copy, which no other plugin can hold. */
 public final class RowsLeftBehind {
+  private final TypeFilter types;
   private long keys;
   private long sends;
   private long timers;
 
+  public RowsLeftBehind(TypeFilter types) {
+    this.types = types;
+  }
+
+  /** Sees a record of any type. A send counts if its sender or its receiver is copied. */
   public void add(BackupRecord record) {
+    DeliveryId send = record.getDelivery().getId();
+    if (!types.includes(Scope.idOf(record))
+        && !(send.hasReceiver() && types.includes(send.getReceiver()))) {
+      return;
+    }
     keys += record.hasReceipt() ? 1 : 0;
     sends += record.getDelivery().getId().hasReceiver() ? 1 : 0;
     timers += record.getDelivery().getId().hasTimer() ? 1 : 0;
