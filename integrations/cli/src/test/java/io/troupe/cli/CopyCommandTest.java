@@ -74,6 +74,7 @@ class CopyCommandTest {
         "--from j --no-tags --changes      | {'journal':'j','tags':[],'changes':true}",
         "--from j --tag a,b --tag c        | {'journal':'j','tags':['a,b','c']}",
         "--from j --leave-unlisted-ids     | {'journal':'j','leaveUnlistedIds':true}",
+        "--from j --type A --split-tag t   | {'journal':'j','types':['A'],'splitTags':['t']}",
         "--from j --read-journal r         | {'journal':'j','readJournal':'r'}"
       })
   void the_options_name_the_source(String options, String body) throws IOException {
@@ -95,6 +96,7 @@ class CopyCommandTest {
         "--from j --tag a --no-tags          | either --no-tags or --tag",
         "--from j --tag=                     | is empty",
         "--from j --ids no-such-file         | does not exist",
+        "--journal j --split-tag t           | name them with --type",
         "--journal j --follow                | --follow is for a copy into Troupe",
         "--state-store d --changes           | --changes is for a copy into Troupe"
       })
@@ -149,20 +151,41 @@ class CopyCommandTest {
   }
 
   @Test
-  void following_copies_all_and_then_changes_until_a_round_fails() throws IOException {
+  void following_copies_all_and_then_changes_through_an_outage_until_a_round_is_refused()
+      throws IOException {
     node.on("/copy-from", 202, done("'events':7,'warnings':['slow'],'refused':{'A|a':'unfit'}"))
+        .on(
+            "/copy-from",
+            202,
+            "{'id':'j2','state':'refused','message':'cannot copy: the database is away'}")
         .on("/copy-from", 202, done("'events':2,'warnings':['slow']"))
-        .on("/copy-from", 202, "{'id':'j3','state':'unknown','message':'the database is away'}");
+        .on("/copy-from", 202, "{'id':'j4','state':'refused','message':'a tag is shared'}");
 
     Ran ran = run("copy --from j --follow");
 
-    assertThat(ran.failed(4)).contains("the database is away");
+    assertThat(ran.failed(1)).contains("a tag is shared");
     assertThat(ran.out())
         .containsOnlyOnce("slow")
-        .contains("A|a: unfit", "round 2 (events 2)")
+        .contains("A|a: unfit", "the database is away", "round 2 (events 2)")
         .containsPattern("round 1 \\(events 7\\) in .* s, refused 1");
     assertThat(sentTo("/copy-from").stream().map(body -> body.has("changes")))
-        .containsExactly(false, true, true);
+        .containsExactly(false, true, true, true);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cannot be reached, 1", "has gone away, 2"})
+  void following_repeats_its_first_round_only_if_the_database_had_answered(String words, int rounds)
+      throws IOException {
+    node.on(
+            "/copy-from",
+            202,
+            "{'id':'j1','state':'refused','message':'cannot copy: the database of j %s: no socket'}"
+                .formatted(words))
+        .on("/copy-from", 202, "{'id':'j2','state':'refused','message':'a tag is shared'}");
+
+    run("copy --from j --follow").failed(1);
+
+    assertThat(sentTo("/copy-from")).hasSize(rounds).noneMatch(body -> body.has("changes"));
   }
 
   @Test

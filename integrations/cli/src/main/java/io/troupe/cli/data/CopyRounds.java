@@ -7,6 +7,7 @@ import io.troupe.cli.client.NodeClient;
 import io.troupe.cli.client.Polling;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,6 +21,9 @@ import java.util.Set;
 final class CopyRounds {
   private static final String ROUTE = "/copy-from";
   private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** So long a round is repeated that fails, as it does while the database restarts. */
+  private static final Duration MAX_OUTAGE = Duration.ofMinutes(15);
 
   /** Half of what a node takes in one request by default. */
   private static final int PART_BYTES = 32 << 10;
@@ -44,13 +48,13 @@ final class CopyRounds {
     JobReport.print("copied", round(isOnlyChanges), out);
   }
 
-  /** Ends only if a round fails as a whole, or the command is interrupted. */
+  /** Ends only if a round is refused or keeps failing, or the command is interrupted. */
   void follow(boolean beginsWithChanges) throws CommandFailure {
     awaitEarlierRound();
     Set<String> shown = Set.of();
     for (long number = 1; ; number++) {
       long startNanos = System.nanoTime();
-      JsonNode result = round(beginsWithChanges || number > 1);
+      JsonNode result = repeatedRound(beginsWithChanges || number > 1, /* hasWorked= */ number > 1);
       List<String> warnings = JobReport.warnings(result);
       for (String warning : warnings) {
         if (!shown.contains(warning)) {
@@ -67,6 +71,35 @@ final class CopyRounds {
               (System.nanoTime() - startNanos) / 1e9,
               refused == 0 ? "" : ", refused " + refused));
       Polling.pause(PAUSE);
+    }
+  }
+
+  /** A source that has never answered may have wrong settings, so its failure ends the command. */
+  private JsonNode repeatedRound(boolean isOnlyChanges, boolean hasWorked) throws CommandFailure {
+    String shown = null;
+    long firstFailureNanos = 0;
+    while (true) {
+      try {
+        return round(isOnlyChanges);
+      } catch (CommandFailure e) {
+        String why = String.valueOf(e.getMessage());
+        firstFailureNanos = shown == null ? System.nanoTime() : firstFailureNanos;
+        boolean hasAnswered = hasWorked || shown != null || why.contains(" has gone away: ");
+        // A node says "cannot copy" of a failure, and not of a request that breaks a rule.
+        boolean mayPass = e.exitCode() == ExitCode.UNKNOWN || why.startsWith("cannot copy: ");
+        if (!hasAnswered
+            || !mayPass
+            || Thread.currentThread().isInterrupted()
+            || System.nanoTime() - firstFailureNanos > MAX_OUTAGE.toNanos()) {
+          throw e;
+        } else if (!why.equals(shown)) {
+          out.warning(
+              "the round has failed, and is repeated for up to %s minutes: %s"
+                  .formatted(MAX_OUTAGE.toMinutes(), why));
+        }
+        shown = why;
+        Polling.pause(PAUSE);
+      }
     }
   }
 
