@@ -2,6 +2,7 @@ package bank;
 
 import static bank.LedgerNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import com.typesafe.config.ConfigFactory;
@@ -27,6 +28,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
 import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
@@ -39,6 +41,7 @@ final class BothStores implements AutoCloseable {
           .withSnapshotStore("jdbc-snapshot-store")
           .withStateStore("jdbc-durable-state-store");
 
+  private final Path directory;
   private final String url;
   private final String ofBoth;
   private final String ofTroupe;
@@ -50,6 +53,15 @@ final class BothStores implements AutoCloseable {
    * @param directory for Troupe's data
    */
   BothStores(Optional<PostgresServer> postgres, Path directory) throws IOException {
+    this(postgres, directory, url -> "");
+  }
+
+  /**
+   * @param more gives further settings of Troupe's node for the URL of the database
+   */
+  BothStores(Optional<PostgresServer> postgres, Path directory, UnaryOperator<String> more)
+      throws IOException {
+    this.directory = directory;
     String name = "ledgers" + UUID.randomUUID().toString().replace("-", "");
     this.url =
         postgres
@@ -89,7 +101,8 @@ final class BothStores implements AutoCloseable {
           troupe { node-id = only, data-dir = "%2$s" }
           troupe.sharding { founding-nodes = [only], shards = 3, replicas = 1 }
           """
-              .formatted(free.getLocalPort(), directory);
+                  .formatted(free.getLocalPort(), directory.resolve("data"))
+              + more.apply(url);
     }
     this.troupe = start(ofTroupe, ReplicatedReadJournal.IDENTIFIER);
     this.database =
@@ -110,7 +123,7 @@ final class BothStores implements AutoCloseable {
     return new LedgerNode(
         ActorTestKit.create(
             "ledgers",
-            ConfigFactory.parseString(ofBoth + settings)
+            ConfigFactory.parseString(ofBoth + Ledgers.SERIALIZERS + settings)
                 .withFallback(ConfigFactory.load())
                 .resolve()),
         readJournal);
@@ -148,6 +161,39 @@ final class BothStores implements AutoCloseable {
     return whole(copyOut(progress -> {}));
   }
 
+  Copied copyOut(CopySource plugins) {
+    return whole(admin().copyTo(plugins, false, progress -> {}));
+  }
+
+  Connection connect() throws SQLException {
+    return DriverManager.getConnection(url);
+  }
+
+  void execute(String sql) throws SQLException {
+    try (Connection connection = connect();
+        Statement statement = connection.createStatement()) {
+      statement.execute(sql);
+    }
+  }
+
+  /** Returns the {@link StoredBytes} of the database. */
+  Map<String, String> bytesOfDatabase() throws SQLException {
+    try (Connection connection = connect()) {
+      return StoredBytes.ofTables(connection);
+    }
+  }
+
+  /** Returns the {@link StoredBytes} of Troupe. */
+  Map<String, String> bytesOfTroupe() throws IOException {
+    Path file = directory.resolve(UUID.randomUUID() + ".jsonl");
+    whole(admin().export(file, progress -> {}));
+    return StoredBytes.ofExport(file);
+  }
+
+  static String refusal(CompletionStage<AdminResult<Copied>> copy) {
+    return assertInstanceOf(AdminResult.Refused.class, await(copy)).message();
+  }
+
   static Copied done(CompletionStage<AdminResult<Copied>> copy) {
     AdminResult<Copied> result = await(copy);
     return result instanceof AdminResult.Done<Copied> done ? done.value() : fail(result.toString());
@@ -161,10 +207,7 @@ final class BothStores implements AutoCloseable {
 
   /** Empties the table of durable states, as if the settings named another database. */
   void emptyStatesOfDatabase() throws SQLException {
-    try (Connection connection = DriverManager.getConnection(url);
-        Statement statement = connection.createStatement()) {
-      statement.executeUpdate("delete from \"durable_state\"");
-    }
+    execute("delete from \"durable_state\"");
   }
 
   /** Replaces the database's tables with empty ones, whose offsets begin at 1 again. */

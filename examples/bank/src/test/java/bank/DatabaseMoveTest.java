@@ -18,40 +18,27 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Histories that a copy between a database and Troupe can get wrong, one at a time. */
 class DatabaseMoveTest {
-  private static Optional<PostgresServer> postgres = Optional.empty();
+  @RegisterExtension private static final DatabaseServer SERVER = new DatabaseServer();
 
   private BothStores stores;
   private LedgerNode database;
   private LedgerNode troupe;
 
-  @BeforeAll
-  static void startServer() throws IOException {
-    postgres =
-        Boolean.getBoolean("postgres") ? Optional.of(new PostgresServer()) : Optional.empty();
-  }
-
-  @AfterAll
-  static void stopServer() {
-    postgres.ifPresent(PostgresServer::close);
-  }
-
   @BeforeEach
   void start(@TempDir Path directory) throws IOException {
-    stores = new BothStores(postgres, directory);
+    stores = new BothStores(SERVER.postgres(), directory);
     database = stores.database();
     troupe = stores.troupe();
   }
@@ -160,7 +147,7 @@ class DatabaseMoveTest {
   }
 
   @Test
-  void an_entity_that_changes_between_the_listing_and_its_reading_arrives_whole() {
+  void an_entity_that_changes_between_the_scans_of_events_and_of_snapshots_arrives_whole() {
     String retained = Kind.RETAINED.id("anna");
     String purged = Kind.PURGING.id("anna");
     String growing = Kind.CENTS.id("anna");
@@ -172,7 +159,7 @@ class DatabaseMoveTest {
             .copyFrom(
                 DATABASE,
                 progress -> {
-                  if (progress.step().equals("reading ids")) {
+                  if (progress.step().equals("reading snapshots")) {
                     database.add(retained, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16);
                     database.add(purged, 3);
                     database.run(purged, Action.SAVE_SNAPSHOT);

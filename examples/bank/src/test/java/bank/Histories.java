@@ -14,14 +14,21 @@ final class Histories {
   record Written(String id, long sequenceNr, long amount) {}
 
   private final Random random;
+  private final List<Kind> kinds;
   private final int idsOfKind;
   private final Map<String, String> amounts = new TreeMap<>();
   private final List<Written> events = new ArrayList<>();
   private long nextAmount = 1;
 
-  Histories(long seed, int idsOfKind) {
+  Histories(long seed, List<Kind> kinds, int idsOfKind) {
     this.random = new Random(seed);
+    this.kinds = kinds;
     this.idsOfKind = idsOfKind;
+  }
+
+  /** Gives each kind an id that is never deleted. */
+  synchronized void begin(LedgerNode node) {
+    kinds.forEach(kind -> add(node, kind.id("kept"), /* isInEuros= */ false));
   }
 
   /** Makes changes of all kinds: also snapshots and deletions without a new event. */
@@ -39,7 +46,7 @@ final class Histories {
   }
 
   private synchronized void changeOne(LedgerNode node, boolean needsEvent) {
-    Kind kind = Kind.values()[random.nextInt(Kind.values().length)];
+    Kind kind = kinds.get(random.nextInt(kinds.size()));
     // Low numbers are the likelier, so some histories are long, and some begin late.
     String id = kind.id(random.nextInt(1 + random.nextInt(idsOfKind)));
     boolean isOld = !amounts.getOrDefault(id, "").isEmpty();
@@ -63,7 +70,12 @@ final class Histories {
 
   private void add(LedgerNode node, String id, boolean isInEuros) {
     long amount = isInEuros ? 100 * (1 + random.nextInt(9)) : nextAmount++;
-    long number = node.run(id, isInEuros ? Action.ADD_EUROS : Action.ADD, amount).number();
+    Action action = isInEuros ? Action.ADD_EUROS : Action.ADD;
+    if ((Kind.of(id) == Kind.CLASSIC || Kind.of(id) == Kind.PURGING) && random.nextBoolean()) {
+      node.run(id, Action.ADD_RETIRED, amount);
+      action = Action.ADD_WITH_NOTE;
+    }
+    long number = node.run(id, action, amount).number();
     amounts.merge(id, Kind.of(id).recovered(amount), String::concat);
     if (!Kind.of(id).isState()) {
       events.add(new Written(id, number, amount));

@@ -1,5 +1,6 @@
 package bank;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,10 +19,12 @@ import org.apache.pekko.persistence.typed.EventAdapter;
 import org.apache.pekko.persistence.typed.EventSeq;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.apache.pekko.serialization.SerializerWithStringManifest;
 
 /**
  * Entities that use Pekko Persistence in the ways that a copy can get wrong. The state of each is
@@ -38,11 +41,18 @@ public final class Ledgers {
       }
       """;
 
+  static final String SERIALIZERS =
+      """
+      pekko.actor.serializers.former = "bank.Ledgers$FormerSerializer"
+      pekko.actor.serialization-bindings { "bank.Ledgers$Former" = former }
+      """;
+
   /** Amounts from here on have the tag "late". */
   static final long LATE = 100_000;
 
   static final Set<String> TAGS = Set.of("most", "even", "early", "late");
   static final String STATE_TAG = "notes";
+  static final String PIONEER_TAG = "pioneer";
 
   private Ledgers() {}
 
@@ -60,6 +70,8 @@ public final class Ledgers {
     CLASSIC_HALVES,
     /** Classic. Deletes all its events when it has saved a snapshot. */
     PURGING,
+    /** Typed. No other kind has its tag, so it can move alone. */
+    PIONEER,
     STATE,
     TAGGED_STATE;
 
@@ -83,6 +95,10 @@ public final class Ledgers {
       return this == RETAINED || this == PURGING;
     }
 
+    Set<String> tagsOf(long amount) {
+      return this == PIONEER ? Set.of(PIONEER_TAG) : Ledgers.tagsOf(amount);
+    }
+
     /** Returns what a recovery adds to the state for one stored amount. */
     String recovered(long amount) {
       boolean splits = this == HALVES || this == CLASSIC_HALVES;
@@ -95,6 +111,10 @@ public final class Ledgers {
     ADD,
     /** Adds as the first release did: in euros, and without a manifest. */
     ADD_EUROS,
+    /** Adds a classic event with a field that its class has lost. */
+    ADD_WITH_NOTE,
+    /** Adds a classic event whose class is gone, and which a recovery skips. */
+    ADD_RETIRED,
     SAVE_SNAPSHOT,
     /** Deletes the snapshot from which the entity has recovered. */
     DELETE_SNAPSHOT
@@ -168,7 +188,7 @@ public final class Ledgers {
 
     @Override
     public Set<String> tagsFor(Long amount) {
-      return tagsOf(amount);
+      return kind.tagsOf(amount);
     }
 
     @Override
@@ -239,6 +259,36 @@ public final class Ledgers {
 
   /** The event of a classic ledger, before and after its adapter. */
   public record Booked(long amount, boolean splits) implements CborSerializable {}
+
+  /** Stands for an event that an earlier release of the application has written. */
+  public record Former(String manifest, long amount) {}
+
+  /** Is read in the place of a retired event. No serializer writes it. */
+  private record Retired() {}
+
+  /** Writes what an earlier release wrote, and reads it as the present release does. */
+  public static final class FormerSerializer extends SerializerWithStringManifest {
+    @Override
+    public int identifier() {
+      return 7_700;
+    }
+
+    @Override
+    public String manifest(Object event) {
+      return ((Former) event).manifest();
+    }
+
+    @Override
+    public byte[] toBinary(Object event) {
+      return (((Former) event).amount() + " with a note").getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Object fromBinary(byte[] bytes, String manifest) {
+      long amount = Long.parseLong(new String(bytes, StandardCharsets.UTF_8).split(" ")[0]);
+      return manifest.equals("retired") ? new Retired() : new Booked(amount, false);
+    }
+  }
 
   /** Changes each event, so that an event shows if it is adapted twice or loses its manifest. */
   public static final class BookedAdapter
@@ -314,6 +364,11 @@ public final class Ledgers {
         case ADD ->
             persist(
                 new Booked(command.amount(), Kind.of(id) == Kind.CLASSIC_HALVES), done -> reply());
+        case ADD_WITH_NOTE ->
+            persist(
+                new Tagged(new Former("noted", command.amount()), tagsOf(command.amount())),
+                done -> reply());
+        case ADD_RETIRED -> persist(new Former("retired", command.amount()), done -> reply());
         case SAVE_SNAPSHOT -> saveSnapshot(amounts);
         case DELETE_SNAPSHOT -> deleteSnapshot(snapshot);
         default -> reply();

@@ -45,6 +45,11 @@ final class PostgresServer implements AutoCloseable {
     return "jdbc:postgresql://127.0.0.1:" + port + "/" + name + "?user=bank";
   }
 
+  /** Ends all connections, and returns when the server answers again. */
+  void restart() {
+    run(programs + "/pg_ctl", "restart", "-D", directory, "-l", directory + "/log", "-m", "fast");
+  }
+
   private static String run(String... command) {
     List<String> all = new ArrayList<>(List.of(command));
     if (System.getProperty("user.name").equals("root")) {

@@ -65,7 +65,7 @@ final class TagProjection {
       String name = event.id() + " " + event.sequenceNr();
       boolean isMissed =
           kind.deletesEvents() && !counts.containsKey(name) && !stored.containsKey(name);
-      if (Ledgers.tagsOf(event.amount()).contains(tag) && !isMissed) {
+      if (kind.tagsOf(event.amount()).contains(tag) && !isMissed) {
         expected.put(name, kind == Kind.CLASSIC_HALVES ? 2 : 1);
       }
     }
