@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a copy reads from the tables of the JDBC plugin, and writes into them. */
+/** Copies that read and write the tables of the JDBC plugin. */
 class TablesTest {
   @RegisterExtension private static final DatabaseServer SERVER = new DatabaseServer();
 

@@ -95,6 +95,8 @@ class CopyRoutesTest {
   void a_source_needs_a_journal_or_a_state_store_that_exists() {
     post("copy-from", "{'snapshotStore':'s'}").assertRefused(400, "stateStore");
     post("copy-from", "{'journal':'j','tags':'a'}").assertRefused(400, "a list of texts");
+    post("copy-from", "{'journal':'j','types':[]}").assertRefused(400, "one or more types");
+    post("copy", "{'journal':'j','types':['A|a']}").assertRefused(400, "before the |");
 
     JsonNode job = copyFrom(node, "{'journal':'no such: journal','tags':[]}");
 

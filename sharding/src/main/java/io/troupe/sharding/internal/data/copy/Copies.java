@@ -138,7 +138,7 @@ public final class Copies {
       Optional<SourceEvents> events =
           source
               .journal()
-.filter(id -> tables.events(Tables.Use.READING).isEmpty())
+              .filter(id -> tables.events(Tables.Use.READING).isEmpty())
               .map(id -> OtherPlugins.journalToRead(system, id))
               .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
       Copied copied = copyFrom(source, index, tables, events, shards, job);

@@ -126,6 +126,24 @@ class CopyFromPluginsTest {
   }
 
   @Test
+  void a_chosen_type_moves_alone_and_the_result_says_that_it_was_serialized_again() {
+    store.write(OLD, "Chosen|a", 1, "e", "all");
+    store.write(OLD, "ChosenNot|a", 1, "e", "all");
+    CopySource chosen = SOURCE.withTypes(Set.of("Chosen")).withIds(Set.of("ChosenNot|a"));
+
+    assertThat(await(store.admin().copyFrom(chosen, progress -> {})))
+        .asString()
+        .contains("--split-tag", "\"all\"");
+    Copied copied = copy(chosen.withSplitTags(Set.of("all")));
+
+    assertThat(copied.events()).isEqualTo(1);
+    assertThat(copied.refused()).isEmpty();
+    assertThat(copied.warnings()).anyMatch(it -> it.startsWith("events were serialized again"));
+    assertThat(recovered("troupe.sharding.journal", "ChosenNot|a")).isEmpty();
+    copy(SOURCE); // the other tests count what is new
+  }
+
+  @Test
   void events_keep_their_manifests_writers_and_metadata_and_are_not_adapted_twice() {
     store.write(OLD, "adapted", 1, 4);
     store.write(OLD, "adapted", 2, -1);
