@@ -2,16 +2,13 @@ package bank;
 
 import static bank.BothStores.DATABASE;
 import static bank.BothStores.refusal;
-import static bank.LedgerNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bank.Ledgers.Action;
 import bank.Ledgers.Kind;
 import bank.Ledgers.Ledger;
 import com.typesafe.config.Config;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import java.nio.charset.StandardCharsets;
@@ -169,17 +166,21 @@ class TablesTest {
       stores.troupe().add(ANNA, 2, 21, 11);
 
       stores.copyOut(named);
-      assertInstanceOf(
-          AdminResult.Done.class, await(stores.admin().erase("CLASSIC", "anna", progress -> {})));
+      stores.execute(
+          """
+          update "Old"."My events" set persistence_id = 'CLASSIC|berta';
+          update "Old".labels set who = 'CLASSIC|berta'
+          """);
 
       assertEquals(3, stores.copyIn(named).events());
-      assertEquals("2 21 11 ", stores.troupe().recover(ANNA).amounts());
+      assertEquals("2 21 11 ", stores.troupe().recover("CLASSIC|berta").amounts());
       Map.of("most", List.of(1L, 3L), "even", List.of(1L))
           .forEach(
               (tag, numbers) ->
                   assertEquals(
                       numbers,
                       stores.troupe().currentEvents(tag, Offset.noOffset()).stream()
+                          .filter(it -> !it.persistenceId().equals(ANNA))
                           .map(it -> it.sequenceNr())
                           .toList()));
     }
