@@ -31,7 +31,6 @@ public enum FileAccess {
   /** The owner and the file's group, who may both read and write. */
   GROUP;
 
-  private static final Logger LOG = LoggerFactory.getLogger(FileAccess.class);
   private static final String KEY = "troupe.persistence.file-access";
 
   /** Unlike the attributes of the view "posix", this one has the set-group-ID bit. */
@@ -49,10 +48,17 @@ public enum FileAccess {
     return switch (config.getString(KEY)) {
       case "owner" -> OWNER;
       case "group" -> GROUP;
-      default ->
-          throw new ConfigException.BadValue(
-              config.getValue(KEY).origin(), KEY, "use owner or group");
+      default -> throw OnNode.badValue(config);
     };
+  }
+
+  /** A class of its own, as the operator's command has no configuration and no log. */
+  private static final class OnNode {
+    private static final Logger LOG = LoggerFactory.getLogger(FileAccess.class);
+
+    private static RuntimeException badValue(Config config) {
+      return new ConfigException.BadValue(config.getValue(KEY).origin(), KEY, "use owner or group");
+    }
   }
 
   /**
@@ -97,7 +103,7 @@ public enum FileAccess {
         }
       }
     } catch (IOException e) {
-      LOG.debug("{} is not prepared", directory, e);
+      OnNode.LOG.debug("{} is not prepared", directory, e);
     }
   }
 
@@ -135,7 +141,7 @@ public enum FileAccess {
       }
     } catch (IOException e) {
       // Another user owns it, or the mount has fixed modes, as those of SMB and FAT do.
-      LOG.debug("{} keeps its mode", path, e);
+      OnNode.LOG.debug("{} keeps its mode", path, e);
     }
   }
 
