@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.typesafe.config.Config;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
+import io.troupe.sharding.Backups;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ReleaseRehearsal;
@@ -16,6 +17,7 @@ import io.troupe.sharding.ReleaseRehearsal.Result;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.internal.data.backup.format.Targets;
 import io.troupe.sharding.rehearsal.Diary.Command;
 import io.troupe.sharding.rehearsal.Diary.Invite;
 import io.troupe.sharding.rehearsal.Diary.Noted;
@@ -26,6 +28,7 @@ import io.troupe.sharding.rehearsal.Diary.Shared;
 import io.troupe.sharding.rehearsal.Diary.Struck;
 import io.troupe.sharding.rehearsal.Diary.Text;
 import io.troupe.sharding.rehearsal.Diary.Thanks;
+import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
@@ -39,6 +42,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -153,6 +157,27 @@ class ReleaseRehearsalTest {
     assertThat(steps).last().matches(it -> it.done() > 0 && it.done() == it.total());
     assertThat(rehearsal.withBackup(full.id()).run(step -> {}))
         .isEqualTo(new Result(full, 3, 0, 3, 5, List.of(), List.of()));
+  }
+
+  @Test
+  void an_encrypted_backup_is_read_with_the_key_file_of_the_configuration() throws IOException {
+    Path keys = directory.resolve("keys.json");
+    Backups.createKeyFile(keys);
+    URI encrypted = directory.resolve("encrypted").toUri();
+    try (BackupTarget from = Targets.open(target);
+        BackupTarget to = Targets.open(encrypted, Optional.of(keys))) {
+      for (BackupTarget.Entry object : from.list("")) {
+        to.create(object.name(), Files.readAllBytes(Path.of(target).resolve(object.name())));
+      }
+    }
+    Config config = Diary.config("troupe.sharding.backup.key-file = \"" + keys + "\"");
+
+    Result result =
+        ReleaseRehearsal.of(encrypted, config)
+            .withEntity(Diary.ENTITY, Diary.EFFECTS)
+            .run(step -> {});
+
+    assertThat(result.passes()).as("%s", result).isTrue();
   }
 
   @Test
