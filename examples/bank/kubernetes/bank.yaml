@@ -1,4 +1,5 @@
 # The bank on three pods. See docs/kubernetes.md for the Secret and the ConfigMap that the first start needs.
+# kustomization.yaml adds TLS and the NetworkPolicy.
 apiVersion: v1
 kind: Service
 metadata:
@@ -10,6 +11,7 @@ spec:
   selector: { app: bank }
   ports:
     - { name: remoting, port: 25520 }
+    - { name: direct, port: 25530 }
     - { name: management, port: 7626 }
 ---
 apiVersion: policy/v1
@@ -62,6 +64,7 @@ spec:
           image: bank:1
           ports:
             - { name: remoting, containerPort: 25520 }
+            - { name: direct, containerPort: 25530 }
             - { name: management, containerPort: 7626 }
           env:
             - name: NODE_ID
@@ -74,6 +77,7 @@ spec:
             - name: NAMESPACE
               valueFrom: { fieldRef: { fieldPath: metadata.namespace } }
             - { name: REMOTING_PORT, value: "25520" }
+            - { name: DIRECT_PORT, value: "25530" }
             - { name: MANAGEMENT_PORT, value: "7626" }
             # Probes call the pod's address, and kubectl port-forward calls its loopback address.
             - { name: MANAGEMENT_BIND, value: 0.0.0.0 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -177,7 +178,60 @@ class KubernetesTest extends Stories {
   }
 
   @Test
-  void tls_serves_probes_and_bootstrap_and_the_command() throws Exception {
+  void network_policy_opens_the_ports_on_which_a_pod_listens() throws Exception {
+    api.kubectl("apply -f kubernetes/network-policy.yaml -f kubernetes/bank.yaml");
+    machines.add(1);
+    await("three open ports", () -> !running().isEmpty() && running().get(0).ports().size() >= 3);
+
+    JsonNode policy =
+        api.get("/apis/networking.k8s.io/v1/namespaces/default/networkpolicies/bank").path("spec");
+    assertEquals(
+        policy.at("/ingress/0").findValues("port").stream().map(JsonNode::asInt).sorted().toList(),
+        running().get(0).ports());
+    assertEquals(policy.path("podSelector"), policy.at("/ingress/0/from/0/podSelector"));
+    assertEquals(
+        pod("bank-0").at("/metadata/labels/app"), policy.at("/podSelector/matchLabels/app"));
+  }
+
+  @Test
+  void store_without_tls_gets_it_on_all_ports_and_keeps_its_data() throws Exception {
+    applyOn(3);
+    stopClients();
+    api.kubectl("scale statefulset/bank --replicas=0");
+    await("the end of all pods", () -> api.get(ControlPlane.PODS).path("items").isEmpty());
+
+    createTlsSecrets();
+    api.kubectl("apply -k kubernetes");
+    awaitSettled(3);
+    assertTlsBetweenNodes();
+    assertOrderly(6);
+  }
+
+  /** Artery's port and Troupe's own both show the certificate, and ask for the caller's. */
+  private void assertTlsBetweenNodes() throws Exception {
+    for (int port : List.of(25520, 25530)) {
+      String handshake =
+          "openssl s_client -state -connect %s:%d -cert tls.crt -key tls.key -CAfile nodes-ca.crt </dev/null || true"
+              .formatted(pod("bank-0").at("/status/podIP").asText(), port);
+      String output = programs.run(List.of("sh", "-c", handshake), Map.of());
+      assertTrue(
+          output.contains("read server certificate request") && output.contains("Verification: OK"),
+          output);
+    }
+  }
+
+  /** Runs the commands of the manual. */
+  private void createTlsSecrets() throws Exception {
+    String request = "openssl req -x509 -newkey rsa:3072 -nodes ";
+    programs.run(request + "-days 3650 -subj /CN=bank-ca -keyout nodes-ca.key -out nodes-ca.crt");
+    programs.run(
+        request
+            + "-days 365 -subj /CN=bank-nodes -keyout tls.key -out tls.crt -CA nodes-ca.crt -CAkey"
+            + " nodes-ca.key -addext basicConstraints=CA:FALSE");
+    api.kubectl(
+        "create secret generic bank-nodes-tls --from-file=tls.key --from-file=tls.crt"
+            + " --from-file=ca.crt=nodes-ca.crt");
+
     programs.makeCertificate("bank", "DNS:*.bank-nodes.default.svc.cluster.local");
     String password = UUID.randomUUID().toString();
     programs.run(
@@ -191,10 +245,16 @@ class KubernetesTest extends Stories {
         "create secret generic bank-tls --from-file=node.p12 --from-file=ca.crt=bank.crt"
             + " --from-file=trust.jks --from-literal=password="
             + password);
+  }
+
+  @Test
+  void tls_serves_the_nodes_and_probes_and_bootstrap_and_the_command() throws Exception {
+    createTlsSecrets();
     machines.add(3);
     api.kubectl("apply -k kubernetes");
     awaitSettled(3);
     assertEquals(List.of("HTTPS", "HTTPS", "HTTPS"), pod("bank-0").findValuesAsText("scheme"));
+    assertTlsBetweenNodes();
     assertOperatorHasAccess();
 
     api.kubectl("uncordon " + drainMachineOf("bank-0"));

@@ -90,6 +90,10 @@ final class PodWorker {
     return wasKilled;
   }
 
+  List<Integer> ports() throws Exception {
+    return sandbox.ports();
+  }
+
   String exec(String line) throws Exception {
     return sandbox.exec(line);
   }

@@ -3,9 +3,12 @@ package bank;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 
 /**
@@ -58,6 +62,25 @@ final class Sandbox {
 
   String address() {
     return address;
+  }
+
+  /** Returns the TCP ports that listen at this address, sorted. */
+  List<Integer> ports() throws IOException {
+    int bits =
+        ByteBuffer.wrap(InetAddress.getByName(address).getAddress())
+            .order(ByteOrder.nativeOrder())
+            .getInt();
+    Pattern listening = Pattern.compile("%08X:(\\w{4}) 0+:0000 0A".formatted(bits));
+    List<Integer> ports = new ArrayList<>();
+    for (Path table : List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"))) {
+      for (String line : Files.exists(table) ? Files.readAllLines(table) : List.<String>of()) {
+        listening
+            .matcher(line)
+            .results()
+            .forEach(it -> ports.add(Integer.parseInt(it.group(1), 16)));
+      }
+    }
+    return ports.stream().sorted().toList();
   }
 
   /** Starts the entry point, with {@link LoadedPod} in the place of {@link Pod}. */
