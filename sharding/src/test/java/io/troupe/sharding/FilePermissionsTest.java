@@ -24,7 +24,7 @@ class FilePermissionsTest {
   @TempDir Path directory;
 
   @ParameterizedTest
-  @CsvSource({"owner, on, rwx------", "owner, off, rwx------"})
+  @CsvSource({"owner, on, rwx------", "group, off, rwxrwx---"})
   void data_backups_and_exports_are_closed_and_an_open_directory_gets_one_warning(
       String access, String isNative, String mode) throws IOException {
     String settings =

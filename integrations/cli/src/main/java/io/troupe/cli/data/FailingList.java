@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
+import io.troupe.persistence.FileAccess;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -64,7 +65,8 @@ record FailingList(JsonNode json) {
             .map(id -> id.startsWith(prefix) ? prefix + id : id)
             .toList();
     try {
-      Files.write(file, ids, StandardOpenOption.CREATE_NEW);
+      FileAccess.OWNER.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE).close();
+      Files.write(file, ids);
       return ids.size();
     } catch (FileAlreadyExistsException e) {
       throw CommandFailure.usage(file + " exists: give --write-ids the name of a new file");

@@ -180,7 +180,8 @@ final class BackupRunner {
   private <T> CompletionStage<T> withTarget(
       URI uri, Function<BackupTarget, CompletionStage<T>> work) {
     return steps
-        .blocking(() -> Targets.open(uri, setup.settings().keyFile()))
+        .blocking(
+            () -> Targets.open(uri, setup.settings().keyFile(), setup.settings().fileAccess()))
         .thenCompose(
             target -> {
               CompletionStage<T> done = work.apply(target);

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data.backup;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.data.backup.format.KeyFile;
@@ -27,7 +28,8 @@ record BackupSettings(
     Duration fullInterval,
     Duration keep,
     Duration overdueAfter,
-    Optional<Path> keyFile) {
+    Optional<Path> keyFile,
+    FileAccess fileAccess) {
   private static final String PREFIX = "troupe.sharding.backup.";
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(36_500);
@@ -40,7 +42,8 @@ record BackupSettings(
         store.duration("backup.full-interval", SHORTEST, LONGEST),
         store.duration("backup.keep", SHORTEST, LONGEST),
         store.duration("backup.overdue-after", SHORTEST, LONGEST),
-        store.file("backup.key-file"));
+        store.file("backup.key-file"),
+        FileAccess.read(system));
   }
 
   /** Reads the key file, so that a mistake shows long before the first backup. */

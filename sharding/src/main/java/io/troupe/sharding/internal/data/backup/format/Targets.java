@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data.backup.format;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.sharding.spi.BackupTargetProvider;
 import java.io.IOException;
@@ -24,18 +25,28 @@ public final class Targets {
    * all that is read must be.
    */
   public static BackupTarget open(URI target, Optional<Path> keyFile) throws IOException {
+    return open(target, keyFile, FileAccess.OWNER);
+  }
+
+  /** Does the same, and gives the new files of a directory this access. */
+  public static BackupTarget open(URI target, Optional<Path> keyFile, FileAccess access)
+      throws IOException {
     if (keyFile.isEmpty()) {
-      return open(target);
+      return openWithoutKeys(target, access);
     }
     KeyFile keys = KeyFile.read(keyFile.get());
-    return new EncryptedTarget(open(target), keys);
+    return new EncryptedTarget(openWithoutKeys(target, access), keys);
   }
 
   /** Opens a target without keys. A URI without a scheme is a directory. */
   public static BackupTarget open(URI target) throws IOException {
+    return openWithoutKeys(target, FileAccess.OWNER);
+  }
+
+  private static BackupTarget openWithoutKeys(URI target, FileAccess access) throws IOException {
     String scheme = schemeOf(target);
     if (scheme.equals(FILE)) {
-      return new DirectoryTarget(directoryOf(target));
+      return new DirectoryTarget(directoryOf(target), access);
     }
     Set<String> known = new TreeSet<>(Set.of(FILE));
     for (BackupTargetProvider provider :
