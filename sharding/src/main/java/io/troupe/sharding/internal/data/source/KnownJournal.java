@@ -38,7 +38,7 @@ public enum KnownJournal {
   }
 
   /** Returns a sentence that says which ids a journal is known not to list. */
-  static Optional<String> hiddenIds(ActorSystem system, String pluginId) {
+  public static Optional<String> hiddenIds(ActorSystem system, String pluginId) {
     if (DYNAMODB.is(system, pluginId)) {
       return Optional.of(
           pluginId

@@ -53,6 +53,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import pekko.contrib.persistence.mongodb.OwnOffsets;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The source is the embedded plugins, known by their queries. Each test has ids of its own. */
@@ -82,6 +83,7 @@ class CopyFromPluginsTest {
             troupe.persistence.leveldb { journal.dir = "%1$s/journal", snapshot-store.dir = "%1$s/snapshots" }
             dynamodb.class = org.apache.pekko.persistence.dynamodb.journal.DynamoDBJournal
             mongodb.class = pekko.contrib.persistence.mongodb.MongoJournal
+            mongodb-query.class = pekko.contrib.persistence.mongodb.OwnOffsets
             troupe.sharding.max-object-bytes = 1MiB
             troupe.sharding.journal { %2$s }
             troupe.persistence.leveldb.journal { %2$s }
@@ -264,6 +266,7 @@ class CopyFromPluginsTest {
               throw new IllegalStateException("interrupted");
             }
           };
+      await(shards.of(small).awaitMoves());
       Job job = new Job(JobKind.COPY, "copy", interrupting, Runnable::run);
       assertThat(job.call(() -> new Copies(first.kit().system()).copyFrom(source, job)))
           .isInstanceOf(AdminResult.Unknown.class);
@@ -423,6 +426,20 @@ class CopyFromPluginsTest {
     assertThat(store.replay(JOURNAL, hidden)).isEmpty();
     copy(source.withIds(List.of(hidden)));
     assertThat(store.replay(JOURNAL, hidden)).containsExactly("1:e");
+  }
+
+  @Test
+  void offsets_that_cannot_be_translated_are_named_with_the_remedy() {
+    store.write("mongodb", OwnOffsets.ID, 1, "e");
+    CopySource source =
+        CopySource.empty()
+            .withJournal("mongodb")
+            .withReadJournal("mongodb-query")
+            .withTags(Set.of("own"));
+
+    assertThat(copy(source.withIds(List.of(OwnOffsets.ID))).warnings())
+        .anyMatch(it -> it.contains("ObjectIdOffset") && it.contains("Give each projection"));
+    assertThat(store.tagged(ReplicatedReadJournal.IDENTIFIER, "own")).hasSize(1);
   }
 
   @Test

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.sharding.internal.data.copy.core.PluginCalls;
 import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.data.source.BlockingStreams;
+import io.troupe.sharding.internal.data.source.KnownJournal;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.pekko.StartedReadJournals;
@@ -71,6 +72,14 @@ public final class ReadJournalEvents implements SourceEvents {
           "EventCopy cannot find the journal behind {}, so it copies no manifests of event"
               + " adapters. If an adapter reads its manifest, use `troupe copy --from JOURNAL`",
           readJournal.getClass().getName());
+    } else {
+      KnownJournal.hiddenIds(system, journalId)
+          .ifPresent(
+              limit ->
+                  LOG.warn(
+                      "{}. EventCopy leaves them behind: use ShardingAdmin.copyFrom with"
+                          + " CopySource.withIds",
+                      limit));
     }
   }
 
