@@ -13,6 +13,7 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -82,6 +83,21 @@ class DatabaseMoveTest {
         () ->
             assertEquals(
                 Map.of(), await(EventCopy.run(troupe.system(), old, event -> Set.of())).refused()));
+  }
+
+  @Test
+  void a_named_id_that_the_tables_lack_is_listed() {
+    String anna = Kind.CENTS.id("anna");
+    String nobody = Kind.CENTS.id("nobody");
+    database.add(anna, 300);
+    var named = DATABASE.withIds(List.of(anna, nobody, "anna"));
+
+    for (var source : List.of(named, named.onlyChanges())) {
+      var result = await(ShardingAdmin.get(troupe.system()).copyFrom(source, progress -> {}));
+      assertEquals(
+          Set.of(nobody, "anna"),
+          ((AdminResult.Done<EventCopy.Copied>) result).value().refused().keySet());
+    }
   }
 
   @Test

@@ -138,8 +138,8 @@ public final class ProjectionWorkers {
    * result complete before the projection starts. The call changes nothing once an offset was
    * stored or cleared, so every node may make it at every start.
    *
-   * <p>The call moves nothing that the handler has made of earlier events. For an offset of another
-   * journal it therefore logs a warning: use {@link #moveIn(Map, Graph, Function, BiFunction)}.
+   * <p>The call moves nothing that the handler has made of earlier events, and so it logs a
+   * warning. To move a read model, use {@link #moveIn(Map, Graph, Function, BiFunction)}.
    *
    * @throws IllegalArgumentException if an offset of this class cannot be stored
    */

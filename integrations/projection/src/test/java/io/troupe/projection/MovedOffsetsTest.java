@@ -297,10 +297,17 @@ class MovedOffsetsTest {
       assertThatThrownBy(() -> Waiting.get(moveIn(system, begun, table)))
           .hasMessageContaining("has begun without the rows");
 
-      ProjectionId mails = ProjectionId.of("mails", "all");
-      Waiting.get(ProjectionWorkers.get(system).moveInWithoutRows(Map.of(mails, offset)));
-      assertThat(Waiting.get(new StoredProjections(system).slot("mails", "all").offset()))
-          .contains(offset);
+      Object now = Seen.awaitCaughtUp(system, "tea").get(0).offset().orElseThrow();
+      ProjectionWorkers workers = ProjectionWorkers.get(system);
+      Seen mails = new Seen();
+      Waiting.get(workers.moveInWithoutRows(Map.of(ProjectionId.of("mails", "0-1023"), now)));
+      workers.initBySlices("mails", 1, range -> mails.bySlices(system, range, "tea"));
+      Cart.add(system, "tea", 16, 17);
+      mails.awaitOnce(16, 17);
+
+      ProjectionId translated = ProjectionId.of("translated", "0-1023");
+      assertThat(warningsOf(translated, () -> Waiting.get(workers.startFrom(translated, now))))
+          .hasSize(1);
     }
   }
 

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.proto.projection.Position;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.query.Offset;
@@ -102,21 +103,25 @@ public final class ProjectionSlot {
     return done(
         positions
             .update(slot, it -> it.getIsBegun() ? it : restarted(it, offset))
-            .thenApply(this::warnIfRowsStayed));
+            .thenApply(read -> warnIfRowsStayed(read, offset::equals)));
   }
 
-  /** An offset of another journal skips the events that the old read model has counted. */
-  private Positions.Read warnIfRowsStayed(Positions.Read read) {
-    if (!read.position().getHasMovedIn()
-        && StoredOffsets.of(read.position()).orElse(null) instanceof Offset offset
-        && CopiedOffsets.mayBeOfOtherJournal(offset)) {
+  private static boolean isOfOtherJournal(Object offset) {
+    return offset instanceof Offset it && CopiedOffsets.mayBeOfOtherJournal(it);
+  }
+
+  /**
+   * An offset that was given to a projection skips the events that an old read model has counted.
+   */
+  private Positions.Read warnIfRowsStayed(Positions.Read read, Predicate<Object> wasGiven) {
+    Optional<Object> offset = StoredOffsets.of(read.position()).filter(wasGiven);
+    if (offset.isPresent() && !read.position().getHasMovedIn()) {
       LOG.warn(
-          "The {} goes on from the offset {} of another journal, but no rows have moved with that"
-              + " offset. If its handler keeps totals in entities, they lack all earlier events."
-              + " Give it the offset with ProjectionWorkers.moveIn, which also takes the rows of"
-              + " the old table",
+          "The {} starts after the offset {}, but no rows have moved with that offset. If its"
+              + " handler keeps totals in entities, they lack all earlier events. Give a projection"
+              + " its first offset with ProjectionWorkers.moveIn, or with moveInWithoutRows",
           slot,
-          offset);
+          offset.get());
     }
     return read;
   }
@@ -201,7 +206,9 @@ public final class ProjectionSlot {
                   ? next.build()
                   : next.setOwner(owner).setNode(node).build();
             })
-        .thenApply(read -> feed.isPresent() ? warnIfRowsStayed(read) : read)
+        .thenApply(
+            read ->
+                feed.isPresent() ? warnIfRowsStayed(read, ProjectionSlot::isOfOtherJournal) : read)
         .thenApply(read -> new ProjectionClaim(positions, read, owner));
   }
 
