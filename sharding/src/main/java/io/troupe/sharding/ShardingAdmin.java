@@ -15,7 +15,9 @@ import io.troupe.sharding.spi.Requester;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -41,10 +43,10 @@ import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
  * decided; copying shards goes on afterwards, and shows in the {@link #status}. A change waits up
  * to 30 seconds for this node to learn the placement.
  *
- * <p>The cluster takes one backup at a time. A node runs one restore at a time, and one export,
- * import or copy. A further call of these is refused; all other changes run side by side. When the
- * ActorSystem has terminated, changes without a result are unknown, and later calls are refused.
- * {@link Progress} says how its consumers are called.
+ * <p>The cluster takes one backup at a time. A node runs one restore at a time, one mend, and one
+ * export, import or copy. A further call of these is refused; all other changes run side by side.
+ * When the ActorSystem has terminated, changes without a result are unknown, and later calls are
+ * refused. {@link Progress} says how its consumers are called.
  *
  * <p>Each call that changes something or reads users' data is in the audit trail: the logger {@code
  * io.troupe.audit}, at INFO.
@@ -455,6 +457,31 @@ public final class ShardingAdmin implements Extension {
         Objects.requireNonNull(entityId),
         List.copyOf(persistenceIds),
         Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Shows what a mend would do to up to 10,000 entities, with the states before and after it.
+   * Changes nothing, and disturbs no entity. This node computes the states with its own release of
+   * the type. Refused below compatibility level 4, and while this node runs another plan or mend.
+   */
+  public CompletionStage<AdminResult<Mend.Plan>> planMend(
+      Mend mend, Collection<String> entityIds, Consumer<Progress> progress) {
+    return data.planMend(
+        mend.type(), mend.request(), List.copyOf(entityIds), Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is mended
+   * wholly or not at all, its actor stops, and its shard saves what is replaced for {@link
+   * Mend#undo}. An entity that has written since the plan is listed in {@link Mend.Result#refused}.
+   * A repeat, also on another node, leaves the entities alone whose last mend was this one.
+   *
+   * @param versions all or some of {@link Mend.Plan#versions}
+   */
+  public CompletionStage<AdminResult<Mend.Result>> mend(
+      Mend mend, Map<String, String> versions, Consumer<Progress> progress) {
+    return data.mend(
+        mend.type(), mend.request(), Map.copyOf(versions), Objects.requireNonNull(progress));
   }
 
   /**

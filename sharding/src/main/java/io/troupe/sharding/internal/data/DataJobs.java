@@ -6,6 +6,7 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Mend;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -20,6 +21,8 @@ import io.troupe.sharding.internal.data.backup.NodeBackups;
 import io.troupe.sharding.internal.data.copy.Copies;
 import io.troupe.sharding.internal.data.export.Scope;
 import io.troupe.sharding.internal.data.export.StoreReader;
+import io.troupe.sharding.internal.data.mend.MendRequest;
+import io.troupe.sharding.internal.data.mend.MendRun;
 import io.troupe.sharding.internal.data.rehearsal.RehearsalPlan;
 import io.troupe.sharding.internal.data.rehearsal.RehearsalRun;
 import io.troupe.sharding.internal.data.restore.BackupChoice;
@@ -37,7 +40,9 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -136,6 +141,42 @@ public final class DataJobs {
           requireNoRestore();
           return new RehearsalRun(system, plan, job).run();
         });
+  }
+
+  public CompletionStage<AdminResult<Mend.Plan>> planMend(
+      String type, MendRequest request, List<String> entityIds, Consumer<Progress> progress) {
+    return runner.run(
+        JobKind.MEND,
+        order("plan-mend", "plan the mend", type, request, entityIds),
+        progress,
+        (job, shards) -> {
+          requireNoRestore();
+          return new MendRun(system, job, shards, type, request)
+              .plan(entityIds)
+              .thenApply(AdminResult.Done::new);
+        });
+  }
+
+  public CompletionStage<AdminResult<Mend.Result>> mend(
+      String type, MendRequest request, Map<String, String> versions, Consumer<Progress> progress) {
+    return runner.run(
+        JobKind.MEND,
+        order("mend", "mend the entities", type, request, versions.keySet()),
+        progress,
+        (job, shards) -> {
+          requireNoRestore();
+          return new MendRun(system, job, shards, type, request)
+              .mend(versions)
+              .thenApply(AdminResult.Done::new);
+        });
+  }
+
+  private static Order order(
+      String name, String action, String type, MendRequest request, Collection<String> entityIds) {
+    return Order.of(name, action)
+        .on(type)
+        .with("how", request.text())
+        .entities(entityIds.stream().map(id -> type + "|" + id).toList());
   }
 
   private void requireNoRestore() {

@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.ActorPath;
@@ -91,6 +92,9 @@ public final class Regions implements Extension {
 
   private final Map<String, ActorRef> proxies = new ConcurrentHashMap<>();
   private final Map<String, EntityTypeKey<?>> typeKeys = new HashMap<>();
+
+  /** Makes the behavior of an entity id, for each typed type. */
+  private final Map<String, Function<String, Behavior<?>>> behaviors = new ConcurrentHashMap<>();
 
   /** The typed types, by whether they were started with {@link DurableEffects}. */
   private final Set<String> withEffects = ConcurrentHashMap.newKeySet();
@@ -174,6 +178,13 @@ public final class Regions implements Extension {
     return state;
   }
 
+  /**
+   * Returns what makes copies of a type's behaviors; empty unless it was started by the typed API.
+   */
+  public Optional<Function<String, Behavior<?>>> behaviorsOf(String type) {
+    return Optional.ofNullable(behaviors.get(type));
+  }
+
   public NodeViews views() {
     return views;
   }
@@ -211,6 +222,7 @@ public final class Regions implements Extension {
               .or(
                   () ->
                       entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
+      behaviors.put(name, id -> withoutHost(entity, id));
       publish(name, startHosting(type, extractorOf(entity)), !hasRole);
       type.once().ifPresent(once -> views.add(once.views(), id -> withoutHost(entity, id)));
       (effects.isPresent() ? withEffects : withoutEffects).add(name);

@@ -2,12 +2,14 @@ package io.troupe.sharding.internal.pekko;
 
 import com.typesafe.config.Config;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -22,6 +24,7 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.japi.pf.PFBuilder;
+import org.apache.pekko.persistence.Recovery;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
@@ -76,11 +79,28 @@ public final class TrialRecovery {
    *
    * @param unit says what the number is
    * @param number 0 also for a deleted durable state, whose revision only some stores keep
+   * @param storage empty if no behavior was recovered
    */
-  public record Recovered(@Nullable Object state, String unit, long number) {}
+  public record Recovered(
+      @Nullable Object state, String unit, long number, Optional<Storage> storage) {
+    public Recovered(@Nullable Object state, String unit, long number) {
+      this(state, unit, number, Optional.empty());
+    }
+  }
+
+  /**
+   * The way in which the user's behavior stores its state.
+   *
+   * @param plugins by their kind: "journal" and "snapshot-store", or "state"
+   * @param readsNewest whether it recovers from whichever snapshot is the newest
+   * @param toSnapshot its snapshot adapter
+   */
+  public record Storage(
+      Map<String, Plugin> plugins, boolean readsNewest, UnaryOperator<Object> toSnapshot) {}
 
   private final String id;
   private final Stores stores;
+  private Optional<Storage> storage = Optional.empty();
   private final CompletableFuture<Recovered> result = new CompletableFuture<>();
 
   private TrialRecovery(String id, Stores stores) {
@@ -153,6 +173,12 @@ public final class TrialRecovery {
         new Plugin(
             own.snapshotPluginId().getOrElse(() -> ""),
             OptionConverters.toJava(own.snapshotPluginConfig()));
+    storage =
+        Optional.of(
+            new Storage(
+                Map.of("journal", ownJournal, "snapshot-store", ownSnapshots),
+                own.recovery().equals(Recovery.create()),
+                own.snapshotAdapter()::toJournal));
     Plugin journal = stores.journal(ownJournal, ownSnapshots);
     Plugin snapshots = stores.snapshotStore(ownSnapshots);
     Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
@@ -180,7 +206,7 @@ public final class TrialRecovery {
   private void onSignal(@Nullable Object state, Signal signal, ActorContext<Object> context) {
     if (signal instanceof RecoveryCompleted) {
       long number = EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala());
-      result.complete(new Recovered(state, "sequence number", number));
+      result.complete(new Recovered(state, "sequence number", number, storage));
     } else if (signal instanceof RecoveryFailed failed) {
       result.completeExceptionally(failed.failure());
     }
@@ -192,6 +218,10 @@ public final class TrialRecovery {
    */
   private Behavior<Object> read(DurableStateBehaviorImpl<Object, Object> own) {
     requireId(own.persistenceId());
+    Plugin store =
+        new Plugin(own.durableStateStorePluginId().getOrElse(() -> ""), Optional.empty());
+    storage =
+        Optional.of(new Storage(Map.of("state", store), true, own.snapshotAdapter()::toJournal));
     return Behaviors.setup(
         context -> {
           context.pipeToSelf(stores.state(id), Read::new);
@@ -213,10 +243,10 @@ public final class TrialRecovery {
     if (stored == null) {
       result.completeExceptionally(read.failure());
     } else if (stored.value().isEmpty()) {
-      result.complete(new Recovered(own.emptyState(), "revision", 0));
+      result.complete(new Recovered(own.emptyState(), "revision", 0, storage));
     } else {
       Object state = own.snapshotAdapter().fromJournal(stored.value().get());
-      result.complete(new Recovered(state, "revision", stored.revision()));
+      result.complete(new Recovered(state, "revision", stored.revision(), storage));
     }
   }
 

@@ -19,6 +19,9 @@ public enum JobKind {
 
   REHEARSAL("a rehearsal", "It has changed nothing: run it again"),
 
+  /** A mend or its plan. Two of them could not recover the same entity at once. */
+  MEND("a mend", "Each entity is mended wholly or not at all: repeat the mend"),
+
   ERASURE("", "Ask for it again"),
 
   /** The deletion of a send or a timer. */
@@ -58,7 +61,7 @@ public enum JobKind {
   String withoutLocation(String action) {
     return switch (this) {
       case EXPORT, COPY, EVENT_COPY, RESTORE -> action.split(" ", 2)[0];
-      case MEMBERS, BACKUP, REHEARSAL, ERASURE, DROP -> action;
+      case MEMBERS, BACKUP, REHEARSAL, MEND, ERASURE, DROP -> action;
     };
   }
 }

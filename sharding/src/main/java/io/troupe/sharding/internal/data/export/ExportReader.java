@@ -205,6 +205,9 @@ public final class ExportReader {
             .setTimestamp(timestamp(fields))
             .setState(payload(fields));
     fields.object("metadata").map(Payloads::read).ifPresent(snapshot::setMetadata);
+    if (fields.has("mendedAt")) {
+      snapshot.setMendedAt(fields.number("mendedAt", 1, snapshot.getSequenceNr()));
+    }
     return SavedSnapshot.newBuilder().setPersistenceId(id(fields)).setSnapshot(snapshot).build();
   }
 

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class ExportWriter {
   static final String FORMAT = "troupe-export";
 
-  /** That of a file with digests of commands. Other keys, sends or timers need version 2. */
+  /**
+   * That of a file with digests of commands, or mends. Other keys, sends or timers need version 2.
+   */
   static final int VERSION = 3;
 
   static final String END = "end";
@@ -35,7 +37,7 @@ final class ExportWriter {
   private final SortedMap<String, String> refused = new TreeMap<>();
   private final Map<LineKind, Long> counts = new EnumMap<>(LineKind.class);
   private @Nullable String openHistory;
-  private boolean hasDigests;
+  private boolean needsLevel4;
 
   /** Writes the first line. */
   ExportWriter(OutputStream out) throws IOException {
@@ -51,7 +53,7 @@ final class ExportWriter {
     JsonLine line =
         new JsonLine()
             .text("format", FORMAT)
-            .number("version", hasDigests ? VERSION : hasRows() ? 2 : 1);
+            .number("version", needsLevel4 ? VERSION : hasRows() ? 2 : 1);
     return (line + "\n").getBytes(UTF_8);
   }
 
@@ -78,7 +80,7 @@ final class ExportWriter {
       }
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     }
-    hasDigests |= RowRecords.hasDigest(record);
+    needsLevel4 |= RowRecords.needsLevel4(record);
     openHistory = record.hasHistory() ? record.getHistory().getPersistenceId() : null;
   }
 
@@ -121,6 +123,9 @@ final class ExportWriter {
             .number("sequenceNr", snapshot.getSequenceNr())
             .number("timestamp", snapshot.getTimestamp())
             .verbatim("payload", Payloads.write(snapshot.getState()));
+    if (snapshot.getMendedAt() > 0) {
+      line.number("mendedAt", snapshot.getMendedAt());
+    }
     return snapshot.hasMetadata()
         ? line.verbatim("metadata", Payloads.write(snapshot.getMetadata()))
         : line;

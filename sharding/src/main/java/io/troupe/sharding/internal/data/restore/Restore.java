@@ -76,7 +76,7 @@ public final class Restore {
     if (begun.isPresent()) {
       requireSame(backup, begun.get());
     }
-    if (backup.getHasRows()) {
+    if (backup.getHasRows() || backup.getHasDigests()) {
       requireRows(backup);
     }
     List<Manifest> later = catalog.lastSince(backup);
@@ -106,8 +106,8 @@ public final class Restore {
     int level = backup.getHasDigests() ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL;
     if (destination.level() < level) {
       throw new Refusal(
-          ("backup %s has keys, sends or timers, which need compatibility level %d: upgrade all"
-                  + " nodes, and do not set troupe.compatibility.max-level below %d")
+          ("backup %s holds mends or has keys, sends or timers, which need compatibility level %d:"
+                  + " upgrade all nodes, and do not set troupe.compatibility.max-level below %d")
               .formatted(Manifests.describe(backup).id(), level, level));
     }
   }

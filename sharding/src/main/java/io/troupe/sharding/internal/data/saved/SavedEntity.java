@@ -49,6 +49,7 @@ public final class SavedEntity {
 
   private final String id;
   private final ScratchFile overflow;
+  private final int memoryBytes;
 
   /** By the sequence number of their first event. */
   private final NavigableMap<Long, Kept> histories = new TreeMap<>();
@@ -61,13 +62,19 @@ public final class SavedEntity {
   private long records;
   private long bytes;
 
-  SavedEntity(String id, ScratchFile overflow) {
+  public SavedEntity(String id, ScratchFile overflow) {
+    this(id, overflow, MEMORY_BYTES);
+  }
+
+  /** Makes an entity that keeps so many bytes of its first records in memory. */
+  public SavedEntity(String id, ScratchFile overflow, int memoryBytes) {
+    this.memoryBytes = memoryBytes;
     this.id = id;
     this.overflow = overflow;
   }
 
   /** Takes a record, after all records of earlier backups. */
-  void apply(BackupRecord record) throws IOException {
+  public void apply(BackupRecord record) throws IOException {
     records++;
     bytes += record.getSerializedSize();
     switch (record.getBodyCase()) {
@@ -126,7 +133,7 @@ public final class SavedEntity {
   }
 
   private Kept keep(long number, BackupRecord record) throws IOException {
-    if (bytes <= MEMORY_BYTES) {
+    if (bytes <= memoryBytes) {
       return new Kept(number, () -> record);
     }
     ScratchFile.Place place = overflow.append(record.toByteArray());

@@ -35,6 +35,9 @@ final class EntityActors {
 
     private boolean isErased;
 
+    /** Whether a mend stops it, although it was not being passivated. */
+    private boolean isInterrupted;
+
     private Active(ActorRef actor, long nowNanos) {
       this.actor = actor;
       this.usedNanos = nowNanos;
@@ -162,6 +165,16 @@ final class EntityActors {
     }
   }
 
+  /** Stops an entity whose state is mended, without its stop message. It stays remembered. */
+  void stopMended(String entityId, Consumer<ActorRef> stop) {
+    Active entity = entities.get(entityId);
+    if (entity != null) {
+      entity.isInterrupted |= entity.buffer == null;
+      entity.buffer = Objects.requireNonNullElseGet(entity.buffer, ArrayList::new);
+      stop.accept(entity.actor);
+    }
+  }
+
   /** Returns whether an entity is being stopped because its data is erased. */
   boolean isErased(String entityId) {
     Active entity = entities.get(entityId);
@@ -239,7 +252,9 @@ final class EntityActors {
     if (entity.buffer == null) {
       return Ending.STOPPED_BY_ITSELF;
     } else if (entity.buffer.isEmpty()) {
-      return Ending.PASSIVATED;
+      return entity.isInterrupted && !entity.isErased
+          ? Ending.STOPPED_BY_ITSELF
+          : Ending.PASSIVATED;
     }
     buffered -= entity.buffer.size();
     entity.buffer.forEach(this::deliver);

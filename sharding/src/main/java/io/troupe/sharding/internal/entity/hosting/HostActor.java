@@ -104,6 +104,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private final DroppedMessages dropped;
   private final Measurements.OfType measured;
   private final BiConsumer<String, String> erasureWatcher;
+  private final Consumer<String> mendWatcher;
   private final KeyedCommands keyed;
   private final RecoveryFailures failures;
 
@@ -147,6 +148,13 @@ final class HostActor implements ConfirmationRounds.Host {
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.run().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
+    String prefix = setup.type().keyOf("");
+    this.mendWatcher =
+        id -> {
+          if (id.startsWith(prefix)) {
+            self.tell(new Task(() -> onMended(id.substring(prefix.length()))), self);
+          }
+        };
     this.erasureWatcher =
         (type, entityId) -> {
           if (type.equals(setup.type().name())) {
@@ -164,6 +172,7 @@ final class HostActor implements ConfirmationRounds.Host {
     ActorRef self = classic.self();
     setup.lease().whenEnded(() -> self.tell(new LeaseEnded(), self));
     setup.shard().link().watchErasures(erasureWatcher);
+    setup.shard().link().watchMends(mendWatcher);
     setup.settings().idle().ifPresent(this::passivateIdle);
     if (setup.settings().remembersEntities()) {
       starts.startRemembered(remembered, setup.settings().startRate());
@@ -359,6 +368,11 @@ final class HostActor implements ConfirmationRounds.Host {
     entities.stopErased(entityId, classic::stop);
   }
 
+  private void onMended(String entityId) {
+    failures.remove(entityId);
+    entities.stopMended(entityId, classic::stop);
+  }
+
   /** A message in the present round starts its entity again, and does not remember it again. */
   private void onTerminated(String entityId) {
     boolean isErased = entities.isErased(entityId); // then the shard has forgotten it
@@ -435,6 +449,7 @@ final class HostActor implements ConfirmationRounds.Host {
 
   private void onPostStop() {
     setup.shard().link().unwatchErasures(erasureWatcher);
+    setup.shard().link().unwatchMends(mendWatcher);
     dropped.report();
     failures.removeAll();
     measured.addEntities(-entities.ids().size());

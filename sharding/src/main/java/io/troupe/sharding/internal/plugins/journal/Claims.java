@@ -35,9 +35,14 @@ final class Claims {
     default boolean hasNoSnapshot() {
       return false;
     }
+
+    /** Returns whether the id was mended, and takes no write before {@link Claims#newest}. */
+    default boolean isFenced() {
+      return false;
+    }
   }
 
-  private record ByClaim(long claim, long newest) implements Taken {}
+  private record ByClaim(long claim, long newest, boolean isFenced) implements Taken {}
 
   /**
    * The claim of an entity's type.
@@ -146,7 +151,8 @@ final class Claims {
             .setTermShard(fence.termShard());
     return shard
         .write(Command.newBuilder().setClaim(claim).build())
-        .thenApply(reply -> new ByClaim(number, Results.newest(reply)));
+        .thenApply(
+            reply -> new ByClaim(number, Results.newest(reply), reply.getDone().getIsFenced()));
   }
 
   /**
@@ -161,7 +167,7 @@ final class Claims {
       return plugins
           .shardOf(id)
           .thenCompose(shard -> shard.newest(id, own.claim()))
-          .thenApply(reply -> new ByClaim(own.claim(), Results.newest(reply)));
+          .thenApply(reply -> new ByClaim(own.claim(), Results.newest(reply), own.isFenced()));
     }
     ByType byType = (ByType) taken;
     int ended = endedWrites.get(counterOf(id));
@@ -177,12 +183,13 @@ final class Claims {
   /**
    * Returns the sequence number of the newest event to an actor that has a snapshot with this
    * number. If that is beyond it, the actor's first event will leave numbers out, which the shard
-   * allows only after a claim of the id itself.
+   * allows only after a claim of the id itself. Call it when the earlier writes of the id have
+   * ended.
    */
   CompletionStage<Long> newest(
       String id, Taken taken, long snapshotNr, BooleanSupplier isAbandoned) {
     if (!(taken instanceof ByType byType) || snapshotNr <= taken.newest()) {
-      return CompletableFuture.completedStage(taken.newest());
+      return liftFence(id, taken);
     }
     Optional<HostTerm> entity = Optional.of(byType.entity());
     return pending
@@ -197,5 +204,18 @@ final class Claims {
               }
               return claimed.newest();
             });
+  }
+
+  private CompletionStage<Long> liftFence(String id, Taken taken) {
+    if (!(taken instanceof ByClaim own && own.isFenced())) {
+      return CompletableFuture.completedStage(taken.newest());
+    }
+    Claim.Builder lift =
+        Claim.newBuilder()
+            .setPersistenceId(id)
+            .setClaim(own.claim())
+            .setRun(plugins.run().id())
+            .setLiftsFence(true);
+    return plugins.write(id, Command.newBuilder().setClaim(lift)).thenApply(done -> own.newest());
   }
 }

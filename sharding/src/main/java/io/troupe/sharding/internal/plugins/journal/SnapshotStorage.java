@@ -58,7 +58,12 @@ public final class SnapshotStorage {
     claims
         .afterDeletions(id)
         .thenCompose(done -> claims.take(id, HostTerm.of(actor.path()), recovery::isAbandoned))
-        .thenCompose(taken -> send(load, taken, recovery))
+        // The fence must stand until it has refused the snapshots of this node's earlier actors.
+        .thenCompose(
+            taken ->
+                taken.isFenced()
+                    ? pending.nowOrAfter(id, () -> send(load, taken, recovery))
+                    : send(load, taken, recovery))
         .exceptionally(
             failure -> {
               recovery.tell(RecoveryMessages.loadFailed(Stages.causeOf(failure)));
@@ -66,7 +71,7 @@ public final class SnapshotStorage {
             });
   }
 
-  private CompletionStage<?> send(
+  private CompletionStage<Void> send(
       RecoveryMessages.Load load, Claims.Taken taken, Recovery recovery) {
     CompletionStage<Optional<SelectedSnapshot>> snapshot =
         taken.hasNoSnapshot()

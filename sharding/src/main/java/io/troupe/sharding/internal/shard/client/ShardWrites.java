@@ -63,7 +63,10 @@ final class ShardWrites {
   void write(Command command, WriteCallback callback) {
     int maxBytes = shared.settings().maxObjectBytes();
     boolean bringsStoredData =
-        command.hasLoad() || command.hasCopyEvents() || command.getChangeState().getIsStart();
+        command.hasLoad()
+            || command.hasMend()
+            || command.hasCopyEvents()
+            || command.getChangeState().getIsStart();
     int excessBytes = bringsStoredData ? StoreSettings.LOAD_EXCESS_BYTES : 0;
     if (command.getSerializedSize() > maxBytes + excessBytes) {
       callback.onFailure(

@@ -47,6 +47,7 @@ public final class ReplicaLink {
   /** One for each entity type, while this node leads the shard. */
   private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
+  private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
   private volatile Supplier<Optional<String>> oldestReceiver = Optional::empty;
   private final DueFeed dueFeed = new DueFeed();
@@ -88,6 +89,23 @@ public final class ReplicaLink {
 
   void erased(String type, String entityId) {
     erasureWatchers.forEach(each -> each.accept(type, entityId));
+  }
+
+  /**
+   * Adds one who is told, on the replica's thread, of each entity that is mended.
+   *
+   * @param watcher gets the persistence id, and must return at once
+   */
+  public void watchMends(Consumer<String> watcher) {
+    mendWatchers.add(watcher);
+  }
+
+  public void unwatchMends(Consumer<String> watcher) {
+    mendWatchers.remove(watcher);
+  }
+
+  void mended(String persistenceId) {
+    mendWatchers.forEach(each -> each.accept(persistenceId));
   }
 
   /** Returns the sends and timers that wait in this node's replica. */

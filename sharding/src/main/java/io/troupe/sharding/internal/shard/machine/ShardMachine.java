@@ -6,6 +6,7 @@ import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
+import io.troupe.sharding.internal.proto.store.MendEntity;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Part;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -24,6 +25,7 @@ import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
 import io.troupe.sharding.internal.shard.machine.records.CopiedStreams;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.Mends;
 import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
 import io.troupe.sharding.internal.shard.machine.records.Remembered;
@@ -85,6 +87,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private final Events events;
   private final Snapshots snapshots;
   private final States states;
+  private final Mends mends;
   private final RowFilters filters;
   private final ShardRows rows;
   private final ShardViews views;
@@ -148,6 +151,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             recent,
             changes,
             link.leases()::onStored);
+    this.mends = new Mends(keys, overlay, digest, events, snapshots, states);
     this.views = new ShardViews(keys, overlay, digest, streams);
     this.filters = new RowFilters(database, overlay, memory.filters());
     this.rows =
@@ -198,7 +202,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             streams,
             counters,
             offsetIndex,
-            stateIndex);
+            stateIndex,
+            mends);
     this.transfer = new Transfer(keys, database);
     this.durability = durability;
     this.link = link;
@@ -365,6 +370,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         link.erased(command.getEraseEntity().getType(), command.getEraseEntity().getEntityId());
         yield erasedIds.forget(command.getEraseEntity());
       }
+      case MEND -> apply(command.getMend());
       case PART -> apply(command.getPart(), index);
       case REQUEST -> apply(command.getRequest(), index);
       case CHECKPOINT -> {
@@ -384,6 +390,14 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private Reply changingHistory(String id, long run, Reply reply) {
     if (reply.hasDone()) {
       views.historyChanged(id, run);
+    }
+    return reply;
+  }
+
+  private Reply apply(MendEntity mend) {
+    Reply reply = changingHistory(mend.getPersistenceId(), 0, mends.apply(mend, rows));
+    if (reply.hasDone()) {
+      link.mended(mend.getPersistenceId());
     }
     return reply;
   }

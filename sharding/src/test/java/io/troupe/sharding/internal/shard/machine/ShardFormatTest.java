@@ -32,6 +32,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.MendEntity;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -48,6 +49,7 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -163,6 +165,36 @@ class ShardFormatTest {
             request(1, 1, 1, ViewCommands.keep("a", "one", "two")),
             request(1, 2, 2, ViewCommands.withdraw("a", "one", "two")),
             request(1, 3, 3, ViewCommands.keep("a", "two"))));
+  }
+
+  @Test
+  void a_shard_at_level_4_stores_mends_as_ever(@TempDir Path other) throws IOException {
+    List<Command> commands = new ArrayList<>();
+    try (OneShard shard = new OneShard(other, 7)) {
+      Consumer<Command> add =
+          command -> {
+            commands.add(request(1, commands.size() + 1, 1, command));
+            assertThat(shard.apply(commands.get(commands.size() - 1)).hasDone()).isTrue();
+          };
+      add.accept(FIRST.append("a|1", 1, 2));
+      add.accept(Commands.saveSnapshot("a|1", 2, 10, "wrong"));
+      add.accept(MendCommands.mend(shard, "a|1", 91, MendEntity.newBuilder().setDropFrom(1)));
+      add.accept(MendCommands.mend(shard, "a|1", 92, MendEntity.newBuilder().setUndo(true)));
+      add.accept(MendCommands.mend(shard, "a|1", 93, MendCommands.snapshot("good")));
+      add.accept(Commands.claim("a|1", 1, 1));
+      add.accept(MendCommands.liftFence("a|1", 1, 1));
+      add.accept(MendCommands.snapshotOfRun("a|1", 1, 3, "later"));
+      add.accept(putState("b|1", 1, 1, "wrong"));
+      add.accept(
+          MendCommands.mend(
+              shard,
+              "b|1",
+              94,
+              MendEntity.newBuilder()
+                  .setState(StateRecord.newBuilder().setState(Commands.object("good")))));
+      add.accept(Commands.claim("b|1", 2, 1));
+    }
+    requireGolden("shard-level-4-mends.txt", commands);
   }
 
   @Test

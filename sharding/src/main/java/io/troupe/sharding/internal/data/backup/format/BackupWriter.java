@@ -235,7 +235,7 @@ public final class BackupWriter {
       bytes += size;
       count++;
       hasRows |= RowRecords.includes(record);
-      hasDigests |= RowRecords.hasDigest(record);
+      hasDigests |= RowRecords.needsLevel4(record);
     }
 
     private void store() throws IOException {

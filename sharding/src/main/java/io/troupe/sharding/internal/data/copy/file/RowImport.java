@@ -90,7 +90,7 @@ public final class RowImport implements Closeable {
   private final LongAdder storedKeys = new LongAdder();
   private final LongAdder leftOut = new LongAdder();
   private boolean hasDeliveries;
-  private boolean hasDigests;
+  private boolean needsLevel4;
 
   /** Of the id whose sends and timers are being held. */
   private Tally inFile = new Tally();
@@ -110,9 +110,10 @@ public final class RowImport implements Closeable {
 
   /** Sees each record of the file. */
   public void add(BackupRecord record) throws IOException {
+    needsLevel4 |= RowRecords.needsLevel4(record);
     if (record.hasReceipt()) {
       keys.add(record);
-      hasDigests |= RowRecords.hasDigest(record);
+
     } else if (record.hasDelivery()) {
       hasDeliveries = true;
       deliveries.add(record);
@@ -126,8 +127,8 @@ public final class RowImport implements Closeable {
 
   /** Refuses rows that some nodes would not understand. */
   public void requireLevel() {
-    if (hasDeliveries || keys.count() > 0) {
-      store.requireLevel(hasDigests ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL);
+    if (needsLevel4 || hasDeliveries || keys.count() > 0) {
+      store.requireLevel(needsLevel4 ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL);
     }
   }
 

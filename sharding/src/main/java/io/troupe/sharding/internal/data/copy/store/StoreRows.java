@@ -22,8 +22,8 @@ public record StoreRows(NodeRun run, Shards shards) {
   public void requireLevel(int level) {
     if (shards.all().get(0).level() < level) {
       throw new Refusal(
-          ("the file has keys, sends or timers, which need compatibility level %d: upgrade all"
-                  + " nodes, and do not set troupe.compatibility.max-level below %d")
+          ("the file holds mends or has keys, sends or timers, which need compatibility level %d:"
+                  + " upgrade all nodes, and do not set troupe.compatibility.max-level below %d")
               .formatted(level, level));
     }
   }

@@ -137,6 +137,9 @@ public final class LoadedRecords {
     overlay.putLongs(key);
     overlay.put(ShardKeys.content(key), snapshot);
     streams.snapshotSaved(saved.getPersistenceId(), snapshot.getSequenceNr());
+    if (snapshot.getMendedAt() > 0) {
+      events.noteMended(saved.getPersistenceId());
+    }
   }
 
   private void load(DeletedSnapshots deleted) {

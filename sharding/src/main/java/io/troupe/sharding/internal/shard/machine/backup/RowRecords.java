@@ -19,8 +19,9 @@ public final class RowRecords {
   }
 
   /** Returns whether a record needs format 3 of backups and exports, and compatibility level 4. */
-  public static boolean hasDigest(BackupRecord record) {
-    return record.getReceipt().getReceipt().hasDigest();
+  public static boolean needsLevel4(BackupRecord record) {
+    return record.getReceipt().getReceipt().hasDigest()
+        || record.getSnapshot().getSnapshot().getMendedAt() > 0;
   }
 
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */

@@ -48,6 +48,9 @@ public record ErasedIds(
       return wasErased(id);
     }
     events.erase(id);
+    if (stream.getWasMended()) {
+      overlay.delete(keys.mend(id));
+    }
     if (stream.getNumber() != 0) {
       overlay.delete(keys.name(stream.getNumber()));
       erasedEvents.add(stream.getNumber(), EntityTypes.of(id));

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.ClaimType;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Refused;
@@ -25,6 +26,10 @@ import java.util.Optional;
  * and comes from where its actor runs now. A claim, with which a persistent actor begins its
  * recovery, names that ActorSystem: whatever comes from another one later is refused, also if its
  * number would fit. An id that was never claimed belongs to its type's owner: {@link TypeOwners}.
+ *
+ * <p>A mend changes the state but not the sequence number, so a late write of the actor before the
+ * mend would fit. A run that takes a mended id over therefore writes only after it has lifted a
+ * fence, by which it says that the writes of its earlier actors have ended.
  */
 public final class Events {
   private static final String TAKEN_OVER =
@@ -96,7 +101,12 @@ public final class Events {
     if (isOutdated(claim.getPersistenceId(), claim.getTerm(), claim.getTermShard())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, outdated(claim.getPersistenceId()));
     }
-    if (stream.getClaim() != claim.getClaim()) { // else it is repeated
+    if (claim.getLiftsFence()) {
+      if (stream.getClaim() != claim.getClaim()) {
+        return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()));
+      }
+      put(claim.getPersistenceId(), stream.toBuilder().clearIsFenced());
+    } else if (stream.getClaim() != claim.getClaim()) { // else it is repeated
       StreamRecord.Builder claimed =
           stream.toBuilder()
               .setClaim(claim.getClaim())
@@ -105,9 +115,39 @@ public final class Events {
       if (claim.getTerm() > 0) {
         claimed.setTerm(claim.getTerm()).setTermShard(claim.getTermShard());
       }
+      if (stream.getWasMended() && stream.getClaimedBy() != claim.getRun()) {
+        claimed.setIsFenced(true);
+      }
       put(claim.getPersistenceId(), claimed);
     }
-    return Replies.done(stream.getNewest());
+    return claimed(stream(claim.getPersistenceId()));
+  }
+
+  private static Reply claimed(StreamRecord stream) {
+    return Reply.newBuilder()
+        .setDone(Done.newBuilder().setNewest(stream.getNewest()).setIsFenced(stream.getIsFenced()))
+        .build();
+  }
+
+  /** Takes an id from its actor, for a mend with this random number. */
+  void takeForMend(String id, long mend) {
+    put(
+        id,
+        stream(id).toBuilder()
+            .setClaim(mend)
+            .setClaimedBy(mend)
+            .setIsClaimed(true)
+            .setWasMended(true));
+  }
+
+  /** Notes that a restore or an import brings a snapshot of a mended id. */
+  public void noteMended(String id) {
+    put(id, stream(id).toBuilder().setWasMended(true));
+  }
+
+  /** Returns whether an actor of this run must leave the events and snapshots of an id alone. */
+  boolean isShutOut(String id, long run) {
+    return isTakenOver(id, run) || (run != 0 && stream(id).getIsFenced());
   }
 
   /** Answers a claim that was carried out before. */
@@ -115,7 +155,7 @@ public final class Events {
     StreamRecord stream = stream(claim.getPersistenceId());
     return isTakenOver(claim.getPersistenceId(), claim.getRun())
         ? Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()))
-        : Replies.done(stream.getNewest());
+        : claimed(stream);
   }
 
   /**
@@ -244,8 +284,9 @@ public final class Events {
               + " is stored already, by writer "
               + stream.getWriter()
               + ": another actor with this persistence id was faster";
-    } else if (stream.getIsClaimed() && stream.getClaimedBy() != append.getRun()) {
-      why = TAKEN_OVER;
+    } else if (stream.getIsFenced()
+        || (stream.getIsClaimed() && stream.getClaimedBy() != append.getRun())) {
+      why = stream.getWasMended() ? "the entity was mended, or " + TAKEN_OVER : TAKEN_OVER;
     } else if (isTakenWithType(append.getPersistenceId(), append.getRun(), stream)) {
       why = TAKEN_OVER;
     } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > stream.getNewest()) {
@@ -293,7 +334,7 @@ public final class Events {
     StreamRecord stream = stream(delete.getPersistenceId());
     if (delete.getIsStart() // an import, which the claim of a type does not keep out
         ? isOther(delete.getRun(), stream.getClaimedBy())
-        : isTakenOver(delete.getPersistenceId(), delete.getRun())) {
+        : isShutOut(delete.getPersistenceId(), delete.getRun())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(delete.getPersistenceId()));
     }
     if (delete.getIsStart()) {

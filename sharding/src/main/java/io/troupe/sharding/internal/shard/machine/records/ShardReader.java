@@ -43,6 +43,7 @@ public final class ShardReader {
   private final Counters counters;
   private final OffsetIndex offsetIndex;
   private final StateIndex stateIndex;
+  private final Mends mends;
 
   /**
    * @param write writes all changes of the overlay
@@ -56,7 +57,9 @@ public final class ShardReader {
       Streams streams,
       Counters counters,
       OffsetIndex offsetIndex,
-      StateIndex stateIndex) {
+      StateIndex stateIndex,
+      Mends mends) {
+    this.mends = mends;
     this.stateIndex = stateIndex;
     this.keys = keys;
     this.database = database;
@@ -87,6 +90,11 @@ public final class ShardReader {
       case REMEMBERED -> reply(remembered(query.getRemembered(), page));
       case NEWEST -> newest(query.getNewest());
       case STATE_IDS -> reply(stateIds(query.getStateIds(), page));
+      case MEND_STATUS -> {
+        String id = query.getMendStatus().getPersistenceId();
+        page.add(id, 0, 0, ByteBuffer.wrap(mends.status(id).toByteArray()));
+        yield reply(page.build(true));
+      }
       case LOAD_STATUS,
           FREE_SPACE,
           CHANGES,

@@ -44,12 +44,54 @@ public final class Snapshots {
    */
   public Reply save(SaveSnapshot save) {
     String id = save.getPersistenceId();
-    if (events.isTakenOver(id, save.getRun())) {
+    if (events.isShutOut(id, save.getRun())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
     } else if (events.isErased(id)) {
       return Replies.refused(Refused.Reason.NOT_NEXT, "this persistence id was erased");
     }
     Snapshot snapshot = save.getSnapshot();
+    if (snapshot.getMendedAt() > 0) {
+      events.noteMended(id);
+    } else if (save.getRun() != 0 && events.stream(id).getWasMended()) {
+      snapshot = snapshot.toBuilder().setMendedAt(mendedAt(id, snapshot.getSequenceNr())).build();
+    }
+    put(id, snapshot);
+    return Replies.DONE;
+  }
+
+  /** Returns the mark of the snapshot from which the state at a sequence number derives. */
+  private long mendedAt(String id, long number) {
+    return newestFirst(id).stream()
+        .filter(key -> ShardKeys.lastLongButOne(key) <= number)
+        .findFirst()
+        .map(key -> contentOf(key).getMendedAt())
+        .orElse(0L);
+  }
+
+  /** Returns the keys of the snapshots of an id. */
+  List<byte[]> newestFirst(String id) {
+    return List.copyOf(overlay.startingWith(keys.snapshots(id)).descendingKeySet());
+  }
+
+  Snapshot contentOf(byte[] key) {
+    return overlay
+        .get(ShardKeys.content(key), Snapshot.parser())
+        .orElseThrow(() -> keys.missing("a snapshot"));
+  }
+
+  /** Deletes the snapshots from a sequence number on, whoever has the id. */
+  void deleteFrom(String id, long number) {
+    delete(
+        id,
+        Criteria.newBuilder()
+            .setMinSequenceNr(number)
+            .setMaxSequenceNr(Long.MAX_VALUE)
+            .setMaxTimestamp(Long.MAX_VALUE));
+    changes.snapshotsChanged(id);
+  }
+
+  /** Stores a snapshot, whoever has the id. */
+  void put(String id, Snapshot snapshot) {
     long number = snapshot.getSequenceNr();
     Criteria.Builder replaced =
         Criteria.newBuilder().setMinSequenceNr(number).setMaxSequenceNr(number);
@@ -65,7 +107,6 @@ public final class Snapshots {
     }
     changes.snapshotsChanged(id);
     overlay.put(ShardKeys.content(key), value);
-    return Replies.DONE;
   }
 
   /** Deletes all snapshots of an id, and returns whether there were any. */
@@ -76,7 +117,7 @@ public final class Snapshots {
 
   public Reply delete(DeleteSnapshots delete) {
     String id = delete.getPersistenceId();
-    if (events.isTakenOver(id, delete.getRun())) {
+    if (events.isShutOut(id, delete.getRun())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
     }
     if (delete(id, delete.getCriteria().toBuilder())) {

@@ -157,6 +157,11 @@ public record ShardKeys(int shard) {
     return key;
   }
 
+  /** A MendRecord. */
+  public byte[] mend(String persistenceId) {
+    return ofText('U', persistenceId);
+  }
+
   /** A StateRecord. */
   public byte[] state(String persistenceId) {
     return ofText('d', persistenceId);

@@ -1,0 +1,146 @@
+package io.troupe.sharding;
+
+import io.troupe.sharding.internal.data.mend.MendRequest;
+import io.troupe.sharding.internal.data.restore.BackupChoice;
+import java.net.URI;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * A way to correct entities of one type after a bad release, for {@link ShardingAdmin#planMend} and
+ * {@link ShardingAdmin#mend}. No mend removes an event. The entities must have the persistence ids
+ * {@code TYPE|id}. Immutable.
+ */
+public final class Mend {
+  /**
+   * The planned change of one entity. States are shown as text, and long ones only around their
+   * first difference.
+   *
+   * @param version stands for the mend, and for what the entity had stored at the time of the plan
+   * @param before the state that the entity recovers without the mend, or why it cannot recover
+   * @param after the same with the mend
+   * @param notes what the mend drops, and what it leaves, such as waiting sends and timers
+   */
+  public record Change(String id, String version, String before, String after, List<String> notes) {
+    public Change {
+      notes = List.copyOf(notes);
+    }
+  }
+
+  /**
+   * The changes that a mend would make, in the order of the ids.
+   *
+   * @param unchanged the ids that need no mend, each with the reason
+   * @param refused the ids that cannot have this mend, each with the reason
+   */
+  public record Plan(
+      List<Change> changes, Map<String, String> unchanged, Map<String, String> refused) {
+    public Plan {
+      changes = List.copyOf(changes);
+      unchanged = sorted(unchanged);
+      refused = sorted(refused);
+    }
+
+    /** Returns the version of each change by its id, for {@link ShardingAdmin#mend}. */
+    public Map<String, String> versions() {
+      return sorted(changes.stream().collect(Collectors.toMap(Change::id, Change::version)));
+    }
+  }
+
+  /**
+   * The outcome of a mend, in the order of the ids.
+   *
+   * @param unchanged as in a {@link Plan}; after a repeat also the ids that were mended before
+   */
+  public record Result(
+      List<String> mended, Map<String, String> unchanged, Map<String, String> refused) {
+    public Result {
+      mended = List.copyOf(mended);
+      unchanged = sorted(unchanged);
+      refused = sorted(refused);
+    }
+  }
+
+  private final String type;
+  private final MendRequest request;
+
+  private Mend(String type, MendRequest request) {
+    this.type = Objects.requireNonNull(type, "type");
+    this.request = request;
+  }
+
+  /**
+   * Drops the snapshots that were saved at or after a time, so that the present code replays their
+   * events. An entity whose state would stay the same is left unchanged.
+   */
+  public static Mend dropSnapshots(String type, Instant since) {
+    return new Mend(type, new MendRequest.DropSnapshots(Objects.requireNonNull(since, "since")));
+  }
+
+  /**
+   * Gives an {@code EventSourcedBehavior} the state that it had after an event; 0 gives the empty
+   * state.
+   *
+   * @throws IllegalArgumentException if the number is negative
+   */
+  public static Mend toEvent(String type, long sequenceNr) {
+    if (sequenceNr < 0) {
+      throw new IllegalArgumentException("sequenceNr is " + sequenceNr + ": give 0 or more");
+    }
+    return new Mend(type, new MendRequest.ToEvent(sequenceNr));
+  }
+
+  /**
+   * Gives an entity the state that it had in this store's last backup before a time.
+   *
+   * @param source such as {@code file:///var/backups}; only the node that is asked reads it
+   */
+  public static Mend fromBackup(String type, URI source, Instant before) {
+    return fromBackup(
+        type,
+        source,
+        BackupChoice.lastBefore(Objects.requireNonNull(before, "before")),
+        "before " + before);
+  }
+
+  /** Does the same with the backup that has a {@link Backup#id}. */
+  public static Mend fromBackup(String type, URI source, String backupId) {
+    return fromBackup(
+        type, source, BackupChoice.withId(Objects.requireNonNull(backupId, "backupId")), backupId);
+  }
+
+  private static Mend fromBackup(String type, URI source, BackupChoice choice, String which) {
+    return new Mend(
+        type, new MendRequest.FromBackup(Objects.requireNonNull(source, "source"), choice, which));
+  }
+
+  /**
+   * Brings back what an entity's last mend has replaced. Later events then apply to the old state,
+   * and later revisions of a durable state are lost.
+   */
+  public static Mend undo(String type) {
+    return new Mend(type, new MendRequest.Undo());
+  }
+
+  String type() {
+    return type;
+  }
+
+  MendRequest request() {
+    return request;
+  }
+
+  @Override
+  public String toString() {
+    return "Mend[" + type + ", " + request.text() + "]";
+  }
+
+  private static Map<String, String> sorted(Map<String, String> byId) {
+    return Collections.unmodifiableMap(new TreeMap<>(byId));
+  }
+}

@@ -1,0 +1,110 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.FrozenState;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.MendStatus;
+import io.troupe.sharding.internal.proto.store.Reply;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class MendedShardTest {
+  private static final String ID = "a|1";
+  private static final Commands.Writer OLD = new Commands.Writer("old", 1);
+
+  @TempDir private Path directory;
+  private OneShard shard;
+
+  @BeforeEach
+  void fill() throws IOException {
+    shard = new OneShard(directory.resolve("first"), 7);
+    shard.apply(Commands.request(1, 1, 1, OLD.append(ID, 1, 5)));
+    shard.apply(Commands.saveSnapshot(ID, 5, 10, "SECRET"));
+  }
+
+  @AfterEach
+  void close() {
+    shard.close();
+  }
+
+  private Command mend() {
+    return MendCommands.mend(shard, ID, 99, MendCommands.snapshot("good"));
+  }
+
+  private void assertLateWritesAreRefused() {
+    assertThat(
+            shard.applyAll(
+                List.of(
+                    OLD.append(ID, 6, 6),
+                    MendCommands.snapshotOfRun(ID, 1, 5, "late"),
+                    OLD.delete(ID, 5))))
+        .allMatch(Reply::hasRefused);
+  }
+
+  @Test
+  void late_writes_of_the_old_actor_are_refused_also_after_its_node_has_claimed_the_id_again() {
+    shard.apply(mend());
+    assertLateWritesAreRefused();
+
+    assertThat(shard.apply(Commands.claim(ID, 2, 1)).getDone().getIsFenced()).isTrue();
+    assertLateWritesAreRefused();
+
+    shard.applyAll(
+        List.of(
+            Commands.claim(ID, 3, 2), MendCommands.liftFence(ID, 3, 2), Commands.claim(ID, 4, 1)));
+    assertThat(shard.apply(MendCommands.liftFence(ID, 2, 1)).hasRefused()).isTrue();
+    assertLateWritesAreRefused();
+
+    shard.apply(MendCommands.liftFence(ID, 4, 1));
+    assertThat(shard.apply(new Commands.Writer("new", 1).append(ID, 6, 6)).hasDone()).isTrue();
+  }
+
+  @Test
+  void any_change_after_the_plan_refuses_the_mend() {
+    for (Command change :
+        List.of(
+            mend(),
+            Commands.saveSnapshot(ID, 5, 11, "other"),
+            Commands.deleteEvents(ID, 2),
+            Commands.putState(ID, 1, 1, "state"),
+            Commands.erase(ID),
+            OLD.append(ID, 1, 5))) {
+      Command planned = mend();
+      assertThat(shard.apply(change).hasDone()).isTrue();
+      MendStatus before = MendCommands.status(shard, ID);
+
+      assertThat(shard.apply(planned).hasRefused()).isTrue();
+      assertThat(MendCommands.status(shard, ID)).isEqualTo(before);
+    }
+  }
+
+  @Test
+  void the_replaced_data_reaches_a_new_replica_and_an_erasure_removes_it() throws IOException {
+    shard.apply(mend());
+    try (OneShard other = new OneShard(directory.resolve("second"), 7);
+        FrozenState frozen = shard.machine().freeze();
+        InputStream state = frozen.newStream()) {
+      other.machine().restore(state);
+      assertThat(MendCommands.status(other, ID).getLast().getSnapshots(0).getState())
+          .isEqualTo(Commands.object("SECRET"));
+    }
+
+    shard.apply(Commands.erase(ID));
+    shard.freeSpace();
+
+    shard
+        .content()
+        .forEach(
+            (key, value) ->
+                assertThat(UTF_8.decode(key) + " " + UTF_8.decode(value))
+                    .doesNotContain("SECRET", ID));
+  }
+}
