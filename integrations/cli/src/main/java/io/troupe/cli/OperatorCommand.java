@@ -12,6 +12,7 @@ import io.troupe.cli.data.EraseCommand;
 import io.troupe.cli.data.ExportCommand;
 import io.troupe.cli.data.ImportCommand;
 import io.troupe.cli.data.JobsCommand;
+import io.troupe.cli.data.MendCommand;
 import io.troupe.cli.data.ProjectionCommand;
 import io.troupe.cli.data.RestoreCommand;
 import io.troupe.cli.data.TopCommand;
@@ -80,6 +81,7 @@ public final class OperatorCommand implements Program {
           ExportCommand.class,
           ImportCommand.class,
           CopyCommand.class,
+          MendCommand.class,
           EraseCommand.class,
           JobsCommand.class);
 

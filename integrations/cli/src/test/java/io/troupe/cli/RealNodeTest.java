@@ -93,6 +93,39 @@ class RealNodeTest {
   }
 
   @Test
+  @Tag("ci")
+  void a_mend_shows_its_plan_needs_a_yes_names_what_it_refuses_and_is_undone() throws IOException {
+    try (NotesNode own = new NotesNode(directory.resolve("mended"), files, "")) {
+      own.add("anna", "good", "bad", "worse");
+      String ids =
+          Files.writeString(directory.resolve("ids.txt"), "Notes|anna\nnobody\n").toString();
+
+      assertThat(own.run("mend", "Notes", "--all", "--to-event", "1", "--plan").done())
+          .contains("before  worse", "after   good", "1 to mend");
+      assertThat(own.run("mend", "Notes", "anna", "--to-event", "1").failed(2)).contains("--yes");
+      assertThat(own.run("mend", "Notes", "anna", "--drop-snapshots").failed(2))
+          .contains("--since");
+      assertThat(
+              own.run(
+                      "mend",
+                      "Notes",
+                      "anna",
+                      "--from-backup",
+                      directory + "/other",
+                      "--backup",
+                      "x")
+                  .failed(1))
+          .contains("locations");
+      Ran mended = own.run("mend", "Notes", "--ids", ids, "--to-event", "1", "--yes");
+
+      assertThat(mended.failed(1)).contains("1 mended, 0 unchanged, 1 refused");
+      assertThat(mended.out()).contains("'nobody' is refused");
+      assertThat(own.run("mend", "Notes", "anna", "--undo", "--yes").done())
+          .contains("before  good", "after   worse", "1 mended");
+    }
+  }
+
+  @Test
   void an_entity_shows_its_last_events_or_those_from_a_number() {
     assertThat(node.run("entity", "Notes", "anna", "--limit", "2").done())
         .contains("Notes|anna: shard", "node-1 leads", "two", "three")

@@ -9,6 +9,10 @@ public final class Confirmation {
   @Option(names = "--yes", description = "Do not ask. Required where there is no terminal.")
   private boolean isGiven;
 
+  public boolean isGiven() {
+    return isGiven;
+  }
+
   /**
    * Returns only if the operator agrees.
    *

@@ -5,6 +5,9 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 
 /** Checks arguments that name data. */
@@ -41,6 +44,16 @@ final class Arguments {
       return SCHEME.matcher(text).matches() ? uri(text) : Path.of(decoded(text)).toUri();
     } catch (InvalidPathException e) {
       throw CommandFailure.usage("'" + text + "' is no path: " + e.getReason());
+    }
+  }
+
+  static Instant time(String option, String text) throws CommandFailure {
+    try {
+      return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
+    } catch (DateTimeParseException e) {
+      throw CommandFailure.usage(
+          "%s '%s' is no time with a zone: write 2030-01-31T14:05:00Z or 2030-01-31T15:05+01:00"
+              .formatted(option, text));
     }
   }
 

@@ -2,9 +2,6 @@ package io.troupe.cli.data;
 
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
-import java.time.Instant;
-import java.time.OffsetDateTime;
-import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +42,7 @@ public final class RestoreCommand extends JobCommand {
     } else if (backup != null) {
       body.put("backup", backup);
     } else if (before != null) {
-      body.put("before", instant(before).toString());
+      body.put("before", Arguments.time("--before", before).toString());
     }
     return Request.post("/restore", body);
   }
@@ -53,15 +50,5 @@ public final class RestoreCommand extends JobCommand {
   @Override
   String summary() {
     return "restored from " + source;
-  }
-
-  private static Instant instant(String text) throws CommandFailure {
-    try {
-      return OffsetDateTime.parse(text.replace(' ', 'T')).toInstant();
-    } catch (DateTimeParseException e) {
-      throw CommandFailure.usage(
-          "--before '%s' is no time with a zone: write 2030-01-31T14:05:00Z or 2030-01-31T15:05+01:00"
-              .formatted(text));
-    }
   }
 }

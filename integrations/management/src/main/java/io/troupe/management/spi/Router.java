@@ -68,6 +68,11 @@ public final class Router {
     entries.add(new Entry("POST", segments(pattern), Access.CHANGE, handler));
   }
 
+  /** Adds a route for POST that only reads users' data, but whose arguments need a body. */
+  public void postToRead(String pattern, Function<Call, CompletionStage<HttpResponse>> handler) {
+    entries.add(new Entry("POST", segments(pattern), Access.DATA, handler));
+  }
+
   /** Adds a route for PUT, which counts as a change. */
   public void put(String pattern, Function<Call, CompletionStage<HttpResponse>> handler) {
     entries.add(new Entry("PUT", segments(pattern), Access.CHANGE, handler));

@@ -15,6 +15,7 @@ import io.troupe.management.internal.routes.EntityReports;
 import io.troupe.management.internal.routes.EntityRoutes;
 import io.troupe.management.internal.routes.GroupRoutes;
 import io.troupe.management.internal.routes.JobRoutes;
+import io.troupe.management.internal.routes.MendRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
 import io.troupe.management.internal.routes.PresentStates;
 import io.troupe.management.internal.routes.ProjectionRoutes;
@@ -39,6 +40,7 @@ final class AllRoutes {
     new NodeRoutes(system, store).addTo(router);
     new GroupRoutes(system).addTo(router);
     new JobRoutes(store, jobs).addTo(router);
+    new MendRoutes(system, store, jobs, locations).addTo(router);
     new DataRoutes(store, jobs, locations).addTo(router);
     new CopyRoutes(store, jobs, new PluginRules(system.settings().config(), locations))
         .addTo(router);

@@ -94,6 +94,11 @@ final class Body {
         .orElseThrow(() -> wrong(name, kind));
   }
 
+  Optional<Long> count(String name) {
+    return field(name, it -> it.asText().matches("[0-9]{1,18}"), "a whole number from 0")
+        .map(it -> Long.parseLong(it.asText()));
+  }
+
   /** Returns false if it is absent. */
   boolean flag(String name) {
     return field(name, JsonNode::isBoolean, "true or false").map(JsonNode::asBoolean).orElse(false);
