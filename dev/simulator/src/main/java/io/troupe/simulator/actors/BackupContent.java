@@ -134,6 +134,18 @@ final class BackupContent {
     return find(id).state.getRevision();
   }
 
+  NavigableMap<Long, EventRecord> events(String id) {
+    return find(id).events;
+  }
+
+  NavigableMap<Long, Snapshot> snapshots(String id) {
+    return find(id).snapshots;
+  }
+
+  StateRecord state(String id) {
+    return find(id).state;
+  }
+
   boolean hasSnapshot(String id, long sequenceNr) {
     return find(id).snapshots.containsKey(sequenceNr);
   }

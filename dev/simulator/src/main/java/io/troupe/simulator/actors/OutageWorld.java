@@ -2,6 +2,12 @@ package io.troupe.simulator.actors;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Erase;
+import io.troupe.sharding.internal.proto.store.EraseEntity;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
@@ -12,7 +18,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /** A sharded store that {@link StoreFault}s can strike, in outages that the simulation begins. */
@@ -154,6 +163,43 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   final NodeProcess anyProcess(RandomGenerator choice) {
     List<ActorNode<NodeId>> running = all().stream().filter(node -> node.life() != null).toList();
     return NodeProcess.of(running.get(choice.nextInt(running.size())));
+  }
+
+  /** Asks again after a failure, as a view may still be built. */
+  final <T> T answerOf(RandomGenerator choice, Function<NodeProcess, CompletionStage<T>> read) {
+    CompletableFuture<T> answer = new CompletableFuture<>();
+    for (int attempt = 0; attempt < 20; attempt++) {
+      CompletableFuture<T> next =
+          CompletableFuture.completedFuture(anyProcess(choice)).thenCompose(read);
+      await("a read does not end", next::isDone);
+      answer = next;
+      if (!answer.isCompletedExceptionally()) {
+        return answer.join();
+      }
+      pass(Duration.ofSeconds(1));
+    }
+    throw new InvariantViolation("L2", "a read keeps failing: " + answer);
+  }
+
+  /** Sends the commands of an erasure. The entity may be started again afterwards. */
+  final void sendErasure(NodeProcess process, String id, Enum<?> whenDone) {
+    EraseEntity.Builder entity =
+        EraseEntity.newBuilder()
+            .setType(id.substring(0, id.indexOf('|')))
+            .setEntityId(TransferAccount.entityIdOf(id));
+    Command stop = Command.newBuilder().setEraseEntity(entity).build();
+    Command erase = Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build();
+    StoreNode.get(process.system())
+        .shards()
+        .placedNow()
+        .map(shards -> shards.of(id))
+        .filter(Shard::storesRows)
+        .ifPresent(
+            shard ->
+                shard
+                    .write(stop)
+                    .thenCompose(stopped -> shard.write(erase))
+                    .thenRun(() -> count(whenDone)));
   }
 
   /** Counts what must happen sometimes under its name. */

@@ -6,11 +6,6 @@ import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.ViewPage;
 import io.troupe.sharding.ViewRow;
 import io.troupe.sharding.Views;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.Erase;
-import io.troupe.sharding.internal.proto.store.EraseEntity;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
@@ -29,9 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -170,27 +163,10 @@ public final class ViewSimulation extends OutageWorld {
     }
   }
 
-  /** Sends the commands of an erasure. The entity may be started again afterwards. */
   private void erase(NodeProcess process, String id) {
     erased.add(id);
     acknowledged.remove(id);
-    EraseEntity.Builder entity =
-        EraseEntity.newBuilder()
-            .setType(id.substring(0, id.indexOf('|')))
-            .setEntityId(TransferAccount.entityIdOf(id));
-    Command stop = Command.newBuilder().setEraseEntity(entity).build();
-    Command erase = Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build();
-    StoreNode.get(process.system())
-        .shards()
-        .placedNow()
-        .map(shards -> shards.of(id))
-        .filter(Shard::storesRows)
-        .ifPresent(
-            shard ->
-                shard
-                    .write(stop)
-                    .thenCompose(stopped -> shard.write(erase))
-                    .thenRun(() -> count(Case.ENTITY_ERASED)));
+    sendErasure(process, id, Case.ENTITY_ERASED);
   }
 
   private void checkPage(NodeProcess process, View<Long> version) {
@@ -284,7 +260,7 @@ public final class ViewSimulation extends OutageWorld {
       pass(Duration.ofSeconds(5));
       List<ViewRow<Long>> expected = rowsOfStates();
       ViewPage<Long> page =
-          answerOf(process -> Views.get(process.system()).read(view.all().limit(1_000)));
+          answerOf(choice, process -> Views.get(process.system()).read(view.all().limit(1_000)));
       if (page.rows().equals(expected)) {
         return;
       } else if (rowsOfStates().equals(expected)) {
@@ -298,7 +274,7 @@ public final class ViewSimulation extends OutageWorld {
   private List<ViewRow<Long>> rowsOfStates() {
     List<ViewRow<Long>> rows = new ArrayList<>();
     for (String id : IDS.stream().sorted().toList()) {
-      Optional<EntityReader.Stored> last = answerOf(process -> lastOf(process, id));
+      Optional<EntityReader.Stored> last = answerOf(choice, process -> lastOf(process, id));
       last.map(stored -> (Long) stored.value().get())
           .ifPresent(
               number ->
@@ -325,21 +301,5 @@ public final class ViewSimulation extends OutageWorld {
             .thenCompose(last -> reader.events(last, 1))
             .thenApply(page -> page.items().stream().findFirst())
         : reader.state();
-  }
-
-  /** Asks again after a failure, as a view may still be built. */
-  private <T> T answerOf(Function<NodeProcess, CompletionStage<T>> read) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
-    for (int attempt = 0; attempt < 20; attempt++) {
-      CompletableFuture<T> next =
-          CompletableFuture.completedFuture(anyProcess(choice)).thenCompose(read);
-      await("a read does not end", next::isDone);
-      answer = next;
-      if (!answer.isCompletedExceptionally()) {
-        return answer.join();
-      }
-      pass(Duration.ofSeconds(1));
-    }
-    throw new InvariantViolation("L2", "a read keeps failing: " + answer);
   }
 }
