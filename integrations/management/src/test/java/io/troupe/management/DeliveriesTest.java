@@ -60,6 +60,9 @@ class DeliveriesTest {
         .doesNotContain("secret", "|ben");
     assertThat(node.get("/troupe/ready").status()).isEqualTo(200);
     assertThat(stuck).hasSize(1);
+    assertThat(Logged.audit("local", "GET /troupe/deliveries", "4bf62349808d7068"))
+        .as("the audit trail has the digest of Relay|secret")
+        .isNotEmpty();
     assertThat(stuck.at("/0/number").isTextual()).as("JavaScript cannot round it").isTrue();
     assertThat(stuck.at("/0/persistenceId").asText()).isEqualTo("Relay|secret");
     assertThat(stuck.at("/0/receiver").asText()).isEqualTo("Late|ben");

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Operators see and change projections, on a node that has no class of Pekko Projections. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -29,12 +30,14 @@ class ProjectionsTest {
   private StoredProjections store;
 
   @BeforeAll
-  void start() {
+  void start(@TempDir Path directory) throws IOException {
+    Path tokens = Files.writeString(directory.resolve("tokens"), "wanda watch w-" + TOKEN);
     node =
         new ManagedNode(
             ManagedNode.STORE
                 + Notes.SETTINGS
-                + "\ntroupe.management { token = %s, trust-loopback = off }".formatted(TOKEN));
+                + "\ntroupe.management { token = %s, named-tokens-file = \"%s\" }"
+                    .formatted(TOKEN, tokens));
     node.awaitReady();
     store = new StoredProjections(node.system());
   }
@@ -66,6 +69,9 @@ class ProjectionsTest {
     assertThat(failing.at("/next/sequenceNr").asInt()).isOne();
     assertThat(failing.at("/next/offset").textValue()).containsOnlyDigits();
     assertThat(failing.at("/lag/waiting").asInt()).isEqualTo(2);
+    assertThat(node.get("/troupe/projections", "Authorization", "Bearer w-" + TOKEN).body())
+        .contains("failing")
+        .doesNotContain("anna", "Arithmetic");
     assertThat(metrics).containsPattern("troupe_projection_waiting\\{[^}]*mail[^}]*} 2.0");
     assertThat(all("(?m)^# TYPE (troupe_projection_\\w+) gauge", metrics))
         .containsExactlyInAnyOrderElementsOf(

@@ -1,11 +1,13 @@
 package io.troupe.management;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.management.internal.node.ManagementModule;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,5 +38,32 @@ class SettingsTest {
         .isInstanceOf(TroupeConfigurationException.class)
         .hasMessageContaining("troupe.management." + message)
         .hasMessageNotContaining("hunter2");
+  }
+
+  /** The hosts are only values: nothing is bound. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = ';',
+      textBlock =
+          """
+          127.0.0.1; false; '';                                             ''
+          127.0.0.1; true;  '';                                             named-tokens-file
+          127.0.0.1; false; token = 0123456789abcdef;                       trust-loopback = off
+          127.0.0.1; true;  token = 0123456789abcdef, trust-loopback = off; ''
+          0.0.0.0;   false; '';                                             token-file
+          0.0.0.0;   false; token = 0123456789abcdef;                       tls.key-store
+          """)
+  void the_notice_at_start_has_the_fix_for_an_unprotected_port(
+      String host, boolean isOnNetwork, String settings, String fix) {
+    Config config =
+        ConfigFactory.load(
+            ConfigFactory.parseString(
+                "pekko.management.http.hostname = \"%s\", troupe.management { %s }"
+                    .formatted(host, settings)));
+
+    assertThat(new ManagementModule().unprotected(config, isOnNetwork))
+        .filteredOn(gap -> !gap.contains("audit trail"))
+        .hasSize(fix.isEmpty() ? 0 : 1)
+        .allMatch(gap -> gap.endsWith("Set troupe.management." + fix));
   }
 }

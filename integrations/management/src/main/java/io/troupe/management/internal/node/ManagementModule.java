@@ -7,7 +7,6 @@ import io.troupe.sharding.spi.AuditTrail;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.pekko.management.PekkoManagementSettings;
 
 /** Has {@code troupe.management} checked with Troupe's other settings, before a file is written. */
 public final class ManagementModule implements NodeModule {
@@ -21,10 +20,8 @@ public final class ManagementModule implements NodeModule {
   public List<String> unprotected(Config config, boolean isOnNetwork) {
     ManagementSettings settings = ManagementSettings.read(config);
     Guard guard = settings.guard();
-    InetSocketAddress address =
-        new InetSocketAddress(
-            ManagementSettings.host(config),
-            new PekkoManagementSettings(config).getHttpEffectiveBindPort());
+    String host = ManagementSettings.host(config);
+    InetSocketAddress address = new InetSocketAddress(host, 0);
     boolean isLoopback = !address.isUnresolved() && address.getAddress().isLoopbackAddress();
     if (isLoopback && !isOnNetwork && !guard.hasCredentials()) {
       return List.of();
@@ -38,11 +35,12 @@ public final class ManagementModule implements NodeModule {
                   ? "troupe.management.trust-loopback = off"
                   : "troupe.management.named-tokens-file"));
     }
+    String fix = guard.hasCredentials() ? ". Set troupe.management.tls.key-store" : "";
     // A server of the application gets its warning when it takes the routes: its TLS is known then.
-    if (settings.server().orElse(!ManagementSettings.hasOtherRoutes(config))) {
+    if (!isLoopback && settings.server().orElse(!ManagementSettings.hasOtherRoutes(config))) {
       guard
-          .warning(address, settings.tls().isPresent())
-          .ifPresent(why -> gaps.add("Management " + why));
+          .warningBeyondLoopback(host, settings.tls().isPresent())
+          .ifPresent(why -> gaps.add("Management " + why + fix));
     }
     AuditTrail.weakness(config).ifPresent(gaps::add);
     return gaps;

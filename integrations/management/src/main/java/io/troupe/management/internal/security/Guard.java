@@ -81,11 +81,15 @@ public final class Guard {
 
   /** Returns what an operator should know of a port beyond loopback; empty if nothing. */
   public Optional<String> warning(InetSocketAddress bound, boolean hasTls) {
-    String start =
-        "listens on %s:%s, beyond loopback".formatted(bound.getHostString(), bound.getPort());
-    if (!bound.isUnresolved() && bound.getAddress().isLoopbackAddress()) {
-      return Optional.empty();
-    } else if (!credentials.areConfigured()) {
+    return bound.getAddress().isLoopbackAddress()
+        ? Optional.empty()
+        : warningBeyondLoopback(bound.getHostString() + ":" + bound.getPort(), hasTls);
+  }
+
+  /** Returns what a port lacks that listens beyond loopback; empty if nothing. */
+  public Optional<String> warningBeyondLoopback(String address, boolean hasTls) {
+    String start = "listens on " + address + ", beyond loopback";
+    if (!credentials.areConfigured()) {
       return Optional.of(
           start
               + ", and has no credentials: it refuses operators' changes and looks into entities,"
