@@ -37,6 +37,16 @@ public final class BackupModule implements NodeModule {
   }
 
   @Override
+  public List<String> unprotected(Config config, boolean isOnNetwork) {
+    Config backup = config.getConfig("troupe.sharding.backup");
+    boolean mayTakeBackups = isOnNetwork || !backup.getString("target").isEmpty();
+    return mayTakeBackups && backup.getString("key-file").isEmpty()
+        ? List.of(
+            "Whoever can read a backup can read all data. Set troupe.sharding.backup.key-file")
+        : List.of();
+  }
+
+  @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
     StoreParts.add(system, NodeBackups.class, store -> start(system, store));
   }
