@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What somebody has asked for, as the {@link AuditTrail} and the {@link JobList} name it. An
- * entity's id belongs only in {@link #entities}, and a payload or a secret nowhere.
+ * The request of an operator or an application, as the {@link AuditTrail} and the {@link JobList}
+ * name it. An entity's id belongs only in {@link #entities}, and a payload or a secret nowhere.
  *
  * @param name never changes, such as {@code erase}
  * @param action completes the words "cannot" and "the attempt to", as "take a backup" does

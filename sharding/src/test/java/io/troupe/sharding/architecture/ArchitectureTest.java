@@ -98,6 +98,7 @@ class ArchitectureTest {
             "readiness",
             "liveness",
             "offsetsOfCopy",
+            "offsetAfterCopy",
             "onBehalfOf");
   }
 

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a caller may do. Each role includes those before it. */
+/** The rights of a caller. Each role includes those before it. */
 public enum Role {
   /** Sees overviews, without users' data. */
   WATCH,
