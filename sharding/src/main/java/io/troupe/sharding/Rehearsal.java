@@ -69,7 +69,10 @@ public final class Rehearsal {
     this.plan = plan;
   }
 
-  /** Returns a rehearsal of all entities of a source. It needs at least one behavior. */
+  /**
+   * Returns a rehearsal of all entities of a source, or of the {@linkplain CopySource#withTypes
+   * types that it chooses}. It needs at least one behavior.
+   */
   public static Rehearsal of(CopySource source) {
     return new Rehearsal(
         new RehearsalPlan(Objects.requireNonNull(source), Map.of(), Map.of(), Long.MAX_VALUE, 0));

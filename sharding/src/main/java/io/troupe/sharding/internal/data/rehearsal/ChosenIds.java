@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.data.rehearsal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.common.ScratchSpace;
+import io.troupe.sharding.internal.data.copy.core.TypeFilter;
 import io.troupe.sharding.internal.data.copy.sort.DiskSorter;
 import io.troupe.sharding.internal.data.saved.SampleOrder;
 import java.io.Closeable;
@@ -95,7 +96,7 @@ final class ChosenIds implements Closeable {
     return withoutBehavior;
   }
 
-  List<String> warnings() {
+  List<String> warnings(TypeFilter types) {
     List<String> warnings = new ArrayList<>();
     if (withoutBehavior > 0) {
       warnings.add(
@@ -103,7 +104,7 @@ final class ChosenIds implements Closeable {
               .formatted(withoutBehavior, String.join(", ", new TreeSet<>(examples.values()))));
     }
     for (String prefix : new TreeSet<>(plan.behaviors().keySet())) {
-      if (!idsByPrefix.containsKey(prefix)) {
+      if (!idsByPrefix.containsKey(prefix) && types.includes(prefix)) {
         warnings.add("Neither store lists an id that begins with \"%s\"".formatted(prefix));
       }
     }

@@ -7,6 +7,7 @@ import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.common.ScratchSpace;
+import io.troupe.sharding.internal.data.copy.core.TypeFilter;
 import io.troupe.sharding.internal.data.source.BlockingStreams;
 import io.troupe.sharding.internal.data.source.SourceIds;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
@@ -58,6 +59,7 @@ public final class RehearsalRun {
   private final ActorSystem<?> system;
   private final RehearsalPlan plan;
   private final Job job;
+  private final TypeFilter types;
   private final SourceStores source;
   private final ReadOnlyStores troupe;
   private final Queue<Trial> running = new ArrayDeque<>();
@@ -78,6 +80,7 @@ public final class RehearsalRun {
     this.system = system;
     this.plan = plan;
     this.job = job;
+    this.types = new TypeFilter(plan.source());
     this.source = new SourceStores(system.classicSystem(), plan.source());
     this.troupe =
         ReadOnlyStores.ofCopy(system.classicSystem(), plan.source().snapshotStore().isPresent());
@@ -88,10 +91,17 @@ public final class RehearsalRun {
       job.report(new Progress("listing ids", 0, 0));
       List<String> warnings =
           new ArrayList<>(
-              SourceIds.list(system.classicSystem(), plan.source(), id -> add(ids, id)));
+              SourceIds.list(
+                  system.classicSystem(),
+                  plan.source(),
+                  id -> {
+                    types.meet(id);
+                    add(ids, id);
+                  }));
+      types.requireAllMet();
       listStoredIds(plan.source(), id -> add(ids, id));
       total = ids.choose();
-      warnings.addAll(ids.warnings());
+      warnings.addAll(ids.warnings(types));
       report();
       ids.drain(this::begin);
       while (!running.isEmpty()) {
@@ -115,7 +125,9 @@ public final class RehearsalRun {
   }
 
   private void add(ChosenIds ids, String id) {
-    ids.add(id);
+    if (types.includes(id)) {
+      ids.add(id);
+    }
     if (++listed % (100 * IDS_IN_REPORT) == 0) {
       job.report(new Progress("listing ids", listed, 0));
     }

@@ -295,6 +295,32 @@ class RehearsalTest {
   }
 
   @Test
+  void only_the_types_that_the_source_chooses_are_rehearsed() {
+    writeBoth("Moved|a", 1, "300");
+    write(JOURNAL, "Moved|a", 2, "written since its move");
+    writeBoth("Moving|a", 1, "300");
+    write(OLD_JOURNAL, "Staying|a", 1, "300");
+
+    Rehearsal.Result result =
+        rehearse(
+            Rehearsal.of(SOURCE.withTypes(List.of("Moving")))
+                .withType("Moved", id -> new Account("Moved", id))
+                .withType("Moving", id -> new Account("Moving", id)));
+
+    assertThat(result.findings()).isEmpty();
+    assertThat(result.same()).isOne();
+    assertThat(result.withoutBehavior()).isZero();
+    assertThat(result.warnings()).noneMatch(it -> it.contains("Moved"));
+    Rehearsal misspelled =
+        Rehearsal.of(SOURCE.withTypes(List.of("Moving", "Stayng")))
+            .withType("Moving", id -> new Account("Moving", id));
+    assertThat(await(store.admin().rehearse(misspelled, progress -> {})))
+        .isInstanceOf(AdminResult.Refused.class)
+        .asString()
+        .contains("nothing of the type", "Stayng");
+  }
+
+  @Test
   void after_a_copy_all_entities_are_the_same(@TempDir Path directory) {
     String places =
         "troupe.persistence.leveldb { journal.dir = \"%1$s/j\", snapshot-store.dir = \"%1$s/s\" }";
