@@ -23,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import troupe.shaded.protobuf.ByteString;
 
@@ -35,8 +36,12 @@ final class DiaryBackup {
   private long timers;
 
   DiaryBackup(Path directory) throws IOException {
+    this(directory, Optional.empty());
+  }
+
+  DiaryBackup(Path directory, Optional<Path> keyFile) throws IOException {
     this.target = Files.createDirectories(directory.resolve("backups")).toUri();
-    this.writer = BackupWriter.full(Targets.open(target), MILLIS, new Random(1));
+    this.writer = BackupWriter.full(Targets.open(target, keyFile), MILLIS, new Random(1));
   }
 
   private static Serialized bytesOf(Text object) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.typesafe.config.Config;
+import io.troupe.sharding.Backups;
 import io.troupe.sharding.ReleaseRehearsal;
 import io.troupe.sharding.ReleaseRehearsal.Finding;
 import io.troupe.sharding.ReleaseRehearsal.Kind;
@@ -18,12 +20,14 @@ import io.troupe.sharding.rehearsal.Diary.Remind;
 import io.troupe.sharding.rehearsal.Diary.Struck;
 import io.troupe.sharding.rehearsal.Diary.Text;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -230,6 +234,28 @@ class UnusualDataTest {
 
     assertThat(result.findings()).isEmpty();
     assertThat(handled).hasValue(20_000);
+  }
+
+  @Test
+  void an_encrypted_backup_needs_the_key_file_of_the_configuration(@TempDir Path vault)
+      throws IOException {
+    Path keyFile = vault.resolve("keys");
+    Backups.createKeyFile(keyFile);
+    DiaryBackup encrypted = new DiaryBackup(vault, Optional.of(keyFile));
+    encrypted.events("Diary|anna", 0, List.of(A));
+    URI target = encrypted.complete();
+    Config withKey = Diary.config("troupe.sharding.backup.key-file = \"" + keyFile + "\"");
+
+    assertThat(
+            ReleaseRehearsal.of(target, withKey).withEntity(Diary.ENTITY).run(step -> {}).passes())
+        .isTrue();
+    assertThatThrownBy(
+            () ->
+                ReleaseRehearsal.of(target, Diary.config(""))
+                    .withEntity(Diary.ENTITY)
+                    .run(step -> {}))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("troupe.sharding.backup.key-file");
   }
 
   @Test
