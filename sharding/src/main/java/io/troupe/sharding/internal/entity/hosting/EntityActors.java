@@ -34,6 +34,7 @@ final class EntityActors {
     private @Nullable List<ToHost> buffer;
 
     private boolean isErased;
+    private boolean isMended;
 
     /** Whether a mend stops it, although it was not being passivated. */
     private boolean isInterrupted;
@@ -169,6 +170,7 @@ final class EntityActors {
   void stopMended(String entityId, Consumer<ActorRef> stop) {
     Active entity = entities.get(entityId);
     if (entity != null) {
+      entity.isMended = true;
       entity.isInterrupted |= entity.buffer == null;
       entity.buffer = Objects.requireNonNullElseGet(entity.buffer, ArrayList::new);
       stop.accept(entity.actor);
@@ -179,6 +181,12 @@ final class EntityActors {
   boolean isErased(String entityId) {
     Active entity = entities.get(entityId);
     return entity != null && entity.isErased;
+  }
+
+  /** Returns whether an entity is being stopped because its data is erased or mended. */
+  boolean isOutdated(String entityId) {
+    Active entity = entities.get(entityId);
+    return entity != null && (entity.isErased || entity.isMended);
   }
 
   /** Returns whether an entity was sent its stop message, or is being stopped without one. */

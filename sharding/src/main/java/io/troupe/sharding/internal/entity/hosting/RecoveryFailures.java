@@ -131,7 +131,7 @@ final class RecoveryFailures {
             failure.position().number(),
             failure.cause(),
             run.currentMillis());
-    boolean isListed = !entities.isErased(entityId) && failing.put(entity);
+    boolean isListed = !entities.isOutdated(entityId) && failing.put(entity);
     if (isListed) {
       listed.put(entityId, failure);
     }
