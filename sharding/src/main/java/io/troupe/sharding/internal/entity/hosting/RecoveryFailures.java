@@ -112,7 +112,7 @@ final class RecoveryFailures {
     entities.stopIfPassivating(entityId, context::stop);
   }
 
-  /** What the actor has logged about the same step says more. */
+  /** The actor's own log line about the same step says more. */
   private void onEnded(String entityId, FailedRecovery step) {
     if (!entities.isStopping(entityId) && !lease.hasEnded()) {
       FailedRecovery known = listed.get(entityId);
