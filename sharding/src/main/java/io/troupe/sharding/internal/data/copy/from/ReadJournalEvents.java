@@ -77,8 +77,8 @@ public final class ReadJournalEvents implements SourceEvents {
           .ifPresent(
               limit ->
                   LOG.warn(
-                      "{}. EventCopy leaves them behind: use ShardingAdmin.copyFrom with"
-                          + " CopySource.withIds",
+                      "{}. EventCopy leaves them behind: use `troupe copy --from JOURNAL --ids"
+                          + " FILE`",
                       limit));
     }
   }
