@@ -70,8 +70,8 @@ class MendingManualTest {
               .map(line -> line.replace("2030-01-31T14:00:00Z", released.toString()))
               .iterator();
 
-      mendFailing(corrected, commands, page);
       mendSnapshots(corrected, commands);
+      mendFailing(corrected, commands, page);
 
       assertThat(run(commands.next()).done()).contains("undoes the mend 'to event 41'", "1 mended");
       assertThat(commands).isExhausted();
