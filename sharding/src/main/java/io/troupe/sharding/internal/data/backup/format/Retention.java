@@ -51,7 +51,7 @@ public final class Retention {
   /**
    * Deletes each chain whose last backup is older than {@code keep}, if a later chain has a full
    * backup that is intact. That one is read whole when there is a chain to delete. A chain stays if
-   * its key is missing, or if it ends at a later moment than the intact chain.
+   * its key is missing, or if it ends at a later moment than the intact part of that later chain.
    *
    * @param store when the store was founded, in milliseconds since 1970
    * @return the names of the deleted chains
@@ -90,15 +90,27 @@ public final class Retention {
     }
   }
 
+  /** Reads the increments of the later chain whole, up to the first that is not behind. */
   private boolean isAheadOf(BackupId last, int laterChain) throws IOException {
-    BackupId full = new BackupId(last.store(), laterChain, 0);
-    Manifest end;
     try {
-      end = catalog.manifest(chains.getOrDefault(full, full));
-    } catch (UnreadableBackupException e) {
-      end = catalog.manifest(full);
+      Manifest end = catalog.manifest(new BackupId(last.store(), laterChain, 0));
+      while (Catalog.laterInChainBefore(end, ids).contains(last)) {
+        Manifest next = readWhole(BackupId.of(end).withNumber(end.getNumber() + 1));
+        Catalog.requireParent(end, next);
+        end = next;
+      }
+      return false;
+    } catch (UnreadableBackupException missingOrDamaged) {
+      return true;
     }
-    return Catalog.laterInChainBefore(end, ids).contains(last);
+  }
+
+  private Manifest readWhole(BackupId id) throws IOException {
+    Manifest manifest = catalog.manifest(id);
+    for (int index = 0; index < manifest.getPiecesCount(); index++) {
+      catalog.records(manifest, index);
+    }
+    return manifest;
   }
 
   private Instant timeOf(BackupId id) throws IOException {
@@ -113,11 +125,7 @@ public final class Retention {
   private int newestIntactChainAfter(BackupId id) throws IOException {
     for (BackupId full : chains.tailMap(id, false).descendingKeySet()) {
       try {
-        Manifest manifest = catalog.manifest(full);
-        for (int index = 0; index < manifest.getPiecesCount(); index++) {
-          catalog.records(manifest, index);
-        }
-        return full.chain();
+        return readWhole(full).getChain();
       } catch (UnreadableBackupException e) {
         // An earlier chain may be intact.
       }

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A full backup of the hour 3 is being written, and the old chain has gone on to the hour 5. */
 class OverlappingChainsTest {
@@ -106,6 +108,20 @@ class OverlappingChainsTest {
     backups.increment(full, 6);
     assertThat(Retention.apply(backups.target, STORE, Duration.ofHours(1), muchLater)).hasSize(1);
     assertThat(before(5)).isEqualTo(full);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_old_chain_is_kept_if_the_increment_that_has_passed_it_is_lost(boolean isPiece)
+      throws IOException {
+    Manifest first = backups.increment(slow.complete(at(3)), 6);
+    backups.increment(first, 7);
+    Files.delete(isPiece ? backups.piece(first) : backups.manifest(first));
+    long muchLater = at(99).getMillis();
+    assertThat(Retention.apply(backups.target, STORE, Duration.ofHours(1), muchLater)).isEmpty();
+
+    backups.full(8);
+    assertThat(Retention.apply(backups.target, STORE, Duration.ofHours(1), muchLater)).hasSize(2);
   }
 
   /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
