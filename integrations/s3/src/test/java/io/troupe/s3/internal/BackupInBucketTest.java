@@ -20,10 +20,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Backups as an application takes them: by a URI, and with settings in system properties. */
 @Isolated
@@ -71,29 +72,46 @@ class BackupInBucketTest {
     return ((AdminResult.Done<Backup>) await(stage)).value();
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
   void a_backup_and_its_increment_are_listed_verified_and_restored_although_answers_get_lost(
-      @TempDir Path ofServer) throws IOException {
+      boolean isEncrypted, @TempDir Path ofServer) throws IOException {
+    Path keys = directory.resolve("keys.json");
+    Backups.createKeyFile(keys);
+    String keyFile = isEncrypted ? ", backup.key-file = \"" + keys + "\"" : "";
     try (SeaweedServer server = new SeaweedServer(ofServer);
         FaultyProxy proxy = new FaultyProxy(server.port())) {
       SeaweedServer.settings(proxy.port()).forEach(System::setProperty);
-      ActorSystem<Void> old = start("old", "shards = 3");
+      ActorSystem<Void> old = start("old", "shards = 3" + keyFile);
       String large = "x".repeat(9 << 20);
       await(states(old).upsertObject("Cart|large", 1, large, ""));
       await(states(old).upsertObject("Cart|small", 1, "first", ""));
       proxy.spoil("PUT", Fault.LOSE_ANSWER);
       Backup full = done(ShardingAdmin.get(old).backup(TARGET, true, progress -> {}));
       await(states(old).upsertObject("Cart|small", 2, "second", ""));
+      Backups.rotateKey(keys);
       proxy.spoil("PUT", Fault.CUT_REQUEST, Fault.NONE, Fault.LOSE_ANSWER);
       Backup increment = done(ShardingAdmin.get(old).backup(TARGET, false, progress -> {}));
 
       List<String> unreadable = new ArrayList<>();
-      assertThat(Backups.list(TARGET, unreadable::add)).containsExactly(full, increment);
+      assertThat(
+              isEncrypted
+                  ? Backups.list(TARGET, keys, unreadable::add)
+                  : Backups.list(TARGET, unreadable::add))
+          .containsExactly(full, increment);
       assertThat(unreadable).isEmpty();
       proxy.spoil("GET", Fault.NONE, Fault.CUT_ANSWER, Fault.NONE, Fault.CUT_ANSWER);
-      assertThat(Backups.verify(TARGET, progress -> {})).isEmpty();
+      if (isEncrypted) {
+        assertThat(Backups.verify(TARGET, keys, progress -> {})).isEmpty();
+        assertThat(Backups.verify(TARGET, progress -> {}))
+            .singleElement()
+            .asString()
+            .contains("encrypted");
+      } else {
+        assertThat(Backups.verify(TARGET, progress -> {})).isEmpty();
+      }
 
-      ActorSystem<Void> restored = start("new", "shards = 5, await-restore = on");
+      ActorSystem<Void> restored = start("new", "shards = 5, await-restore = on" + keyFile);
       assertThat(done(ShardingAdmin.get(restored).restore(TARGET, progress -> {})))
           .isEqualTo(increment);
       assertThat(await(states(restored).getObject("Cart|small")).value()).contains("second");
