@@ -54,7 +54,11 @@ class FilePermissionsTest {
         Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
       get(ShardingAdmin.get(cluster.start("node-1")).status());
-      assertThat(warnings.lines()).filteredOn(line -> line.contains("chmod")).hasSize(1);
+      assertThat(warnings.lines())
+          .filteredOn(line -> line.contains("chmod"))
+          .singleElement()
+          .asString()
+          .contains("not fully protected");
     }
   }
 

@@ -76,8 +76,6 @@ final class NodeStart {
       Consumer<Callers<?, ?>> careFor) {
     SerializationCheck.exemptTroupe(system);
     settings.warnings().forEach(LOG::warn);
-    SecurityNotice.of(system.settings().config(), system.address().getHost(), settings.modules())
-        .ifPresent(LOG::warn);
     settings.dataDir().doubt().ifPresent(LOG::warn);
     if (surroundings.address().hasGlobalScope()) {
       TlsCheck.run(system);
@@ -86,9 +84,14 @@ final class NodeStart {
     }
     settings.fileAccess().prepare(dataDir);
     DataDirectory directory = openDataDirectory(self, dataDir);
-    settings.fileAccess().problem(directory.path()).ifPresent(LOG::warn);
     // Before the system counts as terminated: whoever waits for that may start the node again.
     onEnd(system, directory::close);
+    SecurityNotice.of(
+            system.settings().config(),
+            system.address().getHost(),
+            settings.modules(),
+            settings.fileAccess().problem(directory.path()))
+        .ifPresent(LOG::warn);
     // A node that ran before may have older clients, which greet it only after some seek intervals.
     Duration delay =
         Files.exists(directory.resolve(INCARNATION))

@@ -19,8 +19,10 @@ final class SecurityNotice {
    * Returns empty if there is nothing to list.
    *
    * @param host Artery's; empty without remoting
+   * @param fileModes the problem of the data directory, if it has one
    */
-  static Optional<String> of(Config config, Optional<String> host, List<NodeModule> modules) {
+  static Optional<String> of(
+      Config config, Optional<String> host, List<NodeModule> modules, Optional<String> fileModes) {
     boolean isOnNetwork =
         host.map(it -> boundHost(config, it))
             .filter(LOOPBACK.asMatchPredicate().negate())
@@ -30,6 +32,7 @@ final class SecurityNotice {
       betweenNodes(config).ifPresent(gaps::add);
     }
     modules.forEach(module -> gaps.addAll(module.unprotected(config, isOnNetwork)));
+    fileModes.ifPresent(gaps::add);
     return gaps.isEmpty()
         ? Optional.empty()
         : Optional.of(

@@ -32,6 +32,6 @@ class SecurityNoticeTest {
     Config config =
         ConfigFactory.parseString("pekko.remote.artery {" + artery + "}")
             .withFallback(ConfigFactory.defaultReference());
-    return SecurityNotice.of(config, Optional.of(host), List.of());
+    return SecurityNotice.of(config, Optional.of(host), List.of(), Optional.empty());
   }
 }
