@@ -42,6 +42,7 @@ public enum FileAccess {
   private static final int OF_OWNER = 0700;
   private static final int OF_GROUP = 0070;
   private static final int OF_OTHERS = 0007;
+  private static final int EXECUTE = 0111;
 
   /** Reads the setting from the whole configuration. */
   public static FileAccess read(Config config) {
@@ -127,6 +128,19 @@ public enum FileAccess {
                 this == OWNER ? "go=" : "g=u,o="));
   }
 
+  /** Returns the bits of a path's mode for its group and for others; 0 if it has no mode. */
+  public static int sharingOf(Path path) {
+    return modeOf(path).orElse(0) & (OF_GROUP | OF_OTHERS);
+  }
+
+  /** Adds the {@link #sharingOf} a directory to a new path. A file does not become executable. */
+  public static void share(Path path, int sharing) {
+    if (sharing != 0) {
+      int added = Files.isDirectory(path) ? sharing : sharing & ~EXECUTE;
+      modeOf(path).ifPresent(mode -> setMode(path, mode | added));
+    }
+  }
+
   /** The owner's bits stay, and so does the set-group-ID bit, on which fsGroup depends. */
   private int applied(int mode) {
     return (mode & ~(OF_GROUP | OF_OTHERS)) | (this == GROUP ? (mode & OF_OWNER) >> 3 : 0);
@@ -135,10 +149,14 @@ public enum FileAccess {
   /** A sticky directory, such as /tmp, is meant for all users. */
   private void applyTo(Path path) {
     int mode = modeOf(path).orElse(0);
+    if (applied(mode) != mode && (mode & STICKY) == 0) {
+      setMode(path, applied(mode));
+    }
+  }
+
+  private static void setMode(Path path, int mode) {
     try {
-      if (applied(mode) != mode && (mode & STICKY) == 0) {
-        Files.setAttribute(path, MODE, applied(mode));
-      }
+      Files.setAttribute(path, MODE, mode);
     } catch (IOException e) {
       // Another user owns it, or the mount has fixed modes, as those of SMB and FAT do.
       OnNode.LOG.debug("{} keeps its mode", path, e);

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.slf4j.LoggerFactory;
 
 /** A directory as a target. An object is a file, which is synced before it gets its name. */
 final class DirectoryTarget implements BackupTarget {
@@ -62,10 +63,10 @@ final class DirectoryTarget implements BackupTarget {
     Path directory = Objects.requireNonNull(file.getParent());
     Path temporary = fileOf(name + "." + UUID.randomUUID() + ".tmp");
     try {
-      Directories.create(directory, access);
+      int sharing = prepare(directory, name);
       boolean isNew;
       try {
-        write(temporary, content, length);
+        write(temporary, sharing, content, length);
         isNew = FreeNames.give(temporary, file);
       } finally {
         Files.deleteIfExists(temporary);
@@ -77,9 +78,57 @@ final class DirectoryTarget implements BackupTarget {
     }
   }
 
-  private void write(Path file, byte[] content, int length) throws IOException {
+  /**
+   * Creates the directory of an object, and returns the object's {@link FileAccess#sharingOf}.
+   * Earlier releases follow the umask, so other users may write or collect a store's backups. The
+   * default access does not shut those users out, as they might not notice.
+   */
+  private int prepare(Path directory, String name) throws IOException {
+    boolean mayBeShared = access == FileAccess.OWNER && FileAccess.sharingOf(root) != 0;
+    Optional<BackupId> backup =
+        BackupId.ofManifest(name).or(() -> BackupId.ofPiece(name).map(BackupId.Attempt::backup));
+    if (!mayBeShared || backup.isEmpty()) {
+      Directories.create(directory, access);
+      return 0;
+    } else if (Files.isDirectory(directory)) {
+      return FileAccess.sharingOf(directory);
+    }
+    int sharing = sharingOfChains(backup.get().store());
+    Directories.create(directory, access);
+    FileAccess.share(directory, sharing);
+    if (sharing != 0) {
+      // The logger is no field, as a program that only reads backups needs no SLF4J.
+      LoggerFactory.getLogger(DirectoryTarget.class)
+          .warn(
+              "The backups in {} are open to other users, and new backups get the same modes. Run"
+                  + " `chmod -R go= {}`. If other users need the backups, give the directory to"
+                  + " their group, and set troupe.persistence.file-access = group",
+              root,
+              root);
+    }
+    return sharing;
+  }
+
+  /** Returns what the directories of all chains of a store allow; 0 if there is no chain. */
+  private int sharingOfChains(long store) throws IOException {
+    List<Path> chains = new ArrayList<>();
+    try (DirectoryStream<Path> files =
+        Files.newDirectoryStream(root, BackupId.prefixOf(store) + "*")) {
+      files.forEach(chains::add);
+    } catch (DirectoryIteratorException e) {
+      throw e.getCause();
+    }
+    return chains.stream()
+        .filter(Files::isDirectory)
+        .mapToInt(FileAccess::sharingOf)
+        .reduce((one, other) -> one & other)
+        .orElse(0);
+  }
+
+  private void write(Path file, int sharing, byte[] content, int length) throws IOException {
     try (FileChannel channel =
         access.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+      FileAccess.share(file, sharing);
       int at = 0;
       while (at < length) {
         at += channel.write(ByteBuffer.wrap(content, at, Math.min(BYTES_IN_WRITE, length - at)));
@@ -176,7 +225,11 @@ final class DirectoryTarget implements BackupTarget {
   private IOException failure(String action, IOException cause) {
     String why;
     if (cause instanceof AccessDeniedException denied) {
-      why = "this process has no permission for " + denied.getFile();
+      why =
+          "this process has no permission for "
+              + denied.getFile()
+              + ". If several users need the backups, give the directory to their group, and set"
+              + " troupe.persistence.file-access = group on the nodes";
     } else if (cause instanceof FileAlreadyExistsException
         || cause instanceof NotDirectoryException) {
       why = ((FileSystemException) cause).getFile() + " is not a directory";
