@@ -100,7 +100,7 @@ public final class ReplicaCountCheck {
         && placement.ringVoters().size() < SURVIVES_TWO) {
       problems.add(
           ("the group ring has only the voters %s, and does not survive the loss of two nodes, as"
-               + " %d replicas do: run five nodes of which at most two share a rack")
+                  + " %d replicas do: run five nodes of which at most two share a rack")
               .formatted(placement.ringVoters(), placement.replicas()));
     }
     return problems;
