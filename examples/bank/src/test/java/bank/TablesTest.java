@@ -19,6 +19,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.apache.pekko.persistence.query.Offset;
 import org.junit.jupiter.api.Test;
@@ -90,6 +91,56 @@ class TablesTest {
 
       assertBytesSurviveBothWays(stores);
     }
+  }
+
+  @Test
+  void a_repeated_copy_destroys_nothing_that_one_side_alone_has() throws Exception {
+    try (BothStores stores = new BothStores(SERVER.postgres(), directory);
+        Connection connection = stores.connect()) {
+      byte[] json = "{\"text\":\"tea\"}".getBytes(StandardCharsets.UTF_8);
+      for (long number = 2; number <= 3; number++) {
+        insert(connection, "Note|a", number, 31, Note.class.getName(), json);
+      }
+      stores.execute(
+          """
+          insert into snapshot select persistence_id, 2, 5, 31, event_ser_manifest, event_payload,
+            null, null, null from event_journal where sequence_number = 2;
+          insert into durable_state (persistence_id, revision, state_payload, state_serial_id, state_timestamp)
+            values ('Moved|a', 1, 'x', 20, 5), ('Other|a', 1, 'x', 20, 5)
+          """);
+      stores.copyIn(
+          CopySource.empty()
+              .withStateStore("jdbc-durable-state-store")
+              .withTypes(List.of("Moved")));
+      stores.copyIn(DATABASE);
+      Map<String, String> moved = stores.bytesOfTroupe();
+      CopySource notes = DATABASE.withTypes(List.of("Note"));
+      assertWarns("\"note|b\"", stores.copyIn(notes.withIds(List.of("note|b"))));
+
+      // Both sides are then as a copy of objects leaves them.
+      stores.execute(
+          """
+          update snapshot set snapshot_payload = '{"text":"tea","coupon":1}';
+          update event_journal set event_payload = '{"text":"tea","coupon":1}' where sequence_number = 2
+          """);
+      assertEquals(0, stores.copyOut(notes).snapshots());
+      assertWarns(
+          "such as \"Note|a\"", stores.copyIn(CopySource.empty().withJournal("jdbc-journal")));
+
+      stores.execute(
+          "delete from snapshot; delete from durable_state where persistence_id = 'Moved|a'");
+      Copied cleaned = BothStores.done(stores.admin().copyFrom(DATABASE, progress -> {}));
+      assertWarns("\"Moved\"", cleaned);
+      assertEquals(Set.of("Note|a"), cleaned.refused().keySet());
+      stores.emptyStatesOfDatabase();
+      BothStores.done(
+          stores.admin().copyFrom(DATABASE.withIds(List.of("Other|a")), progress -> {}));
+      assertEquals(moved, stores.bytesOfTroupe());
+    }
+  }
+
+  private static void assertWarns(String words, Copied copied) {
+    assertTrue(copied.warnings().toString().contains(words), copied.toString());
   }
 
   @Test

@@ -50,6 +50,12 @@ final class IdFile {
             .map(line -> line.startsWith("\uFEFF") ? line.substring(1) : line)
             .filter(line -> !NO_ROW.matcher(line).matches())
             .toList();
+    if (lines.size() == 1
+        && cells(lines.get(0), separatorOf(lines)).stream().filter(it -> it.contains("|")).count()
+            > 1) {
+      throw CommandFailure.usage(
+          file + " has several ids on its only line: write one id on each line");
+    }
     List<String> ids = idsIn(lines).filter(id -> !id.isEmpty()).distinct().toList();
     if (ids.isEmpty()) {
       throw CommandFailure.usage(file + " has no ids: write one id on each line");

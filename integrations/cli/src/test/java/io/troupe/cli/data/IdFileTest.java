@@ -1,6 +1,7 @@
 package io.troupe.cli.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,11 @@ class IdFileTest {
       })
   void tables_give_their_ids(String text) throws Exception {
     assertThat(read(text)).containsExactly("Cart|a", "Cart|b c");
+  }
+
+  @Test
+  void a_row_of_ids_is_not_taken_for_its_first_id() {
+    assertThatThrownBy(() -> read("Cart|a, Cart|b\n")).hasMessageContaining("one id on each line");
   }
 
   @Test

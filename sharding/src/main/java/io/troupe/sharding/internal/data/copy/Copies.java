@@ -84,7 +84,8 @@ public final class Copies {
   public Copied importFrom(Path file, Job job) throws IOException {
     StoreRows storeRows = new StoreRows(store.run(), reader.shards());
     StoreDestination destination =
-        new StoreDestination(system, store.run(), storeRows.shards(), "", "");
+        new StoreDestination(
+            system, store.run(), storeRows.shards(), "", "", /* comparesBytes= */ false);
     Refusals refusals = new Refusals();
     ProjectionImport projections =
         new ProjectionImport(
@@ -148,6 +149,7 @@ public final class Copies {
       List<String> named =
           source.ids().stream().filter(id -> types.includes(id) || !id.contains("|")).toList();
       copied = UnmatchedIds.addTo(copied, named, new StoreRecords(shards));
+      copied = withWarnings(copied, types.warningsOfNamedIds());
       return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
     }
   }
@@ -177,8 +179,10 @@ public final class Copies {
       Job job)
       throws IOException {
     String journal = source.journal().orElse("");
+    boolean comparesBytes = events.isEmpty() && !source.isOnlyChanges();
     StoreDestination destination =
-        new StoreDestination(system, store.run(), shards, journal, source.stateStore().orElse(""));
+        new StoreDestination(
+            system, store.run(), shards, journal, source.stateStore().orElse(""), comparesBytes);
     StoreRecords records = destination.records();
     TypeFilter types = new TypeFilter(source);
     types.requireLevel(records.level());
@@ -192,10 +196,10 @@ public final class Copies {
       List<String> warnings =
           new PluginSource(source, index, reads, records, staging, refusals, job, notes).stage();
       copy.check();
-      Copied copied = withWarnings(copy.write(), warnings);
+      Copied copied = withWarnings(withWarnings(copy.write(), warnings), destination.warnings());
       List<String> feeds = index.feeds();
       boolean hasUntagged = copy.hasEventsWithoutRows() && !feeds.contains(SourceIndex.ALL_EVENTS);
-      return feeds.isEmpty()
+      return feeds.isEmpty() && types.isAll()
           ? copied
           : withWarnings(copied, notes.save(Optional.of(copied), hasUntagged, store.run()));
     }

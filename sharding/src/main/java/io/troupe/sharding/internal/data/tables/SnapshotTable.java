@@ -28,6 +28,13 @@ public final class SnapshotTable {
     read(Table.idBeginsWithOneOf(beginnings.size()), each, beginnings.toArray());
   }
 
+  /** Returns whether any id with this beginning has a snapshot. */
+  public boolean hasAny(String beginning) {
+    return table.number(
+            "SELECT 1 FROM {table} e WHERE " + Table.idBeginsWithOneOf(1) + " LIMIT 1", beginning)
+        > 0;
+  }
+
   /** Returns the newest snapshot of an id up to a number. */
   public Optional<Snapshot> newest(String id, long upTo) {
     List<Snapshot> found = new ArrayList<>();

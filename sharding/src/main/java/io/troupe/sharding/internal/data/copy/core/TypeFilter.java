@@ -25,7 +25,7 @@ public final class TypeFilter {
     this.notMet = new TreeSet<>(chosen.types());
   }
 
-  static String typeOf(String id) {
+  public static String typeOf(String id) {
     return RememberedByPekko.typeOf(id).orElseGet(() -> EntityTypes.of(id));
   }
 
@@ -52,6 +52,17 @@ public final class TypeFilter {
         ? List.of("")
         : Stream.concat(Stream.of("/sharding/"), chosen.types().stream().map(type -> type + "|"))
             .toList();
+  }
+
+  /** Returns a warning if the user has named ids of other types, whose type may be misspelled. */
+  public List<String> warningsOfNamedIds() {
+    List<String> others =
+        chosen.ids().stream().filter(id -> id.contains("|") && !includes(id)).toList();
+    return others.isEmpty()
+        ? List.of()
+        : List.of(
+            "left out, as their types are not chosen: %s of the named ids, such as %s"
+                .formatted(others.size(), JsonLine.shown(others.get(0))));
   }
 
   /** Notes that the source has an id. */

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.data.copy.core.Counter;
 import io.troupe.sharding.internal.data.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.data.copy.core.Refusals;
+import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.data.copy.core.SharedTags;
 import io.troupe.sharding.internal.data.copy.core.StagedIds;
 import io.troupe.sharding.internal.data.copy.core.Staging;
@@ -13,6 +14,7 @@ import io.troupe.sharding.internal.data.copy.store.CopyNotes;
 import io.troupe.sharding.internal.data.copy.store.StoreRecords;
 import io.troupe.sharding.internal.data.source.SourceIndex;
 import io.troupe.sharding.internal.data.source.TimeOffsets;
+import io.troupe.sharding.internal.data.tables.SnapshotTable;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import java.io.IOException;
@@ -174,7 +176,7 @@ public final class PluginSource {
         };
     for (String id : source.ids()) {
       add.accept(id, it -> it.setHasEventsInSource(true).setHasSnapshotInSource(true));
-      add.accept(id, it -> it.setHasStateInSource(true));
+      add.accept(id, it -> index.knowsTags() ? it : it.setHasStateInSource(true));
     }
     Map<String, Offset> ends =
         index.scanAll(
@@ -196,18 +198,20 @@ public final class PluginSource {
       starts.putAll(ends);
     }
     warnings.addAll(notes.requireNoSharedTag(isWhole));
+    CleanedTypes cleaned = new CleanedTypes(index.knowsTags() && notes.movesTypeByType());
     long beforeStates = listedIds;
     SharedTags ofStates = new SharedTags(types);
     index.listStates(
         (id, tag, timestamp) -> {
           ofStates.add(id, tag);
+          cleaned.noteInSource(id);
           add.accept(
               id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
         });
     warnings.addAll(ofStates.requireNone());
     TableReads tables = reads.tables();
     tables.scanStates(types, job, found -> add(listed, found));
-    boolean hasStates = listedIds > beforeStates || !source.ids().isEmpty();
+    boolean hasStates = listedIds > beforeStates || (!index.knowsTags() && !source.ids().isEmpty());
     boolean listsSnapshots = false;
     if (isWhole && !isByTags && !tables.scanEvents(types, job, found -> add(listed, found))) {
       index.listEvents(
@@ -228,7 +232,13 @@ public final class PluginSource {
       store.listEvents(id -> add.accept(id, it -> it.setHasEventsInDestination(true)));
     }
     if (hasStates && source.stateStore().isPresent()) {
-      store.listStates(id -> add.accept(id, it -> it.setHasStateInDestination(true)));
+      store.listStates(
+          id -> {
+            if (types.includes(id) && !cleaned.keeps(id)) {
+              add.accept(id, it -> it.setHasStateInDestination(true));
+            }
+          });
+      warnings.addAll(cleaned.warnings());
     } else if (!isEmpty && source.stateStore().isPresent() && hasStatesHere()) {
       warnings.add("the state store lists no state, so none was deleted here: check its settings");
     }
@@ -281,6 +291,7 @@ public final class PluginSource {
             ? store.describe(wanted.getId()).getNewest()
             : 0;
     StagedId.Builder staged = reads.read(wanted, stored, isOrderedByTime);
+    requireSnapshotKept(staged);
     long firstMissing = Math.max(stored, staged.getHistory().getDeletedTo()) + 1;
     long highest = staged.getHistory().getHighest();
     long scannedTo = isByTags ? wanted.getHighestBeforeScan() : highest;
@@ -294,6 +305,23 @@ public final class PluginSource {
       needsSecondScan.set(true);
     }
     staging.ids().add(staged.clearChanged());
+  }
+
+  /** A table without any snapshot of a type may be the wrong one, or may have been cleaned. */
+  private void requireSnapshotKept(StagedId.Builder staged) {
+    String id = staged.getId();
+    Optional<SnapshotTable> table = reads.tables().snapshots();
+    if (table.isPresent()
+        && !staged.getIsNew()
+        && staged.getHistory().getDeletedTo() > 0
+        && staged.getSnapshotsCount() == 0
+        && store.snapshotFrom(id, 0).isPresent()
+        && !table.get().hasAny(id.substring(0, id.indexOf('|') + 1))) {
+      throw new RefusedIdException(
+          "its snapshot here stands for deleted events, and the source has no snapshot of its type:"
+              + " check the snapshot store's settings, or remove the entity here with `troupe erase"
+              + " TYPE ID`");
+    }
   }
 
   private void stageRow(String id, long number, String tag, Offset offset) {

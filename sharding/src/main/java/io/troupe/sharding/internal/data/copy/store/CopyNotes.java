@@ -70,6 +70,13 @@ public final class CopyNotes {
             : before.getChoicesOrDefault(types.key(), CopiedChoice.getDefaultInstance());
   }
 
+  /** Returns whether this copy or an earlier one, from any source, has chosen types. */
+  public boolean movesTypeByType() {
+    return !types.isAll()
+        || CopiedOffsets.journalsIn(stored).getJournalsMap().values().stream()
+            .anyMatch(notes -> notes.getChoicesCount() > 0);
+  }
+
   /** Returns why a scan of these feeds would not find all that is new. */
   public Optional<String> whyChangesAreUnknown(List<String> feeds) {
     if (feeds.isEmpty() || earlier.getHasUntaggedEvents()) {

@@ -21,6 +21,7 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.ActorSystem;
@@ -40,13 +41,21 @@ public final class StoreDestination implements Destination {
   private final RememberedEntities remembered;
   private final long source;
   private final boolean isImport;
+  private final ChangedBytes changed;
+  private final boolean comparesBytes;
 
   /**
    * @param journal the plugin id of the source's journal; empty for files
    * @param stateStore that of its state store
+   * @param comparesBytes whether the source gives the stored bytes of all its events
    */
   public StoreDestination(
-      ActorSystem system, NodeRun run, Shards shards, String journal, String stateStore) {
+      ActorSystem system,
+      NodeRun run,
+      Shards shards,
+      String journal,
+      String stateStore,
+      boolean comparesBytes) {
     this.run = run;
     this.store = new StoreRecords(shards);
     this.objects = new StoredObjects(system);
@@ -54,6 +63,13 @@ public final class StoreDestination implements Destination {
     this.remembered = new RememberedEntities(store, objects);
     this.source = IdHashes.of(journal).asReadOnlyByteBuffer().getLong() | 1;
     this.isImport = journal.isEmpty();
+    this.changed = new ChangedBytes(store);
+    this.comparesBytes = comparesBytes;
+  }
+
+  /** Returns sentences that say what the checks have found, and what no copy can change. */
+  public List<String> warnings() {
+    return changed.warnings();
   }
 
   public StoreRecords records() {
@@ -79,6 +95,9 @@ public final class StoreDestination implements Destination {
     }
     if (here.getNewest() > 0 && staged.hasHistory()) {
       checkEvents(entity, here);
+      if (comparesBytes) {
+        changed.compare(entity, here.getNewest());
+      }
     } else if (here.getNewest() > 0) {
       checkWithoutEvents(entity, here);
     }

@@ -56,7 +56,7 @@ public record StoreRecords(Shards shards) {
   }
 
   /** Returns the newest snapshot with this number or a higher one. */
-  Optional<Snapshot> snapshotFrom(String id, long number) {
+  public Optional<Snapshot> snapshotFrom(String id, long number) {
     ReadSnapshot.Builder newest =
         ReadSnapshot.newBuilder().setPersistenceId(id).setCriteria(between(number, Long.MAX_VALUE));
     return first(id, Query.newBuilder().setSnapshot(newest))

@@ -53,7 +53,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
     this.snapshots =
         tables
             .snapshots(Tables.Use.WRITING)
-            .<Targets.Snapshots>map(TableSnapshots::new)
+            .<Targets.Snapshots>map(table -> new TableSnapshots(table, objects))
             .or(
                 () ->
                     plugins.snapshotStore().map(id -> new OtherSnapshotStore(system, id, objects)))

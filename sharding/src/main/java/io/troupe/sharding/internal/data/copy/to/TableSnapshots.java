@@ -1,11 +1,13 @@
 package io.troupe.sharding.internal.data.copy.to;
 
 import io.troupe.sharding.internal.data.copy.core.Entity;
+import io.troupe.sharding.internal.data.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.data.copy.core.StoredObjects;
 import io.troupe.sharding.internal.data.tables.SnapshotTable;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 
 /** The table of JDBC's snapshot store, which gets the stored bytes. */
-record TableSnapshots(SnapshotTable table) implements Targets.Snapshots {
+record TableSnapshots(SnapshotTable table, StoredObjects objects) implements Targets.Snapshots {
   @Override
   public long newestNumber(String id) {
     return table.newest(id, Long.MAX_VALUE).map(Snapshot::getSequenceNr).orElse(-1L);
@@ -16,13 +18,28 @@ record TableSnapshots(SnapshotTable table) implements Targets.Snapshots {
     boolean isNew =
         table
             .newest(id, snapshot.getSequenceNr())
-            .map(theirs -> theirs.toBuilder().setTimestamp(snapshot.getTimestamp()).build())
-            .filter(snapshot::equals)
+            .filter(theirs -> hasSameBytes(theirs, snapshot) || isOriginal(theirs, snapshot))
             .isEmpty();
     if (isNew) {
       table.save(id, snapshot);
     }
     return isNew;
+  }
+
+  private static boolean hasSameBytes(Snapshot theirs, Snapshot ours) {
+    return theirs.toBuilder().setTimestamp(ours.getTimestamp()).build().equals(ours);
+  }
+
+  /** A snapshot that has moved in as an object may lack fields that its row still has. */
+  private boolean isOriginal(Snapshot theirs, Snapshot ours) {
+    try {
+      return theirs.getSequenceNr() == ours.getSequenceNr()
+          && theirs.getTimestamp() == ours.getTimestamp()
+          && objects.areSameSerialized(theirs.getState(), ours.getState())
+          && objects.areSameSerialized(theirs.getMetadata(), ours.getMetadata());
+    } catch (RefusedIdException unreadable) {
+      return false;
+    }
   }
 
   @Override
