@@ -13,6 +13,7 @@ import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.KeyReusedException;
+import io.troupe.sharding.LoggedWarnings;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -393,26 +394,30 @@ class OnceTest {
 
   @Test
   void a_stuck_send_says_why_and_blocks_only_its_pair() {
-    run(
-        "j",
-        Command.of(
-            "x",
-            send("Later", "a", Command.of("1")),
-            send("Later", "a", Command.of("2")),
-            send("j2", Command.of("").with(How.THROW)),
-            send("j3", Command.of("").with(How.UNHANDLED)),
-            send("j4", Command.of("stashed").with(How.WAIT_IF_CLOSED)),
-            send("j5", Command.of("free"))));
-    Stream.of("is not started", "as the test wishes", "unhandled()", "stashed")
-        .forEach(why -> awaitFailure("j", why));
-    untilAsserted(() -> assertThat(eventsOf("j5")).containsExactly("free"));
+    try (LoggedWarnings logged = new LoggedWarnings(cluster.system("node-1").name())) {
+      run(
+          "j",
+          Command.of(
+              "x",
+              send("Later", "a", Command.of("1")),
+              send("Later", "a", Command.of("2")),
+              send("j2", Command.of("").with(How.THROW)),
+              send("j3", Command.of("").with(How.UNHANDLED)),
+              send("j4", Command.of("stashed").with(How.WAIT_IF_CLOSED)),
+              send("j5", Command.of("free"))));
+      Stream.of("is not started", "as the test wishes", "unhandled()", "stashed")
+          .forEach(why -> awaitFailure("j", why));
+      untilAsserted(() -> assertThat(eventsOf("j5")).containsExactly("free"));
 
-    EntityTypeKey<Command> later = start("Later", Purse::new);
-    run("j4", Command.of("open"));
+      EntityTypeKey<Command> later = start("Later", Purse::new);
+      run("j4", Command.of("open"));
 
-    untilAsserted(() -> assertThat(waitingOf("Purse|j")).hasSize(2));
-    assertThat(eventsOf(later, "a")).containsExactly("1", "2");
-    assertThat(eventsOf("j4")).containsExactly("open", "stashed");
+      untilAsserted(() -> assertThat(waitingOf("Purse|j")).hasSize(2));
+      assertThat(eventsOf(later, "a")).containsExactly("1", "2");
+      assertThat(eventsOf("j4")).containsExactly("open", "stashed");
+      assertThat(logged.lines())
+          .noneMatch(it -> it.contains("does not handle a command with a key"));
+    }
   }
 
   @Test

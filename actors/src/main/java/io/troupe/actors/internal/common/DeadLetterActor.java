@@ -22,9 +22,12 @@ import org.slf4j.LoggerFactory;
 public final class DeadLetterActor {
   private static final Logger LOG = LoggerFactory.getLogger(DeadLetterActor.class);
 
-  /** Not those of the demo's entities: a persistent actor that is stopping handles no command. */
+  /**
+   * Not those of the demo's entities: a persistent actor that is stopping handles no command. Nor
+   * the envelope of a command with a key, a send or a timer, which an entity may leave unhandled.
+   */
   private static final Pattern OWN_MESSAGE =
-      Pattern.compile("io\\.troupe\\.(actors|protocols|sharding)\\.");
+      Pattern.compile("io\\.troupe\\.(actors|protocols|sharding)\\.(?!.*\\.Ticket\\$Envelope$)");
 
   private DeadLetterActor() {}
 
