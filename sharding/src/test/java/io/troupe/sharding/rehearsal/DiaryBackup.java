@@ -75,8 +75,12 @@ final class DiaryBackup {
   }
 
   void snapshot(String id, long number, Text state) throws IOException {
+    snapshot(id, number, state, 0);
+  }
+
+  void snapshot(String id, long number, Text state, long mendedAt) throws IOException {
     Snapshot.Builder snapshot =
-        Snapshot.newBuilder().setSequenceNr(number).setState(bytesOf(state));
+        Snapshot.newBuilder().setSequenceNr(number).setMendedAt(mendedAt).setState(bytesOf(state));
     writer.add(
         BackupRecord.newBuilder()
             .setSnapshot(SavedSnapshot.newBuilder().setPersistenceId(id).setSnapshot(snapshot))

@@ -12,6 +12,7 @@ import io.troupe.sharding.ReleaseRehearsal;
 import io.troupe.sharding.ReleaseRehearsal.Finding;
 import io.troupe.sharding.ReleaseRehearsal.Kind;
 import io.troupe.sharding.ReleaseRehearsal.Result;
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.rehearsal.Diary.Command;
 import io.troupe.sharding.rehearsal.Diary.Noted;
 import io.troupe.sharding.rehearsal.Diary.Page;
@@ -79,7 +80,10 @@ class UnusualDataTest {
   }
 
   @Test
-  void an_optional_snapshot_may_be_unreadable_unless_its_events_are_deleted() throws IOException {
+  void an_optional_snapshot_may_be_unreadable_unless_the_events_cannot_replace_it()
+      throws IOException {
+    backup.events("Diary|mended", 0, List.of(A, A));
+    backup.snapshot("Diary|mended", 2, new Page("a"), 1);
     backup.events("Diary|whole", 0, List.of(A, A));
     backup.events("Diary|shortened", 1, List.of(A));
     backup.events("Diary|bare", 1, List.of());
@@ -93,9 +97,22 @@ class UnusualDataTest {
             .withEntity(Diary.ENTITY)
             .run(step -> {});
 
-    assertThat(causesById(result))
+    Map<String, String> causes = causesById(result);
+    assertThat(causes.remove("Diary|mended")).contains("mended at event 1");
+    assertThat(causes)
         .containsOnlyKeys("Diary|shortened", "Diary|bare")
         .allSatisfy((id, cause) -> assertThat(cause).contains("events 1 to 1 are deleted"));
+  }
+
+  @Test
+  void an_entity_that_cannot_have_the_effects_of_the_release_is_named() throws IOException {
+    backup.events("Diary|anna", 0, List.of(A));
+    backup.events("Diary|" + "x".repeat(RowLimits.MAX_NAME_BYTES), 0, List.of(A));
+
+    Result result = rehearsal("").withEntity(Diary.ENTITY, Diary.EFFECTS).run(step -> {});
+
+    assertThat(result.findings()).extracting(Finding::count).containsExactly(1L);
+    assertThat(result.toString()).contains("cannot have DurableEffects", "use a shorter one");
   }
 
   private static final class Motto extends DurableStateBehavior<Command, Page> {

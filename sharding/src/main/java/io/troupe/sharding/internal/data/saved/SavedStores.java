@@ -98,7 +98,25 @@ final class SavedStores implements TrialRecovery.Stores {
       Replay replay =
           new Replay(
               recoveryOf(system, id), to, codec, consumer, executor, new CompletableFuture<>());
-      replay.pageAfter(from - 1);
+      long mendedAt =
+          replay
+              .recovery()
+              .entity()
+              .snapshot(SnapshotSelectionCriteria.latest())
+              .map(Snapshot::getMendedAt)
+              .orElse(0L);
+      if (from <= mendedAt) {
+        replay
+            .end()
+            .completeExceptionally(
+                new SkippedMendException(
+                    ("it was mended at event %d, and has read no snapshot with that mend, so the"
+                         + " bad events would count again: keep its snapshots readable, and recover"
+                         + " from them")
+                        .formatted(mendedAt)));
+      } else {
+        replay.pageAfter(from - 1);
+      }
       return Results.toScalaVoid(replay.end());
     }
 
@@ -167,6 +185,15 @@ final class SavedStores implements TrialRecovery.Stores {
         }
       }
       return last;
+    }
+  }
+
+  /** A class of its own, as a rehearsal groups its findings by their classes. */
+  private static final class SkippedMendException extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    private SkippedMendException(String message) {
+      super(message);
     }
   }
 

@@ -5,6 +5,7 @@ import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 
@@ -19,6 +20,25 @@ public record DeclaredEffects(
     Handler handler,
     List<View<?>> views,
     BiFunction<View<?>, Object, Map<ViewKey, ?>> rows) {
+
+  /**
+   * Returns why an entity with this id and kind of behavior cannot have these effects, with the
+   * fix.
+   */
+  public Optional<String> unfitness(String entityId, boolean isEventSourced) {
+    try {
+      RowNames.persistenceId(typeKey.name(), entityId);
+    } catch (IllegalArgumentException refused) {
+      return Optional.ofNullable(refused.getMessage());
+    }
+    if (kind != (isEventSourced ? Kind.STATE : Kind.EVENTS)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        isEventSourced
+            ? "it is an EventSourcedBehavior: begin the effects with ofEvents"
+            : "it is a DurableStateBehavior: begin the effects with ofState");
+  }
 
   /** The behavior for which effects are written. */
   public enum Kind {

@@ -142,13 +142,8 @@ public final class OnceType {
           "its persistence id is not TYPE|id: use PersistenceId.of(typeKey.name(), entityId)");
     } else if (!classOf(plugin).equals(classOf(own))) {
       return Optional.of("its plugin is \"" + plugin + "\": use " + own);
-    } else if (kind == (found.isEventSourced() ? Kind.STATE : Kind.EVENTS)) {
-      return Optional.of(
-          found.isEventSourced()
-              ? "it is an EventSourcedBehavior: begin the effects with ofEvents"
-              : "it is a DurableStateBehavior: begin the effects with ofState");
     }
-    return Optional.empty();
+    return effects.unfitness(entityId, found.isEventSourced());
   }
 
   int stashCapacityOf(Found found) {

@@ -121,8 +121,23 @@ final class EntityChecks {
               ? "it would begin empty: it has a durable state, and its behavior reads events"
               : "it would begin empty: it has events, and its behavior reads a durable state");
     } else {
-      trial.code().effects().ifPresent(effects -> makeRows(trial, effects, recovered));
+      trial.code().effects().ifPresent(effects -> checkEffects(trial, effects, recovered));
     }
+  }
+
+  private void checkEffects(Trial trial, DeclaredEffects effects, Recovered recovered) {
+    String id = trial.entity().id();
+    boolean isEventSourced = recovered.storage().orElseThrow().plugins().containsKey("journal");
+    effects
+        .unfitness(id.substring(effects.typeKey().name().length() + 1), isEventSourced)
+        .ifPresentOrElse(
+            why ->
+                findings.add(
+                    Kind.RECOVERY,
+                    id,
+                    "it cannot have DurableEffects: ",
+                    new IllegalArgumentException(why)),
+            () -> makeRows(trial, effects, recovered));
   }
 
   private void makeRows(Trial trial, DeclaredEffects effects, Recovered recovered) {
