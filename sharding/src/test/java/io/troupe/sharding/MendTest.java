@@ -230,6 +230,80 @@ class MendTest {
   }
 
   @Test
+  void a_search_for_wrong_snapshots_passes_over_the_snapshot_of_a_mend() {
+    node.write("passed", "abc");
+    node.mend(Mend.toEvent("account", 1), "passed");
+
+    assertThat(node.plan(DROP, "passed").unchanged()).containsOnlyKeys("passed");
+  }
+
+  @Test
+  void a_repeated_search_finds_new_wrong_snapshots() {
+    writeWithBug("relapsed", "ab");
+    node.mend(DROP, "relapsed");
+    node.write("relapsed", "cd");
+    assertThat(node.plan(DROP, "relapsed").unchanged()).containsOnlyKeys("relapsed");
+
+    books.withBug.add("relapsed"); // a further release computes other states
+
+    assertThat(node.plan(DROP, "relapsed").changes())
+        .extracting(Mend.Change::after)
+        .containsExactly("ABCD");
+  }
+
+  @Test
+  void an_undo_keeps_the_mend_before_it_whose_snapshots_retention_has_deleted() {
+    node.write("stacked", "abc");
+    node.mend(Mend.toEvent("account", 1), "stacked");
+    node.write("stacked", "de");
+    node.mend(Mend.toEvent("account", 4), "stacked");
+    node.write("stacked", "fgh");
+    Mend.Plan between = node.plan(Mend.toEvent("account", 3), "stacked");
+
+    node.mend(Mend.undo("account"), "stacked");
+
+    assertThat(node.read("stacked")).isEqualTo("adefgh");
+    assertThat(between.refused().get("stacked")).contains("a mend at event 3");
+  }
+
+  @Test
+  void an_import_does_not_bring_a_dropped_snapshot_back() {
+    writeWithBug("exported", "abc");
+    Path file = directory.resolve("wrong.jsonl");
+    done(node.admin().export(file, "account", "exported", progress -> {}));
+    node.mend(DROP, "exported");
+
+    var copied = done(node.admin().importFrom(file, progress -> {}));
+
+    assertThat(node.snapshots("account|exported")).isEmpty();
+    assertThat(copied.refused().toString()).contains("was mended here");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_copy_in_either_direction_does_not_lose_a_mend() {
+    CopySource journal = CopySource.empty().withJournal("pekko.persistence.journal.inmem");
+    CopySource both =
+        journal
+            .withSnapshotStore("pekko.persistence.snapshot-store.local")
+            .withIds(List.of("account|copied"));
+    String settings =
+        "pekko.persistence.snapshot-store.local.dir = \"" + directory.resolve("local") + "\"";
+    try (TestCluster own = start("copying", settings)) {
+      Node other = new Node(own.system("node-1"));
+      other.write("copied", "abc");
+      done(other.admin().copyTo(both, false, progress -> {}));
+      other.mend(Mend.toEvent("account", 1), "copied");
+
+      String out = get(other.admin().copyTo(journal, false, progress -> {})).toString();
+      String in = get(other.admin().copyFrom(both.withTags(List.of()), progress -> {})).toString();
+
+      assertThat(out + in).contains("were mended, so they need their snapshots", "was mended here");
+      assertThat(other.snapshots("account|copied")).contains(3L);
+    }
+  }
+
+  @Test
   void a_late_snapshot_of_the_old_actor_does_not_replace_the_mended_one() {
     writeWithBug("late", "a");
     ReplicatedSharding.get(node.system())

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data.mend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.data.mend.TrialStates.State;
@@ -15,6 +16,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
 
@@ -61,12 +63,32 @@ final class EntityPlan {
       throw new Refusal(
           "no event and no durable state is stored under TYPE|ID: check the type and the id. An"
               + " entity with another persistence id cannot be mended");
-    } else if (status.getLast().getRequest().equals(request.text())) {
-      return unchanged("its last mend was this one: " + request.text());
+    } else if (isRepeat() && !comparesStates()) {
+      return completedStage(repeated());
     } else if (request instanceof MendRequest.Undo && status.getLast().getMend() == 0) {
       return unchanged("this store has no mend of it to undo");
     }
-    return stored.newestSnapshot().thenCompose(this::decide);
+    return stored
+        .newestSnapshot()
+        .thenCompose(this::decide)
+        .exceptionallyCompose(
+            failure ->
+                isRepeat() && Stages.causeOf(failure) instanceof Refusal
+                    ? completedStage(repeated())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private boolean isRepeat() {
+    return status.getLast().getRequest().equals(request.text());
+  }
+
+  private Outcome repeated() {
+    return new Unchanged("its last mend was this one: " + request.text());
+  }
+
+  /** Such a mend looks again when it is repeated, as the entity may have new wrong snapshots. */
+  private boolean comparesStates() {
+    return request instanceof MendRequest.DropSnapshots && trials.behavior().isPresent();
   }
 
   /** Most entities of a search for wrong snapshots need no recovery. */
@@ -134,13 +156,28 @@ final class EntityPlan {
         "the state is from " + backupName() + ", and " + eventsAfter(saved.highest()));
   }
 
-  private CompletionStage<Outcome> dropSnapshots(Snapshot present, Instant since) {
-
+  /**
+   * Returns the newest snapshot that a drop leaves. The snapshot of a mend stays, however young.
+   */
+  private CompletionStage<Snapshot> keptBy(Snapshot present, Instant since) {
+    long mendedAt = present.getMendedAt();
     return stored
         .snapshot(
             present.getSequenceNr(), since.isAfter(Instant.EPOCH) ? since.toEpochMilli() - 1 : -1)
         .thenCompose(
+            older ->
+                older.getMendedAt() < mendedAt
+                    ? stored.snapshot(mendedAt, Long.MAX_VALUE)
+                    : completedStage(older));
+  }
+
+  private CompletionStage<Outcome> dropSnapshots(Snapshot present, Instant since) {
+    return keptBy(present, since)
+        .thenCompose(
             kept -> {
+              if (kept.equals(present)) {
+                return unchanged("its newest snapshot is that of a mend");
+              }
               requireReplay(present, kept, stored.newest());
               long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
               String note =
@@ -234,13 +271,20 @@ final class EntityPlan {
    * Refuses unless a snapshot and the events up to a number give a state that the entity has had.
    */
   private void requireReplay(Snapshot present, Snapshot start, long to) {
-    long mendedAt = present.getMendedAt();
+    requireKeepsMend(present.getMendedAt(), start, to);
+    status
+        .getLast()
+        .getSnapshotsList()
+        .forEach(saved -> requireKeepsMend(saved.getMendedAt(), start, to));
+    requireEvents(start, to);
+  }
+
+  private static void requireKeepsMend(long mendedAt, Snapshot start, long to) {
     if (mendedAt > start.getMendedAt() && mendedAt <= to) {
       throw new Refusal(
           "its snapshots hold a mend at event %d, and without them the bad events would count again: choose a later time or event, or undo that mend"
               .formatted(mendedAt));
     }
-    requireEvents(start, to);
   }
 
   private void requireEvents(Snapshot start, long to) {

@@ -95,6 +95,7 @@ public final class StoreDestination implements Destination {
     }
     if (here.getNewest() > 0 && staged.hasHistory()) {
       checkEvents(entity, here);
+      requireKeepsMend(entity, here);
       if (comparesBytes) {
         changed.compare(entity, here.getNewest());
       }
@@ -144,6 +145,25 @@ public final class StoreDestination implements Destination {
     }
     if (stored < history.getHighest()) {
       requireNothingWaiting(entity.id());
+    }
+  }
+
+  /** A source that has gone on to a snapshot of later events has the newer state. */
+  private void requireKeepsMend(Entity entity, Done here) {
+    boolean replaces = entity.staged().getIsSnapshotStoreRead();
+    long number = entity.newestSnapshot();
+    if (number > here.getNewest() || (number < 0 && !replaces)) {
+      return;
+    }
+    Snapshot none = Snapshot.getDefaultInstance();
+    Snapshot ours = store.snapshotFrom(entity.id(), 0).orElse(none);
+    Snapshot theirs = entity.snapshots().reduce(none, (older, newer) -> newer);
+    if ((replaces ? !ours.equals(theirs) : number > ours.getSequenceNr())
+        && ((ours.getMendedAt() > theirs.getMendedAt()) || store.hasMendedSnapshots(entity.id()))
+        && !(ours.hasState() && theirs.hasState() && areSame(entity, ours, theirs))) {
+      throw new RefusedIdException(
+          "it was mended here, and the source's snapshots would undo that: leave it out, or undo"
+              + " the mend");
     }
   }
 

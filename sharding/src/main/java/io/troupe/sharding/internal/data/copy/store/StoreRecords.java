@@ -12,11 +12,13 @@ import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadIds;
+import io.troupe.sharding.internal.proto.store.ReadMendStatus;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.ReadSnapshot;
 import io.troupe.sharding.internal.proto.store.ReadState;
@@ -26,6 +28,7 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +64,15 @@ public record StoreRecords(Shards shards) {
         ReadSnapshot.newBuilder().setPersistenceId(id).setCriteria(between(number, Long.MAX_VALUE));
     return first(id, Query.newBuilder().setSnapshot(newest))
         .map(item -> parse(item, Snapshot.parser()));
+  }
+
+  /** Returns whether a mend in this store has replaced snapshots of an id, and was not undone. */
+  boolean hasMendedSnapshots(String id) {
+    ReadMendStatus.Builder status = ReadMendStatus.newBuilder().setPersistenceId(id);
+    return shards.of(id).level() >= Mends.LEVEL
+        && first(id, Query.newBuilder().setMendStatus(status))
+            .filter(item -> parse(item, MendStatus.parser()).getLast().hasDropFrom())
+            .isPresent();
   }
 
   static Criteria.Builder between(long first, long last) {

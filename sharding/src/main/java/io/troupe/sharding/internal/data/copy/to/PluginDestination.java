@@ -86,6 +86,12 @@ public final class PluginDestination implements Destination, AutoCloseable {
       throw new IllegalArgumentException(
           "events were deleted, so entities need their snapshots: name a snapshot store, too");
     }
+    if (record.getSnapshot().getSnapshot().getMendedAt() > 0
+        && journal != null
+        && snapshots == null) {
+      throw new IllegalArgumentException(
+          "entities were mended, so they need their snapshots: name a snapshot store, too");
+    }
     return (record.hasHistory() && journal != null)
         || (record.hasSnapshot() && snapshots != null)
         || (record.hasState() && states != null);

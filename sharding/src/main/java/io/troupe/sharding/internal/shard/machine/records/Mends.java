@@ -92,6 +92,7 @@ public record Mends(
       case SNAPSHOT -> {
         long newest = events.stream(id).getNewest();
         saveAndDrop(id, newest, record);
+        saveEarlierMend(id, record);
         snapshots.put(
             id,
             Snapshot.newBuilder()
@@ -133,6 +134,19 @@ public record Mends(
     }
     record.setDropFrom(from);
     snapshots.deleteFrom(id, from);
+  }
+
+  /**
+   * Retention may delete the snapshots that hold an earlier mend, and an undo needs one of them.
+   */
+  private void saveEarlierMend(String id, MendRecord.Builder record) {
+    if (record.getSnapshotsCount() == 0) {
+      snapshots.newestFirst(id).stream()
+          .findFirst()
+          .map(snapshots::contentOf)
+          .filter(snapshot -> snapshot.getMendedAt() > 0)
+          .ifPresent(record::addSnapshots);
+    }
   }
 
   private void undo(MendEntity undo, MendRecord last, RowWriter rows) {
