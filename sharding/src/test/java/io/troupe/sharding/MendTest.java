@@ -106,6 +106,8 @@ class MendTest {
     }
 
     Mend.Plan plan(Mend mend, String... ids) {
+      Shard first = get(StoreNode.get(system).shards().open()).all().get(0);
+      Waiting.until("the level has risen", () -> first.level() >= 4);
       return done(admin().planMend(mend, List.of(ids), progress -> {}));
     }
 
