@@ -115,8 +115,8 @@ public abstract class EventTable {
     transaction.query(
         table.sql(
             ("SELECT e.{persistenceId}, e.{sequenceNumber}, %s, e.{deleted}, e.{ordering},"
-                    + " e.{writer}, e.{writeTimestamp}, e.{adapterManifest}, %s, %s FROM {table} e %s"
-                    + " WHERE %s ORDER BY 1, 2")
+                 + " e.{writer}, e.{writeTimestamp}, e.{adapterManifest}, %s, %s FROM {table} e %s"
+                 + " WHERE %s ORDER BY 1, 2")
                 .formatted(
                     tagColumn(),
                     Table.objectColumns("event"),

@@ -48,8 +48,8 @@ public final class SliceOffsets {
           "entity type",
           type,
           ("was copied up to %s in the slices %s to %s of another journal, but this reader has only"
-                  + " reached an earlier event, of %s: let it catch up on that journal, or give it a"
-                  + " later time to skip the events between, or clear its offset to read all")
+               + " reached an earlier event, of %s: let it catch up on that journal, or give it a"
+               + " later time to skip the events between, or clear its offset to read all")
               .formatted(missed.get(), slices.getMin(), slices.getMax(), offset.timestamp()));
     }
     return copied.getHere();
