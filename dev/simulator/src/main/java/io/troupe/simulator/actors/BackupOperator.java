@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for backups at any node and into two targets, also several at once, while {@link
@@ -43,7 +44,7 @@ final class BackupOperator {
   private final List<OrderedWriter> writers = new ArrayList<>();
   private final int[] bursts = new int[WRITERS];
   private final List<URI> targets;
-  private final Optional<URI> scheduled;
+  private final @Nullable URI scheduled;
 
   /** The moment at which each backup was asked for, by its target and id, if it was done. */
   private final Map<String, Long> began = new HashMap<>();
@@ -59,11 +60,14 @@ final class BackupOperator {
     this.scheduled =
         Optional.of("troupe.sharding.backup.target")
             .filter(settings::hasPath)
-            .map(key -> URI.create(settings.getString(key)));
+            .map(key -> URI.create(settings.getString(key)))
+            .orElse(null);
     this.world = world;
     this.random = seed.stream("backups");
     this.targets =
-        List.of(scheduled.orElse(world.path("often").toUri()), world.path("seldom").toUri());
+        List.of(
+            scheduled == null ? world.path("often").toUri() : scheduled,
+            world.path("seldom").toUri());
     IntStream.range(0, WRITERS)
         .forEach(
             number ->
@@ -80,7 +84,9 @@ final class BackupOperator {
     isWriting = true;
     writers.forEach(this::keepWriting);
     keepAsking();
-    scheduled.ifPresent(target -> new ScheduleWatcher(world, target).watch());
+    if (scheduled != null) {
+      new ScheduleWatcher(world, scheduled).watch();
+    }
   }
 
   private void keepWriting(OrderedWriter writer) {

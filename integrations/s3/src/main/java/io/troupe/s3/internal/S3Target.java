@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -35,7 +36,8 @@ public final class S3Target implements BackupTarget {
   private final S3Client client;
   private final Failures failures;
   private final boolean hasConditionalWrites;
-  private final Optional<S3Settings.Encryption> encryption;
+  private final @Nullable String encryption;
+  private final @Nullable String kmsKeyId;
   private final int keysInPage;
   private final int bytesInRange;
 
@@ -44,7 +46,8 @@ public final class S3Target implements BackupTarget {
     this.client = Clients.create(settings);
     this.failures = new Failures(location, settings);
     this.hasConditionalWrites = settings.hasConditionalWrites();
-    this.encryption = settings.encryption();
+    this.encryption = settings.encryption().map(S3Settings.Encryption::algorithm).orElse(null);
+    this.kmsKeyId = settings.encryption().flatMap(S3Settings.Encryption::kmsKeyId).orElse(null);
     this.keysInPage = keysInPage;
     this.bytesInRange = bytesInRange;
   }
@@ -76,9 +79,8 @@ public final class S3Target implements BackupTarget {
               put.bucket(location.bucket())
                   .key(key)
                   .ifNoneMatch(hasConditionalWrites ? "*" : null)
-                  .serverSideEncryption(
-                      encryption.map(S3Settings.Encryption::algorithm).orElse(null))
-                  .ssekmsKeyId(encryption.flatMap(S3Settings.Encryption::kmsKeyId).orElse(null))
+                  .serverSideEncryption(encryption)
+                  .ssekmsKeyId(kmsKeyId)
                   .contentMD5(Md5Utils.md5AsBase64(content)),
           RequestBody.fromBytes(content));
       return true;

@@ -100,7 +100,7 @@ public final class TrialRecovery {
 
   private final String id;
   private final Stores stores;
-  private Optional<Storage> storage = Optional.empty();
+  private @Nullable Storage storage;
   private final CompletableFuture<Recovered> result = new CompletableFuture<>();
 
   private TrialRecovery(String id, Stores stores) {
@@ -174,11 +174,10 @@ public final class TrialRecovery {
             own.snapshotPluginId().getOrElse(() -> ""),
             OptionConverters.toJava(own.snapshotPluginConfig()));
     storage =
-        Optional.of(
-            new Storage(
-                Map.of("journal", ownJournal, "snapshot-store", ownSnapshots),
-                own.recovery().equals(Recovery.create()),
-                own.snapshotAdapter()::toJournal));
+        new Storage(
+            Map.of("journal", ownJournal, "snapshot-store", ownSnapshots),
+            own.recovery().equals(Recovery.create()),
+            own.snapshotAdapter()::toJournal);
     Plugin journal = stores.journal(ownJournal, ownSnapshots);
     Plugin snapshots = stores.snapshotStore(ownSnapshots);
     Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
@@ -206,7 +205,8 @@ public final class TrialRecovery {
   private void onSignal(@Nullable Object state, Signal signal, ActorContext<Object> context) {
     if (signal instanceof RecoveryCompleted) {
       long number = EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala());
-      result.complete(new Recovered(state, "sequence number", number, storage));
+      result.complete(
+          new Recovered(state, "sequence number", number, Optional.ofNullable(storage)));
     } else if (signal instanceof RecoveryFailed failed) {
       result.completeExceptionally(failed.failure());
     }
@@ -220,8 +220,7 @@ public final class TrialRecovery {
     requireId(own.persistenceId());
     Plugin store =
         new Plugin(own.durableStateStorePluginId().getOrElse(() -> ""), Optional.empty());
-    storage =
-        Optional.of(new Storage(Map.of("state", store), true, own.snapshotAdapter()::toJournal));
+    storage = new Storage(Map.of("state", store), true, own.snapshotAdapter()::toJournal);
     return Behaviors.setup(
         context -> {
           context.pipeToSelf(stores.state(id), Read::new);
@@ -243,10 +242,11 @@ public final class TrialRecovery {
     if (stored == null) {
       result.completeExceptionally(read.failure());
     } else if (stored.value().isEmpty()) {
-      result.complete(new Recovered(own.emptyState(), "revision", 0, storage));
+      result.complete(new Recovered(own.emptyState(), "revision", 0, Optional.ofNullable(storage)));
     } else {
       Object state = own.snapshotAdapter().fromJournal(stored.value().get());
-      result.complete(new Recovered(state, "revision", stored.revision(), storage));
+      result.complete(
+          new Recovered(state, "revision", stored.revision(), Optional.ofNullable(storage)));
     }
   }
 

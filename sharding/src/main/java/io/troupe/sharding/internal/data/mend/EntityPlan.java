@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides what a request does to one entity. Changes nothing. A stage fails with a {@link Refusal}
@@ -45,19 +46,19 @@ final class EntityPlan {
   private final StoredEntity stored;
   private final MendStatus status;
   private final MendRequest request;
-  private final Optional<BackedUpEntities> backup;
+  private final @Nullable BackedUpEntities backup;
 
   EntityPlan(TrialStates trials, MendRequest request, Optional<BackedUpEntities> backup) {
     this.trials = trials;
     this.stored = trials.stored();
     this.status = stored.status();
     this.request = request;
-    this.backup = backup;
+    this.backup = backup.orElse(null);
   }
 
   CompletionStage<Outcome> decide() {
     boolean isEmpty = stored.newest() == 0 && status.getState().getRevision() == 0;
-    if (status.getWasErased() && (isEmpty || backup.isPresent())) {
+    if (status.getWasErased() && (isEmpty || backup != null)) {
       throw new Refusal("it was erased, and no mend brings erased data back");
     } else if (isEmpty) {
       throw new Refusal(
@@ -116,7 +117,7 @@ final class EntityPlan {
           MendEntity.newBuilder().setUndo(true),
           saved,
           undoNote() + (later > 0 ? "; the revisions after that mend are lost: " + later : ""));
-    } else if (backup.isEmpty()) {
+    } else if (backup == null) {
       throw new Refusal(
           "it has a durable state, and neither events nor snapshots: mend it from a backup");
     }
@@ -296,7 +297,8 @@ final class EntityPlan {
   }
 
   private SavedEntity inBackup(ToLongFunction<SavedEntity> number) {
-    SavedEntity saved = Objects.requireNonNull(backup.orElseThrow().byId().get(stored.id()));
+    SavedEntity saved =
+        Objects.requireNonNull(Objects.requireNonNull(backup).byId().get(stored.id()));
     if (number.applyAsLong(saved) == 0) {
       throw new Refusal("it is not in " + backupName() + ": choose a later backup");
     }
@@ -304,7 +306,7 @@ final class EntityPlan {
   }
 
   private String backupName() {
-    Backup chosen = backup.orElseThrow().backup();
+    Backup chosen = Objects.requireNonNull(backup).backup();
     return "backup " + chosen.id() + " of " + chosen.time();
   }
 

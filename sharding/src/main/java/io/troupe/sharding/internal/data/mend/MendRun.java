@@ -47,6 +47,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -73,7 +74,7 @@ public final class MendRun {
   private final Shards shards;
   private final String type;
   private final MendRequest request;
-  private final Optional<Function<String, Behavior<?>>> behaviors;
+  private final @Nullable Function<String, Behavior<?>> behaviors;
   private final Map<String, String> unchanged = new ConcurrentHashMap<>();
   private final Map<String, String> refused = new ConcurrentHashMap<>();
 
@@ -87,17 +88,16 @@ public final class MendRun {
     this.type = type;
     this.request = request;
     Optional<Regions> regions = Regions.ifStarted(system);
-    this.behaviors = regions.flatMap(it -> it.behaviorsOf(type));
+    this.behaviors = regions.flatMap(it -> it.behaviorsOf(type)).orElse(null);
     if (shards.all().get(0).level() < Mends.LEVEL) {
       throw new Refusal(
           "a mend needs compatibility level 4: upgrade all nodes, and do not set"
               + " troupe.compatibility.max-level below 4");
-    } else if (behaviors.isEmpty()
-        && regions.filter(it -> it.typeNames().contains(type)).isEmpty()) {
+    } else if (behaviors == null && regions.filter(it -> it.typeNames().contains(type)).isEmpty()) {
       throw new Refusal(
           "node %s has not started the entity type %s: check the name, or ask a node that has"
               .formatted(store.run().self(), Printable.of(type)));
-    } else if (behaviors.isEmpty()
+    } else if (behaviors == null
         && (request instanceof MendRequest.ToEvent || request instanceof MendRequest.FromBackup)) {
       throw new Refusal(
           "the entities of type %s are classic actors, whose state Troupe cannot compute: drop their snapshots, or correct them with a command of their own"
@@ -278,7 +278,10 @@ public final class MendRun {
         .thenComposeAsync(
             stored -> {
               TrialStates trials =
-                  new TrialStates(setup, stored, behaviors.map(of -> () -> of.apply(entityId)));
+                  new TrialStates(
+                      setup,
+                      stored,
+                      Optional.ofNullable(behaviors).map(of -> () -> of.apply(entityId)));
               return new EntityPlan(trials, request, backup)
                   .decide()
                   .thenCompose(

@@ -4,12 +4,12 @@ import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.data.source.OtherPlugins;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Plugin;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateStore;
+import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.FutureConverters;
 import scala.jdk.javaapi.OptionConverters;
 
@@ -19,7 +19,7 @@ final class SourceStores implements TrialRecovery.Stores {
 
   private final ActorSystem system;
   private final CopySource source;
-  private final Optional<String> journal;
+  private final @Nullable String journal;
 
   SourceStores(ActorSystem system, CopySource source) {
     this.system = system;
@@ -28,12 +28,15 @@ final class SourceStores implements TrialRecovery.Stores {
       throw new IllegalArgumentException("the source has no plugin: name a journal or state store");
     }
     OtherPlugins.check(system, source);
-    this.journal = source.journal().map(id -> OtherPlugins.journalToRead(system, id));
+    this.journal = source.journal().map(id -> OtherPlugins.journalToRead(system, id)).orElse(null);
   }
 
   @Override
   public Plugin journal(Plugin own, Plugin ownSnapshots) {
-    return new Plugin(journal.orElseThrow(() -> lacks("journal", "withJournal")), own.config());
+    if (journal == null) {
+      throw lacks("journal", "withJournal");
+    }
+    return new Plugin(journal, own.config());
   }
 
   @Override

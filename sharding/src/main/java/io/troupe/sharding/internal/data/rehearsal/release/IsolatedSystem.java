@@ -9,7 +9,9 @@ import io.troupe.sharding.internal.plugins.DerivedPlugins;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -124,11 +126,16 @@ final class IsolatedSystem implements AutoCloseable {
   @Override
   public void close() {
     system.terminate();
-    system
-        .getWhenTerminated()
-        .toCompletableFuture()
-        .thenApply(done -> true)
-        .completeOnTimeout(false, 1, TimeUnit.MINUTES) // the release's code may never return
-        .join();
+    boolean isInterrupted = Thread.interrupted();
+    try {
+      system.getWhenTerminated().toCompletableFuture().get(1, TimeUnit.MINUTES);
+    } catch (ExecutionException | TimeoutException notEnded) {
+      // The release's code may never return, and the report must not wait for it.
+    } catch (InterruptedException again) {
+      isInterrupted = true;
+    }
+    if (isInterrupted) {
+      Thread.currentThread().interrupt();
+    }
   }
 }
