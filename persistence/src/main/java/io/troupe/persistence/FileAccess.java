@@ -117,8 +117,8 @@ public enum FileAccess {
     boolean isTooOpen = (mode.getAsInt() & ~applied(mode.getAsInt())) != 0;
     return Optional.of(
         ("The directory %s has the mode %o, so %s, although %s = %s. Run `chmod -R %s %1$s`. If"
-                + " that is not possible, use a subdirectory, or restrict access where the volume is"
-                + " mounted")
+             + " that is not possible, use a subdirectory, or restrict access where the volume is"
+             + " mounted")
             .formatted(
                 directory,
                 mode.getAsInt(),

@@ -61,8 +61,8 @@ final class ChangedBytes {
         ? List.of()
         : List.of(
             ("events have other bytes here than in the source, in %s of the ids, such as %s. An"
-                 + " earlier copy has serialized them again, or their rows were changed. No copy"
-                 + " replaces an event: to get the stored bytes, copy into an empty store")
+                    + " earlier copy has serialized them again, or their rows were changed. No copy"
+                    + " replaces an event: to get the stored bytes, copy into an empty store")
                 .formatted(ids, JsonLine.shown(leastId)));
   }
 }
