@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.TimestampOffset;
+import org.apache.pekko.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -104,7 +105,7 @@ class R2dbcTablesTest {
     var system = stores.troupe().system();
     return await(
         PersistenceQuery.get(system)
-            .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+            .getReadJournalFor(CurrentEventsBySliceQuery.class, ReplicatedReadJournal.IDENTIFIER)
             .<Long>currentEventsBySlices("CENTS", 0, 1023, after)
             .map(it -> it.event())
             .runWith(Sink.seq(), system));
