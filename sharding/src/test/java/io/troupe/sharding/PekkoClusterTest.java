@@ -41,6 +41,7 @@ import scala.Option;
 class PekkoClusterTest {
 
   private static final Duration LONGER_THAN_TIMEOUTS = Duration.ofSeconds(5);
+  private static final Duration FOUR_ROUNDS = Duration.ofSeconds(2);
   private static final String NO_SEEDS = "pekko.cluster.seed-nodes = []\n";
 
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
@@ -102,7 +103,7 @@ class PekkoClusterTest {
 
   @Test
   void a_member_that_quarantines_the_others_ends_alone() {
-    found();
+    foundAndRunRounds();
 
     quarantine("node-3", "node-1");
     quarantine("node-3", "node-2");
@@ -114,7 +115,7 @@ class PekkoClusterTest {
 
   @Test
   void a_member_that_one_other_has_quarantined_ends_as_the_store_can_do_without_it() {
-    found();
+    foundAndRunRounds();
 
     quarantine("node-2", "node-1");
 
@@ -238,6 +239,16 @@ class PekkoClusterTest {
                 .flatMap(system -> StoreNode.get(system).health().nodes().stream())
                 .allMatch(
                     node -> node.state() == NodeHealth.State.READY && node.notCounting() == 0));
+  }
+
+  /**
+   * The downing provider learns which node a member is in a round in which the member is reachable.
+   * The store can be ready as soon as the members have joined, and so before any such round.
+   */
+  private void foundAndRunRounds() {
+    found();
+    probe().expectNoMessage(FOUR_ROUNDS);
+    awaitOneCluster();
   }
 
   private void start(String node) {
