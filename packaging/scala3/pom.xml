@@ -29,7 +29,7 @@
 
   <properties>
     <scala.binary.version>3</scala.binary.version>
-    <!-- The one version that is tested on Scala 3; see docs/setups.md. -->
+    <!-- The one version that is tested on Scala 3; see docs/build/setups.md. -->
     <pekko.version>1.1.3</pekko.version>
   </properties>
 

@@ -1,4 +1,4 @@
-# The bank on three pods. See docs/kubernetes.md for the Secret and the ConfigMap that the first start needs.
+# The bank on three pods. See docs/operate/kubernetes.md for the Secret and the ConfigMap that the first start needs.
 # kustomization.yaml adds TLS and the NetworkPolicy.
 apiVersion: v1
 kind: Service

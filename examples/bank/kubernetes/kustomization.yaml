@@ -1,5 +1,5 @@
 # The bank with TLS on all ports, and its NetworkPolicy: kubectl apply -k kubernetes
-# It needs the Secrets bank-tls and bank-nodes-tls; see docs/kubernetes.md.
+# It needs the Secrets bank-tls and bank-nodes-tls; see docs/operate/kubernetes.md.
 resources: [bank.yaml, network-policy.yaml]
 patches:
   - patch: |

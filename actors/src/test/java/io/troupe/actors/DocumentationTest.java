@@ -125,7 +125,7 @@ class DocumentationTest {
               .replaceAll("(?m)^ +", "");
     }
 
-    assertThat(blocks("java", ROOT.resolve("docs/tutorial.md")))
+    assertThat(blocks("java", ROOT.resolve("docs/start/tutorial.md")))
         .hasSizeGreaterThan(2)
         .allSatisfy(
             block -> assertThat(example).contains(block.group(1).replaceAll("(?m)^ +", "")));

@@ -23,9 +23,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The group of docs/groups.md: it compiles, it runs, and the page shows this very code. */
+/** The group of docs/parts/groups.md: it compiles, it runs, and the page shows this very code. */
 class GroupExampleTest {
-  private static final Path PAGE = Path.of("../docs/groups.md");
+  private static final Path PAGE = Path.of("../docs/parts/groups.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/actors/GroupExampleTest.java");
   private static final String MARK = "  // #example\n";

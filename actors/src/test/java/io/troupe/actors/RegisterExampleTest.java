@@ -15,9 +15,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The register of docs/groups.md: it compiles, it runs, and the page shows this code. */
+/** The register of docs/parts/groups.md: it compiles, it runs, and the page shows this code. */
 class RegisterExampleTest {
-  private static final Path PAGE = Path.of("../docs/groups.md");
+  private static final Path PAGE = Path.of("../docs/parts/groups.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/actors/RegisterExampleTest.java");
   private static final String MARK = "  // #example\n";

@@ -18,7 +18,9 @@ import java.util.spi.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts the service in a JVM of its own, once for each row of the table in docs/setups.md. */
+/**
+ * Starts the service in a JVM of its own, once for each row of the table in docs/build/setups.md.
+ */
 class SetupsTest {
   private static final Path THIS_JDK = Path.of(System.getProperty("java.home"));
   private static final String TRIAL = "setups.Trial";

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * An operator's days with the manifests, on Kubernetes' own control plane and real JVMs under load.
- * No ask may fail. See docs/kubernetes.md for what it needs.
+ * No ask may fail. See docs/operate/kubernetes.md for what it needs.
  *
  * <p>Run it on a machine that is not overloaded. A node that gets no CPU for 3 s counts as failed,
  * which costs the plain asks in progress; the others then log that it is silent.

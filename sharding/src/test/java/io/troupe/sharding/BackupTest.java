@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The backup of a whole store, as docs/backup.md describes it. */
+/** The backup of a whole store, as docs/operate/backup.md describes it. */
 class BackupTest {
 
   @Test

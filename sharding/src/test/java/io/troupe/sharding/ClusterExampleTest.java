@@ -11,7 +11,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The cluster of docs/testkit.md. */
+/** The cluster of docs/build/testkit.md. */
 class ClusterExampleTest {
 
   private static final String SETTINGS =

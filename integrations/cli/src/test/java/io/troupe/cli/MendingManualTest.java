@@ -63,7 +63,9 @@ class MendingManualTest {
       NODES.forEach(node -> order(corrected, node, "load"));
       assertThat(order(corrected, "node-2", "read wrong")).isEqualTo("{300=100}");
       List<String> page =
-          Files.readAllLines(Path.of("../../docs/mending.md")).stream().map(String::strip).toList();
+          Files.readAllLines(Path.of("../../docs/operate/mending.md")).stream()
+              .map(String::strip)
+              .toList();
       Iterator<String> commands =
           page.stream()
               .filter(line -> line.startsWith("troupe "))

@@ -70,8 +70,11 @@ class RecommendedCommandsTest {
   void each_command_in_the_manual_is_understood() throws IOException {
     List<String> mistakes = new ArrayList<>();
     List<String> found = new ArrayList<>();
-    try (Stream<Path> files = Files.list(Path.of("../../docs"))) {
+    try (Stream<Path> files = Files.walk(Path.of("../../docs"))) {
       for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+        if (page.getParent().endsWith("internals")) {
+          continue;
+        }
         String text = Files.readString(page);
         for (String command :
             Stream.concat(all(QUOTED, text).stream(), all(IN_BLOCK, text).stream()).toList()) {

@@ -77,7 +77,7 @@ class ProjectionsTest {
         .containsExactlyInAnyOrderElementsOf(
             all(
                 "(?m)^\\| `(troupe_\\w+)`",
-                Files.readString(Path.of("../../docs/projections.md"))));
+                Files.readString(Path.of("../../docs/build/projections.md"))));
 
     assertThat(post("pause", "{'name': 'mail'}").json().get("keys")).hasSize(1);
     assertThat(worker("mail").get("state").asText()).isEqualTo("paused");

@@ -142,8 +142,8 @@ class RolesTest {
                     route.method(),
                     route.pattern().replaceAll("\\{.*?}", "[A-Z]+"),
                     String.join("|", NEEDS)));
-    Matcher found = row.matcher(Files.readString(Path.of("../../docs/management.md")));
-    assertThat(found.find()).as("docs/management.md has a row for %s", route).isTrue();
+    Matcher found = row.matcher(Files.readString(Path.of("../../docs/reference/management.md")));
+    assertThat(found.find()).as("docs/reference/management.md has a row for %s", route).isTrue();
     return found.group(1);
   }
 

@@ -42,7 +42,7 @@ class ListOfDifferencesTest {
   @Test
   void the_manual_lists_exactly_the_differences_that_cases_declare() throws IOException {
     List<String> listed =
-        Files.readAllLines(Path.of("../docs/entities.md")).stream()
+        Files.readAllLines(Path.of("../docs/build/entities.md")).stream()
             .dropWhile(line -> !line.equals("## What is different from Cluster Sharding"))
             .skip(1)
             .takeWhile(line -> !line.startsWith("#"))

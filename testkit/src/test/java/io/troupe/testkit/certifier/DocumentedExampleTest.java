@@ -18,9 +18,11 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
-/** The example of docs/testkit.md: it compiles, it runs, and the page shows this very code. */
+/**
+ * The example of docs/build/testkit.md: it compiles, it runs, and the page shows this very code.
+ */
 class DocumentedExampleTest {
-  private static final Path PAGE = Path.of("../docs/testkit.md");
+  private static final Path PAGE = Path.of("../docs/build/testkit.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/testkit/certifier/DocumentedExampleTest.java");
   private static final String MARK = "  // #example\n";
@@ -68,7 +70,7 @@ class DocumentedExampleTest {
         .certify();
   }
 
-  /** The one of docs/groups.md. */
+  /** The one of docs/parts/groups.md. */
   private static class Seats implements StateMachine<String, String, String> {
     final Set<String> taken = new TreeSet<>();
 

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The example of docs/testkit.md: it compiles, it runs, and the page shows this very code. */
+/**
+ * The example of docs/build/testkit.md: it compiles, it runs, and the page shows this very code.
+ */
 @Timeout(120)
 class MultiJvmExampleTest {
-  private static final Path PAGE = Path.of("../docs/testkit.md");
+  private static final Path PAGE = Path.of("../docs/build/testkit.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/testkit/multijvm/MultiJvmExampleTest.java");
   private static final String MARK = "  // #example\n";

@@ -36,7 +36,7 @@ final class SecurityNotice {
     return gaps.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "This node is not fully protected; see docs/security.md:\n  - "
+            "This node is not fully protected; see docs/operate/security.md:\n  - "
                 + String.join("\n  - ", gaps));
   }
 

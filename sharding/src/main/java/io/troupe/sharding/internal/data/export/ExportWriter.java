@@ -20,7 +20,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes records as JSON Lines; {@code docs/export.md} has the format. */
+/** Writes records as JSON Lines; {@code docs/migrate/export.md} has the format. */
 final class ExportWriter {
   static final String FORMAT = "troupe-export";
 
