@@ -120,7 +120,7 @@ class MonitoringTest {
     List<String> stored = new ArrayList<>();
     prometheus.get("label/__name__/values").forEach(name -> stored.add(name.asText()));
     // The demo has no projection and no view.
-    for (String topic : List.of("projections.md", "views.md")) {
+    for (String topic : List.of("../build/projections.md", "../build/views.md")) {
       stored.addAll(
           all("(?m)^\\| `(troupe_\\w+)`", Files.readString(MANUAL.resolveSibling(topic))));
     }
