@@ -1,0 +1,41 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: ${{ github.workflow }}-${{ github.ref }}
+  cancel-in-progress: ${{ github.event_name == 'pull_request' }}
+
+jobs:
+  ci:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0 # the tests build earlier releases from the history
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last version is the default. JDK 25 is for dev/setups/run.
+          java-version: |
+            25
+            17
+          cache: maven
+      - run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/run
+      - name: Keep Troupe's own artifacts out of the cache
+        run: rm -rf ~/.m2/repository/io/troupe
+      - name: Keep the test reports, which have the seeds
+        if: failure()
+        uses: actions/upload-artifact@v6
+        with:
+          name: test-reports
+          path: '**/target/surefire-reports'
