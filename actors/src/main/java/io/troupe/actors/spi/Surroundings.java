@@ -1,6 +1,7 @@
 package io.troupe.actors.spi;
 
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.paxos.PaxosInput;
@@ -84,6 +85,13 @@ public interface Surroundings {
   }
 
   /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
+  default StateDatabase openStates(Path directory, StateOptions options) throws IOException {
+    return options.isLeveldb()
+        ? openStates(directory, options.useNative(), options.writeBufferBytes())
+        : StateDatabase.open(directory, options);
+  }
+
+  /** Opens the database if the engine is LevelDB. */
   default StateDatabase openStates(Path directory, boolean useNative, int writeBufferBytes)
       throws IOException {
     return StateDatabase.open(directory, useNative, writeBufferBytes);
@@ -95,6 +103,16 @@ public interface Surroundings {
   }
 
   /** Has the next {@link #openStates} find only some states, see {@link StateDatabase#rebuild}. */
+  default void rebuildStates(
+      Path directory, String name, List<byte[]> prefixes, StateOptions options) throws IOException {
+    if (options.isLeveldb()) {
+      rebuildStates(directory, name, prefixes, options.useNative(), options.writeBufferBytes());
+    } else {
+      StateDatabase.rebuild(directory, name, prefixes, options);
+    }
+  }
+
+  /** Rebuilds the database if the engine is LevelDB. */
   default void rebuildStates(
       Path directory, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
       throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.JournalException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.zip.CRC32C;
@@ -88,6 +89,16 @@ public final class CheckedValue {
           "has format version " + value[0] + " of a newer release; expected was " + VERSION);
     }
     return in.position(HEAD_BYTES);
+  }
+
+  /** Verifies a stored value, and returns its content alone. An error names the database. */
+  public static ByteBuffer openIn(Path database, byte[] key, byte[] value) {
+    try {
+      return open(key, value).slice().asReadOnlyBuffer();
+    } catch (JournalException.Damaged e) {
+      throw JournalDamage.in(
+          database, "the value of key " + Arrays.toString(key) + " " + e.getMessage());
+    }
   }
 
   /** Returns one of the numbers of a stored value, after verifying it; 0 if there is no value. */

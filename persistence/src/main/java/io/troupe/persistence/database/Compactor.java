@@ -3,6 +3,7 @@ package io.troupe.persistence.database;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.KeyRanges.Range;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -16,24 +17,30 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Threads: any.
  */
-final class Compactor {
+public final class Compactor {
   private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
 
   /** Requests that arrive within this time are served together. */
   private static final long GATHER_NANOS = Duration.ofSeconds(1).toNanos();
 
-  private final Database database;
-  private final RangeCompaction compaction;
+  /** Compacts ranges, which are in order and do not overlap. Blocks. */
+  @FunctionalInterface
+  public interface Compaction {
+    void run(List<Range> ranges) throws IOException;
+  }
+
+  private final Path database;
+  private final Compaction compaction;
   private final KeyRanges requested = new KeyRanges();
   private boolean isRunning;
 
-  Compactor(Database database, RangeCompaction compaction) {
+  public Compactor(Path database, Compaction compaction) {
     this.compaction = compaction;
     this.database = database;
   }
 
   /** See {@link StateDatabase#compact}. */
-  synchronized void request(byte[] from, byte[] to) {
+  public synchronized void request(byte[] from, byte[] to) {
     if (Arrays.compareUnsigned(from, to) > 0) {
       throw new IllegalArgumentException(
           "the range from "
@@ -55,11 +62,11 @@ final class Compactor {
     do {
       LockSupport.parkNanos(GATHER_NANOS);
       try {
-        compactRequested();
+        compaction.run(takeRequested());
       } catch (JournalException.Unavailable e) {
-        LOG.debug("{} was closed during a compaction", database.path(), e);
+        LOG.debug("{} was closed during a compaction", database, e);
       } catch (IOException | RuntimeException e) {
-        LOG.warn("Could not free disk space in {}: {}", database.path(), e.toString());
+        LOG.warn("Could not free disk space in {}: {}", database, e.toString());
       }
     } while (hasMore());
   }
@@ -71,9 +78,5 @@ final class Compactor {
 
   private synchronized List<Range> takeRequested() {
     return requested.takeAll();
-  }
-
-  private void compactRequested() throws IOException {
-    compaction.run(takeRequested(), key -> true);
   }
 }

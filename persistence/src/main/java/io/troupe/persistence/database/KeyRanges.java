@@ -9,19 +9,26 @@ import java.util.List;
  * A bounded set of key ranges. Ranges that overlap are merged. At the bound, the two that are
  * closest are merged, so the set may cover more keys than were added, never fewer. Not thread-safe.
  */
-final class KeyRanges {
+public final class KeyRanges {
   static final int MAX_RANGES = 256;
 
   private final List<Range> sorted = new ArrayList<>();
 
   /** The keys from one to another, both included. */
-  static final class Range {
-    final byte[] from;
-    final byte[] to;
+  public static final class Range {
+    public final byte[] from;
+    public final byte[] to;
 
-    Range(byte[] from, byte[] to) {
+    public Range(byte[] from, byte[] to) {
       this.from = from;
       this.to = to;
+    }
+
+    /** Returns the keys with a prefix, of which none goes on with the byte 255. */
+    public static Range ofPrefix(byte[] prefix) {
+      byte[] end = Arrays.copyOf(prefix, prefix.length + 1);
+      end[prefix.length] = -1;
+      return new Range(prefix, end);
     }
 
     boolean has(byte[] key) {
@@ -29,7 +36,7 @@ final class KeyRanges {
     }
   }
 
-  void add(Range range) {
+  public void add(Range range) {
     sorted.add(range);
     sorted.sort(Comparator.comparing(each -> each.from, Arrays::compareUnsigned));
     int index = 0;
@@ -50,7 +57,7 @@ final class KeyRanges {
   }
 
   /** Removes all ranges, and returns them in order. */
-  List<Range> takeAll() {
+  public List<Range> takeAll() {
     List<Range> all = List.copyOf(sorted);
     sorted.clear();
     return all;

@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -80,7 +79,7 @@ public final class Scrub {
    * @param prefixes each is shorter than its keys, none of which goes on with the byte 255
    */
   public void run(List<byte[]> prefixes) throws IOException, InterruptedException {
-    List<Range> ranges = prefixes.stream().map(Scrub::keysWith).toList();
+    List<Range> ranges = prefixes.stream().map(Range::ofPrefix).toList();
     synchronized (compaction) {
       compaction.flush();
       long lastWrite = Manifest.read(Manifest.fileOf(database.path())).lastWrite();
@@ -94,12 +93,6 @@ public final class Scrub {
       reopen();
     }
     Directories.sync(database.path());
-  }
-
-  private static Range keysWith(byte[] prefix) {
-    byte[] end = Arrays.copyOf(prefix, prefix.length + 1);
-    end[prefix.length] = -1;
-    return new Range(prefix, end);
   }
 
   /** A table that is merged meanwhile hands its deletions on, so the new tables are read, too. */

@@ -16,9 +16,10 @@ import java.util.function.BiConsumer;
  * a replicated group. It syncs nothing by itself and has no log. Instead it tells which of its
  * changes would survive a crash.
  *
- * <p>After a crash the database holds all changes up to some moment, and none behind it. That is
- * also so when its newest tables are missing, which is logged as a warning. So the user of this
- * class writes into each batch how far its log was applied, and after a start applies what follows.
+ * <p>After a crash the database holds all changes up to some moment, and none behind it. With
+ * LevelDB that is also so when its newest tables are missing, which is logged as a warning. So the
+ * user of this class writes into each batch how far its log was applied, and after a start applies
+ * what follows.
  *
  * <p>A call throws {@link io.troupe.persistence.JournalException.Damaged} if a file is missing or
  * altered, and {@link io.troupe.persistence.JournalException.Unavailable} or an {@link IOException}
@@ -29,17 +30,19 @@ import java.util.function.BiConsumer;
  */
 public interface StateDatabase extends AutoCloseable {
   /**
-   * Opens a database on an embedded LevelDB in a directory, which is created on first use and
-   * locked while it is open. Every value is stored with a checksum over key and value, which is
-   * verified when it is read.
+   * Opens a database in a directory, which is created on first use and locked while it is open.
+   * Every value is stored with a checksum over key and value, which is verified when it is read.
    *
-   * @param useNative whether to try native LevelDB before the slower port to Java
-   * @param writeBufferBytes about so many bytes of the newest changes would not survive a crash
    * @throws io.troupe.persistence.DataDirectoryException if the directory is not ours to use
    * @throws io.troupe.persistence.JournalException.Damaged if a file is missing or altered
    */
+  static StateDatabase open(Path path, StateOptions options) throws IOException {
+    return StateDirectory.open(path, options);
+  }
+
+  /** Opens a database on LevelDB. */
   static StateDatabase open(Path path, boolean useNative, int writeBufferBytes) throws IOException {
-    return LeveldbStateDatabase.open(path, useNative, writeBufferBytes);
+    return open(path, StateOptions.leveldb(useNative, writeBufferBytes));
   }
 
   /**
@@ -49,21 +52,22 @@ public interface StateDatabase extends AutoCloseable {
    * @param name of the subdirectory, which must not exist
    */
   static void setAside(Path path, String name) throws IOException {
-    LeveldbStateDatabase.setAside(path, name);
+    StateDirectory.setAside(path, name);
   }
 
   /**
    * Reads all entries under a prefix from the files of a database, which may be open, or too
    * damaged to be opened. Damage under other prefixes does not count, unless it shares a block of a
    * table with this prefix. A missing table counts for all keys between its first and its last, and
-   * a damaged list of tables for all keys. Changes nothing.
+   * a damaged list of tables for all keys. With RocksDB, a table that cannot be opened may count
+   * for all keys, too. Changes nothing.
    *
-   * @return false if the entries are whole, but LevelDB can read them only after a {@link #rebuild}
+   * @return false if the entries are whole, but their files are sound only after a {@link #rebuild}
    * @throws io.troupe.persistence.JournalException.Damaged if an entry may be missing or altered
    * @throws IOException if the files cannot be read now, which says nothing about their content
    */
   static boolean verify(Path path, byte[] prefix) throws IOException {
-    return LeveldbStateDatabase.verify(path, prefix);
+    return StateDirectory.verify(path, prefix);
   }
 
   /**
@@ -74,11 +78,16 @@ public interface StateDatabase extends AutoCloseable {
    * @param name of the subdirectory, which must not exist
    * @throws io.troupe.persistence.JournalException.Damaged if a prefix fails {@link #verify}
    */
+  static void rebuild(Path path, String name, List<byte[]> prefixes, StateOptions options)
+      throws IOException {
+    StateDirectory.rebuild(path, name, prefixes, options);
+  }
+
+  /** Rebuilds a database on LevelDB. */
   static void rebuild(
       Path path, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
       throws IOException {
-    LeveldbStateDatabase.rebuild(
-        path, name, prefixes, DatabaseOptions.of(useNative, writeBufferBytes));
+    rebuild(path, name, prefixes, StateOptions.leveldb(useNative, writeBufferBytes));
   }
 
   /** Changes that are made together or not at all. Not thread-safe. */

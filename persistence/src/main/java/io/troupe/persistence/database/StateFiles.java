@@ -30,11 +30,12 @@ final class StateFiles {
     this.files = Manifest.tablesIn(database);
   }
 
-  /** See {@link StateDatabase#verify}. */
-  static boolean verify(Path database, byte[] prefix) throws IOException {
+  /** See {@link StateEngine#read}. */
+  static boolean read(Path database, byte[] prefix, BiConsumer<byte[], byte[]> consumer)
+      throws IOException {
     StateFiles listed = new StateFiles(database);
     try {
-      return listed.read(prefix, (key, value) -> {});
+      return listed.read(prefix, consumer);
     } catch (JournalException.Damaged found) {
       if (!new StateFiles(database).tables.keySet().containsAll(listed.tables.keySet())) {
         throw new IOException("LevelDB has merged tables of " + database + " meanwhile", found);
@@ -86,13 +87,8 @@ final class StateFiles {
   private byte[] verifiedValue(TableEntries entry) {
     byte[] value = new byte[entry.value().remaining()];
     entry.value().get(0, value);
-    try {
-      CheckedValue.open(entry.key(), value);
-      return value;
-    } catch (JournalException.Damaged e) {
-      throw JournalDamage.in(
-          database, "the value of key " + Arrays.toString(entry.key()) + " " + e.getMessage());
-    }
+    CheckedValue.openIn(database, entry.key(), value);
+    return value;
   }
 
   private Path fileOf(long number) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /**
  * Replaces the files of a closed state database by new ones that have a part of its entries.
@@ -16,30 +17,20 @@ import java.util.List;
  */
 final class StateRebuild {
   private static final String NEW_FILES = "rebuilt";
-  private static final int BATCH_BYTES = 1 << 20;
 
-  private final Database target;
-  private Puts batch = new Puts();
-  private long batchBytes;
-
-  private StateRebuild(Database target) {
-    this.target = target;
-  }
+  private StateRebuild() {}
 
   /** See {@link StateDatabase#rebuild}. */
-  static void run(Path files, Path aside, List<byte[]> prefixes, DatabaseOptions options)
+  static void run(Path files, Path aside, List<byte[]> prefixes, StateOptions options)
       throws IOException {
     Path rebuilt = files.resolveSibling(NEW_FILES);
     // Without this directory, unfinished files would count as finished.
     FileAccess.inheritedBy(files).createDirectory(files);
     Directories.sync(files.resolve(".."));
     try {
-      try (Database target = FoundDatabase.create(rebuilt, options)) {
-        new StateRebuild(target).copy(files, prefixes);
-      }
-      Directories.sync(rebuilt);
+      StateEngines.create(rebuilt, options, target -> read(files, prefixes, target));
       Directories.sync(files.resolve(".."));
-      requireCopied(rebuilt, prefixes);
+      read(rebuilt, prefixes, (key, value) -> {});
     } catch (IOException | JournalException.Damaged failed) {
       Directories.deleteAll(rebuilt);
       throw failed;
@@ -63,36 +54,10 @@ final class StateRebuild {
     }
   }
 
-  private void copy(Path files, List<byte[]> prefixes) throws IOException {
-    if (!prefixes.isEmpty()) {
-      StateFiles source = new StateFiles(files);
-      for (byte[] prefix : prefixes) {
-        source.read(prefix, this::put);
-      }
-      write();
-      target.makeTable();
-      write(); // makeTable reports no failure, but a write after a failed flush does
-    }
-  }
-
-  private static void requireCopied(Path rebuilt, List<byte[]> prefixes) throws IOException {
-    StateFiles copied = new StateFiles(rebuilt);
+  private static void read(Path files, List<byte[]> prefixes, BiConsumer<byte[], byte[]> consumer)
+      throws IOException {
     for (byte[] prefix : prefixes) {
-      copied.read(prefix, (key, value) -> {});
+      StateEngines.of(files).read(files, prefix, consumer);
     }
-  }
-
-  private void put(byte[] key, byte[] value) {
-    batch.put(key, value);
-    batchBytes += key.length + value.length;
-    if (batchBytes >= BATCH_BYTES) {
-      write();
-    }
-  }
-
-  private void write() {
-    target.write(List.of(batch));
-    batch = new Puts();
-    batchBytes = 0;
   }
 }

@@ -33,10 +33,6 @@ final class TableFile {
   private static final byte UNCOMPRESSED = 0;
   static final byte DELETION = 0;
   private static final int PIECE_BYTES = 64 << 10;
-  private static final int READ_ATTEMPTS = 2;
-
-  /** The name of a file that is written to see whether the disk works. */
-  private static final String PROBE = "probe";
 
   private final FileChannel channel;
   private final long end;
@@ -48,13 +44,13 @@ final class TableFile {
 
   /** Reads the whole table, and returns whether all of it is as it was written. */
   static boolean isIntact(Path file) throws IOException {
-    return passes(
+    return FileCheck.passes(
         file, channel -> new TableFile(channel, channel.size()).areBlocks(TableFile::isIntact));
   }
 
   /** Returns whether the index of a table that ends at {@code end} is as it was written. */
   static boolean hasIntactIndex(Path file, long end) throws IOException {
-    return passes(file, channel -> new TableFile(channel, end).hasIntactIndex());
+    return FileCheck.passes(file, channel -> new TableFile(channel, end).hasIntactIndex());
   }
 
   private boolean hasIntactIndex() throws IOException {
@@ -79,47 +75,6 @@ final class TableFile {
       throw new IllegalArgumentException("the footer of the table is missing");
     }
     return footer;
-  }
-
-  private interface Check {
-    boolean passes(FileChannel channel) throws IOException;
-  }
-
-  /**
-   * Runs a check of a file. A file that cannot be read, twice, while the disk takes writes, has a
-   * bad sector and does not pass.
-   *
-   * @throws IOException if the file does not open, or the whole disk fails
-   */
-  private static boolean passes(Path file, Check check) throws IOException {
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-      for (int attempt = 0; attempt < READ_ATTEMPTS; attempt++) {
-        try {
-          return check.passes(channel);
-        } catch (IOException unreadable) {
-          if (!channel.isOpen() || !takesWrites(file.resolveSibling(PROBE))) {
-            throw unreadable;
-          }
-        }
-      }
-      return false;
-    } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException e) {
-      return false;
-    }
-  }
-
-  private static boolean takesWrites(Path probe) {
-    try {
-      try (FileChannel channel =
-          FileChannel.open(probe, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-        channel.write(ByteBuffer.allocate(1));
-        channel.force(true);
-      }
-      Files.deleteIfExists(probe);
-      return true;
-    } catch (IOException failed) {
-      return false;
-    }
   }
 
   /**
@@ -153,7 +108,7 @@ final class TableFile {
    * @param end where the table ends in the file
    */
   static boolean leads(Path file, long end, Manifest.Table table) throws IOException {
-    return passes(
+    return FileCheck.passes(
         file,
         channel -> {
           TableFile found = new TableFile(channel, end);

@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.common;
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.GroupOptions;
+import io.troupe.persistence.database.StateEngines;
+import io.troupe.persistence.database.StateOptions;
 import io.troupe.persistence.internal.settings.Section;
 import java.time.Duration;
 import java.util.Optional;
@@ -22,8 +24,7 @@ public record StoreSettings(
     Duration holdTimeout,
     Duration compareInterval,
     int maxObjectBytes,
-    boolean useNative,
-    int writeBufferBytes,
+    StateOptions stateOptions,
     int cacheBytes,
     boolean refills,
     long scanBytesPerSecond,
@@ -62,12 +63,20 @@ public record StoreSettings(
         store.duration("hold-timeout"),
         store.duration("state.compare-interval", MIN_COMPARE_INTERVAL),
         bytes(store, "max-object-bytes"),
-        store.flag("state.native"),
-        bytes(store, "state.write-buffer-size"),
+        readStateOptions(store),
         bytes(store, "state.cache-size"),
         store.flag("state.refill"),
         store.bytes("state.scan-rate", 0) == 0 ? 0 : bytes(store, "state.scan-rate"),
         store.duration("state.scan-interval", Duration.ofSeconds(1), Duration.ofDays(100)));
+  }
+
+  private static StateOptions readStateOptions(Section store) {
+    String engine = store.text("state.engine");
+    return new StateOptions(
+        store.checked("state.engine", () -> StateEngines.named(engine).name()),
+        store.flag("state.native"),
+        bytes(store, "state.write-buffer-size"),
+        store.bytes("state.rocksdb-memory", 32 << 20));
   }
 
   /** Returns the keys below {@code troupe.sharding}. */
@@ -95,9 +104,9 @@ public record StoreSettings(
     return (int) Math.min(Integer.MAX_VALUE, (long) MAX_LARGE_WRITES * maxObjectBytes);
   }
 
-  /** Returns how many bytes of all shards may wait in memory to be written to LevelDB. */
+  /** Returns how many bytes of all shards may wait in memory to be written to the database. */
   public int unwrittenBytes() {
-    return writeBufferBytes / SHARE_OF_UNWRITTEN;
+    return stateOptions.writeBufferBytes() / SHARE_OF_UNWRITTEN;
   }
 
   private static int bytes(Section store, String key) {

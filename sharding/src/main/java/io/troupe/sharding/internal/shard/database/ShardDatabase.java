@@ -121,8 +121,7 @@ public final class ShardDatabase implements AutoCloseable {
 
   private Opening open() throws IOException {
     try {
-      return new Opening(
-          surroundings.openStates(directory, settings.useNative(), settings.writeBufferBytes()));
+      return new Opening(surroundings.openStates(directory, settings.stateOptions()));
     } catch (JournalException.Damaged found) {
       throw JournalDamage.withoutFix(found);
     }
@@ -283,11 +282,7 @@ public final class ShardDatabase implements AutoCloseable {
     try {
       endOpening();
       surroundings.rebuildStates(
-          directory,
-          DamagedCopies.nextName(directory),
-          prefixes(shards),
-          settings.useNative(),
-          settings.writeBufferBytes());
+          directory, DamagedCopies.nextName(directory), prefixes(shards), settings.stateOptions());
       copies = DamagedCopies.in(directory);
       notOpened = null;
       damage.clear();
