@@ -91,7 +91,10 @@ public final class NodeProcess {
     return nodes;
   }
 
-  /** They are below those of outgoing connections, which could take that of a killed node. */
+  /**
+   * Returns ports below the range of outgoing connections, which could otherwise take the port of a
+   * killed node.
+   */
   private static int[] freePorts(int count) {
     int from = ThreadLocalRandom.current().nextInt(20_000, 30_000);
     return IntStream.range(from, from + 1_000).filter(NodeProcess::isFree).limit(count).toArray();

@@ -47,7 +47,7 @@ public final class TableAllocationStrategy
     extends ShardCoordinator.AbstractShardAllocationStrategy {
   private static final String WEIGHT = "weight-";
 
-  /** One part in so many moves at a time. */
+  /** The shards are divided by this number to give the most that move at a time. */
   private static final int PARTS = 10;
 
   private final int shards;

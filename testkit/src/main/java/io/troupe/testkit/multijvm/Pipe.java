@@ -13,7 +13,7 @@ import java.util.Deque;
 final class Pipe {
   static final long NEVER = Long.MAX_VALUE;
 
-  /** One more read may come on top, of what the proxies' scratch buffer takes. */
+  /** The limit of held bytes. One read into the proxies' scratch buffer may exceed it. */
   private static final int HELD_BYTES_MAX = 192 * 1024;
 
   private final Traffic traffic;

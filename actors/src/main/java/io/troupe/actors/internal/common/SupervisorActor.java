@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
   private static final Logger LOG = LoggerFactory.getLogger(SupervisorActor.class);
 
-  /** Of the failures after which an actor starts again, one in so long is logged as an error. */
+  /** A failure that leads to a restart is logged as an error at most once in this time. */
   private static final long QUIET_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** One of the actors. Its methods are called by the supervisor and return at once. */

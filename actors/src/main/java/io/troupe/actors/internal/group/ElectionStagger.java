@@ -6,7 +6,7 @@ package io.troupe.actors.internal.group;
  * Thread-safe.
  */
 public final class ElectionStagger {
-  /** So many elections begin at once. */
+  /** The number of elections that begin at once. */
   private static final int AT_ONCE = 100;
 
   /** The time between two further ones, which is more than one takes of a core. */

@@ -22,7 +22,7 @@ final class CopyRounds {
   private static final String ROUTE = "/copy-from";
   private static final Duration PAUSE = Duration.ofSeconds(1);
 
-  /** So long a round is repeated that fails, as it does while the database restarts. */
+  /** The longest time for which a failing round is repeated, as while the database restarts. */
   private static final Duration MAX_OUTAGE = Duration.ofMinutes(15);
 
   /** Half of what a node takes in one request by default. */

@@ -108,8 +108,8 @@ public final class LogBudget {
     }
 
     /**
-     * Takes note of the snapshot's size. So much log is free, or a large state would be written for
-     * a short log.
+     * Records the snapshot's size. A log may be as large as its snapshot without counting against
+     * the budget. Otherwise a large state would be written to shorten a small log.
      */
     void snapshotHas(long bytes) {
       snapshotBytes = bytes;

@@ -123,7 +123,10 @@ public final class ReplicaLog {
     return deletedUpTo.get();
   }
 
-  /** Records the size of the newest snapshot. So much log does not count against the budget. */
+  /**
+   * Records the size of the newest snapshot. A log may be as large as its snapshot without counting
+   * against the budget.
+   */
   public void snapshotHas(long bytes) {
     share.snapshotHas(bytes);
   }

@@ -40,7 +40,7 @@ final class LeaderWrites {
   private static final int GATHER_FACTOR = 4;
   private static final long MAX_GATHER_NANOS = 100_000_000;
 
-  /** So many commands cost as much as the frame that carries them. */
+  /** The number of commands that cost as much as the frame that carries them. */
   private static final int MANY_COMMANDS = 32;
 
   private final GroupContext context;

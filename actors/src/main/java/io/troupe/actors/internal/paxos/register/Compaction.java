@@ -35,7 +35,7 @@ final class Compaction {
     this.memory = memory;
   }
 
-  /** So many events were handed to the journal. */
+  /** Counts events that were handed to the journal. */
   void persisted(int events) {
     sinceLast += events;
     if (!underWay && sinceLast >= Math.max(afterEvents, 2L * memory.size())) {

@@ -93,7 +93,7 @@ public final class Fields {
     return value;
   }
 
-  /** So that the error about a wrong name does not repeat a megabyte of it. */
+  /** Keeps the error about a wrong name from repeating a megabyte of that name. */
   private static String shortEnough(String name) {
     if (name.length() > MAX_NAME_CHARS) {
       throw new WireFormatException("a name has " + name.length() + " characters");

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * server-sent events. They hold no data of users. Thread-safe.
  */
 public final class Dashboard {
-  /** One a second. */
+  /** The most points of a chart, which gets one point each second. */
   private static final int MAX_POINTS = 300;
 
   private static final int MAX_CHANGES = 50;

@@ -76,7 +76,7 @@ public final class StoredProjection<O, E>
   private StatusObserver<E> observer;
   private @Nullable RestartSettings backoff;
 
-  /** Of a slice range. Any other projection has the slot of its id. */
+  /** The slot of a slice range. Any other projection has the slot of its id. */
   private @Nullable ProjectionSlot slot;
 
   @SuppressWarnings("unchecked") // the observer that does nothing takes any envelope

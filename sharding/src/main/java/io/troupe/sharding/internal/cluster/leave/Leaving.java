@@ -27,7 +27,7 @@ final class Leaving {
   /** For the same reason, a stop is not called unsafe before this time. */
   private static final Duration BEFORE_WARNING = Duration.ofMillis(500);
 
-  /** For so long, any trouble of a running node may be a passing one. */
+  /** During this first part of the wait, any trouble of a running node may still pass. */
   private static final Duration EARLY = Duration.ofSeconds(10);
 
   /** The next thing that a node does. */

@@ -32,7 +32,7 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
 
   private record Tick() implements Event {}
 
-  /** So many replicas on an opening lack their state. */
+  /** The number of replicas that lack their state, for one opening of the database. */
   private record Counted(Opening opening, long lacking, int all) implements Event {}
 
   /** A replica has stopped, and did not answer. */

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * Thread-safe.
  */
 public final class TypeWatch {
-  /** So long after a change of a node's types, a missing type is taken to be late, not removed. */
+  /** For this time after a node's types change, a missing type counts as late, not removed. */
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** A note counts so long, unless the next one replaces it. */

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 final class BackupTask {
   private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
 
-  /** So many cuts are taken at most, if replicas lose them. */
+  /** The most cuts that one backup takes, if replicas lose the earlier cuts. */
   private static final int MAX_CUTS = 5;
 
   /**

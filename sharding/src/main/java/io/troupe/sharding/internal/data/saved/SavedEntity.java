@@ -33,7 +33,7 @@ import org.apache.pekko.persistence.SnapshotSelectionCriteria;
  */
 public final class SavedEntity {
 
-  /** Of further records, memory holds only their place in a file. */
+  /** The most bytes of records in memory. For further records, only their place is kept. */
   private static final int MEMORY_BYTES = 256 << 10;
 
   /** A backup orders sends and timers as every shard does. */

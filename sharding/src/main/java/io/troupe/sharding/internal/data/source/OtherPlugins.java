@@ -26,7 +26,7 @@ import org.apache.pekko.persistence.state.javadsl.DurableStateStore;
 
 /** Checks and finds the ids of other plugins in this node's configuration. */
 public final class OtherPlugins {
-  /** For one answer. Journals and snapshot stores give up earlier by themselves. */
+  /** The longest wait for one answer. Journals and snapshot stores give up earlier. */
   public static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private static final String OWN_PLUGINS = "io.troupe.sharding.plugin.";

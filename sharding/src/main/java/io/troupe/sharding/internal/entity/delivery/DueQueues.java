@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * backlog when that receiver needs more. So a backlog hides no other delivery, and takes no heap.
  */
 final class DueQueues {
-  /** So many deliveries wait in memory for one receiver, and so many if all queues are in use. */
+  /** The most deliveries in memory for one receiver. It falls as more queues are in use. */
   private static final int ROOM = 128;
 
   private static final int LEAST_ROOM = 4;

@@ -56,7 +56,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   /** A smaller error of a clock may lengthen a pause. */
   private static final long CLOCK_SLACK_MILLIS = 1_000;
 
-  /** For so long, a new leader may apply sends that the last leader has delivered. */
+  /** The time in which a new leader may apply sends that the last leader has delivered. */
   private static final long TAKEOVER_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The parts that the shards of a node share. */

@@ -17,7 +17,7 @@ final class SilentReceivers<K> {
   static final int MAX_WAITING = 4;
   static final Duration SILENCE = Duration.ofMillis(500);
 
-  /** So many receivers are remembered whose attempts have all timed out. */
+  /** The most receivers that are remembered because all attempts to them have timed out. */
   private static final int MAX_REMEMBERED = 1_024;
 
   private static final class Receiver {

@@ -40,7 +40,7 @@ public record HostSettings(
   /** Entities without a message for {@code timeout} are passivated at the next {@code interval}. */
   record Idle(Duration timeout, Duration interval) {}
 
-  /** So many entities start at once, and then again after each {@code interval}. */
+  /** The number of entities that start at once, and then again after each {@code interval}. */
   record Rate(int entities, Duration interval) {
     static final Rate UNLIMITED = new Rate(Integer.MAX_VALUE, Duration.ZERO);
   }

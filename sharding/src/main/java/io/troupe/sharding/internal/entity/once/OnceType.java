@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 public final class OnceType {
   private static final Logger LOG = LoggerFactory.getLogger(OnceType.class);
 
-  /** So many classes of replies that cannot be stored are logged. */
+  /** The most classes of replies for which the log warns that they cannot be stored. */
   private static final int MAX_WARNINGS = 100;
 
   private final DeclaredEffects effects;

@@ -33,7 +33,7 @@ final class AskLimit {
   /** Fewer unanswered asks are no overload. */
   private static final int MIN_TO_BEGIN = 1_000;
 
-  /** So many asks are always let in: their answers show when the entities have caught up. */
+  /** The number of asks that are always let in. Their answers show when the overload ends. */
   private static final int MIN_LIMIT = 100;
 
   private static final int UNLIMITED = Integer.MAX_VALUE;

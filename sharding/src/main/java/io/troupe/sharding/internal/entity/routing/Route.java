@@ -34,7 +34,7 @@ public final class Route {
   /** After messages to more entities than this, all that a silent node returns is dropped. */
   static final int MAX_ENTITIES = 4096;
 
-  /** So many held messages go out before the route waits for an answer: Artery's queue is short. */
+  /** The most held messages that are sent before an answer comes. Artery's queue is short. */
   static final int MAX_AT_ONCE = 256;
 
   private static final Duration CHECK_HOST_AFTER = Duration.ofSeconds(1);

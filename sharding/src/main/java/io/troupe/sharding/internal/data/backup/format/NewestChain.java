@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * several looks, so that their average cost does not grow with the chain. Blocks. Thread-safe.
  */
 public final class NewestChain {
-  /** One look reads at most so many manifests that other nodes have written. */
+  /** The most manifests of other nodes that one look at the target reads. */
   private static final int READ_IN_LOOK = 100;
 
   /** A chain of n times so many backups is listed at every nth look. */

@@ -21,7 +21,7 @@ public final class Staging implements RecordSink, Closeable {
   private final Spool spool;
   private final StagedIds ids;
 
-  /** Of the history that is being added. */
+  /** The events of the history that is being added. */
   private EventPages events;
 
   public Staging(Destination destination, ScratchSpace scratch) throws IOException {

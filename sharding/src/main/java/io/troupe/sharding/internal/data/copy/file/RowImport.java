@@ -64,7 +64,7 @@ public final class RowImport implements Closeable {
     }
   }
 
-  /** So many bytes of one id's sends and timers are sorted in memory. */
+  /** The most bytes of one id's sends and timers that are sorted in memory. */
   private static final int SORTED_BYTES_OF_ID = 256 << 10;
 
   /** A shard writes each released command again, and a command may be large. */
@@ -92,7 +92,7 @@ public final class RowImport implements Closeable {
   private boolean hasDeliveries;
   private boolean needsLevel4;
 
-  /** Of the id whose sends and timers are being held. */
+  /** The file's tally for the id whose sends and timers are being held. */
   private Tally inFile = new Tally();
 
   private @Nullable BackupRecord data;

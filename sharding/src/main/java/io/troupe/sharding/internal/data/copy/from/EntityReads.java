@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * stands for them. Thread-safe.
  */
 public final class EntityReads {
-  /** So often an id is read whose events are deleted meanwhile. */
+  /** The most attempts to read an id whose events are deleted during the read. */
   private static final int MAX_READS = 5;
 
   private final TableReads tables;

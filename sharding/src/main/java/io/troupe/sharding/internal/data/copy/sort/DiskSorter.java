@@ -13,7 +13,7 @@ import java.util.PriorityQueue;
  * their order. Not thread-safe.
  */
 public final class DiskSorter implements Closeable {
-  /** So many runs of one size are merged into one, which bounds open files and their buffers. */
+  /** The number of runs of one size in a merge. It bounds open files and their buffers. */
   private static final int RUNS_IN_MERGE = 32;
 
   private static final int ENTRY_OVERHEAD_BYTES = 48;

@@ -31,7 +31,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 final class EntityChecks {
   private static final int IDS_AT_ONCE = 32;
 
-  /** Of stored data. A larger entity is recovered alone. */
+  /** The most stored bytes that are recovered at once. A larger entity is recovered alone. */
   private static final int BYTES_AT_ONCE = 8 << 20;
 
   private record Trial(SavedEntity entity, Code code, CompletableFuture<Recovered> recovery) {}

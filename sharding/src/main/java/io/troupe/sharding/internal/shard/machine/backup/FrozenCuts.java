@@ -24,7 +24,7 @@ public final class FrozenCuts {
     private final FrozenShard state;
     private Duration idle = Duration.ZERO;
 
-    /** Its readers, and one more until it ends. */
+    /** Reference count: one for each reader, plus one while the cut is open. */
     private int users = 1;
 
     private Open(FrozenShard state) {

@@ -16,7 +16,7 @@ public final class RecentChanges {
 
   private static final int MIN_ENTRIES = 1 << 10;
 
-  /** So many topics fit into a reply. */
+  /** The number of topics that fit into a reply. */
   private static final int MAX_ENTRIES = 1 << 14;
 
   private final Counters counters;

@@ -31,7 +31,7 @@ final class FilteredKeys {
   /** The bytes that the newest filter has from the account. */
   private long bytes;
 
-  /** So many more keys can be added before the next filter is begun. */
+  /** The number of keys that can still be added before the next filter is begun. */
   private long room;
 
   /** Whether the account also holds the bytes of the filter before the newest. */

@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
 
 /** All {@link FilteredKeys} of a shard. No answer of the shard depends on their filters. */
 public final class RowFilters {
-  /** So many steps take a few milliseconds, for which the shard's commands wait. */
+  /** The steps in one turn. They take a few milliseconds, while the shard's commands wait. */
   private static final int STEPS_AT_ONCE = 8;
 
   private final StateDatabase database;

@@ -18,10 +18,10 @@ import troupe.shaded.protobuf.ByteString;
  * database is read only behind them, in the order of its keys.
  */
 final class TimeIndex {
-  /** So many entries are read at once. Adding entries does not make the head longer than that. */
+  /** The number of entries that are read at once. Adding entries makes the head no longer. */
   private static final int HEAD_ENTRIES = 256;
 
-  /** So that most deliveries that end are found in memory, also by followers. */
+  /** Large enough that most deliveries that end are found in memory, also by followers. */
   private static final int MIN_HEAD_ENTRIES = 160;
 
   private final ShardKeys keys;

@@ -39,7 +39,7 @@ import troupe.shaded.protobuf.ByteString;
  */
 public final class ShardViews {
 
-  /** One command marks so many entities for each view. */
+  /** The number of entities that one command marks for each view. */
   private static final int MARKS_IN_STEP = 1_000;
 
   /** Views that are no longer declared count too, until they are dropped. */

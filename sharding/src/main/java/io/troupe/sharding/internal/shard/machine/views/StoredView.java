@@ -31,7 +31,7 @@ final class StoredView {
 
   private static final byte[] NO_BYTES = new byte[0];
 
-  /** One command removes about so many keys of a view that is dropped. */
+  /** The approximate number of keys that one command removes from a dropped view. */
   private static final int KEYS_IN_STEP = 2_000;
 
   final KeptView.Builder record;
