@@ -37,10 +37,9 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
   private final AppliedOrder order = new AppliedOrder();
   private final Map<NodeId, RandomGenerator> randoms = new HashMap<>();
 
-  private ActorSimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
+  ActorSimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
     super(
         new Setup(
-            "ActorSimulationTest",
             scenario.recipe(),
             scenario,
             scenario.nodes(),

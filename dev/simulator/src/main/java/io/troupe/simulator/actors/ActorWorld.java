@@ -29,7 +29,6 @@ import io.troupe.simulator.group.SimulationResult;
 import io.troupe.simulator.group.Successes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,7 +78,6 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /**
    * The parts that determine a run.
    *
-   * @param test the simple name of the test that can replay it
    * @param recipe how the scenario was made
    * @param scenario prints all of it
    * @param nodes how many there are
@@ -87,7 +85,6 @@ abstract class ActorWorld<P> implements FaultyWorld {
    * @param settings of all nodes, beyond those that all simulated nodes have
    */
   record Setup(
-      String test,
       Recipe recipe,
       Object scenario,
       int nodes,
@@ -146,7 +143,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
             seed.stream("network"),
             coverage,
             new Delivery());
-    this.directory = newDirectory();
+    this.directory = RunDirectories.create();
     for (NodeId id : ids) {
       nodes.add(
           new ActorNode<>(
@@ -179,10 +176,22 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** A replica has learned that these frames are committed. */
   void committed(GroupId group, NodeId node, List<Frame> frames) {}
 
-  /** Runs with further writers, and with operators who take backups all the time. */
-  final SimulationResult runWithBackups() {
-    backups = new BackupOperator(this, new Seed(setup.recipe().seed()), setup.settings());
-    return run();
+  /** Adds further writers, and operators who take backups all the time (I35, I36). */
+  final ActorWorld<P> withBackups() {
+    backups = new BackupOperator(this, new Seed(setup.recipe().seed()));
+    return this;
+  }
+
+  /** Adds the same, and a schedule whose chains of backups overlap. */
+  final ActorWorld<P> withScheduledBackups() {
+    Config schedule =
+        ConfigFactory.parseString(
+                "target = \"%s\", interval = 1s, full-interval = 4s, max-rate = 64 KiB"
+                    .formatted(path("scheduled").toUri()))
+            .atPath("troupe.sharding.backup");
+    nodes.forEach(node -> node.configure(schedule));
+    backups = new BackupOperator(this, new Seed(setup.recipe().seed()), schedule);
+    return this;
   }
 
   SimulationResult run() {
@@ -257,18 +266,6 @@ abstract class ActorWorld<P> implements FaultyWorld {
     nodes.forEach(ActorNode::end);
     try {
       Directories.deleteAll(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  /** Returns a directory in memory, if there is one: nothing is lost there in a simulated crash. */
-  private static Path newDirectory() {
-    Path memory = Path.of("/dev/shm");
-    try {
-      return Files.isDirectory(memory)
-          ? Files.createTempDirectory(memory, "troupe-")
-          : Files.createTempDirectory("troupe-");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -461,12 +458,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
         + time.nowNanos() / 1_000_000
         + " ms\nlast events:\n"
         + String.join("\n", trace.tail())
-        + "\n"
-        + "replay: mvn -B -ntp -pl dev/simulator -am test -Dtest="
-        + (backups == null ? setup.test() : "BackupSimulationTest")
-        + " -Dsimulation.scenario="
-        + setup.recipe()
-        + " -Dsurefire.failIfNoSpecifiedTests=false\n";
+        + "\n";
   }
 
   @Override

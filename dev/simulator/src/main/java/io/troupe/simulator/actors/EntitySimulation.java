@@ -88,10 +88,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   /** The placement with the newest table that any node has had. */
   private @Nullable Placement latest;
 
-  private EntitySimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
+  EntitySimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
     super(
         new Setup(
-            "EntitySimulationTest",
             scenario.recipe(),
             scenario,
             scenario.nodes(),
@@ -140,24 +139,17 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     return new EntitySimulation(scenario, Optional.empty()).run();
   }
 
-  /** Runs {@code scenario} while backups are taken, and checks those too (I35, I36). */
-  public static SimulationResult runWithBackups(ActorScenario scenario) {
-    return new EntitySimulation(scenario, Optional.empty()).runWithBackups();
+  /** Adds late types and slow stops to the faults. */
+  EntitySimulation withApplicationFaults() {
+    application =
+        new ApplicationFaults(this, new Seed(scenario.recipe().seed()).stream("application"));
+    return this;
   }
 
-  /** Runs {@code scenario} with late types and slow stops among its faults. */
-  static SimulationResult runWithApplicationFaults(ActorScenario scenario) {
-    EntitySimulation world = new EntitySimulation(scenario, Optional.empty());
-    world.application =
-        new ApplicationFaults(world, new Seed(scenario.recipe().seed()).stream("application"));
-    return world.run();
-  }
-
-  /** Runs {@code scenario} while operators change the number of replicas. */
-  static SimulationResult runWithReplicaChanges(ActorScenario scenario, boolean takesBackups) {
-    EntitySimulation world = new EntitySimulation(scenario, Optional.empty());
-    world.changesReplicas = true;
-    return takesBackups ? world.runWithBackups() : world.run();
+  /** Adds operators who change the number of replicas. */
+  EntitySimulation withReplicaChanges() {
+    changesReplicas = true;
+    return this;
   }
 
   /** Runs {@code scenario} and writes its whole trace to {@code sink}. */

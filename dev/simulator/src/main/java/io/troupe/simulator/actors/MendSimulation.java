@@ -17,7 +17,6 @@ import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.StoreScenario.Outage;
-import io.troupe.simulator.group.SimulationResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -89,22 +88,13 @@ public final class MendSimulation extends OutageWorld {
   private int askedBackups;
   private long lastNumber;
 
-  private MendSimulation(TransferScenario scenario) {
-    super(setupOf("MendSimulationTest", scenario, "views.conf"), Optional.empty());
+  MendSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
+    super(setupOf(scenario, "views.conf"), traceSink);
     Seed seed = new Seed(scenario.first().recipe().seed());
     this.scenario = scenario;
     this.operator = new ShardOperator(this, scenario.first(), seed.stream("operator"));
     this.backups = new BackupOperator(this, seed);
     this.choice = seed.stream("mends");
-  }
-
-  /**
-   * Runs {@code scenario}. Its coverage counts each {@link Case} under its name.
-   *
-   * @throws InvariantViolation with the run's report
-   */
-  public static SimulationResult run(TransferScenario scenario) {
-    return new MendSimulation(scenario).run();
   }
 
   @Override

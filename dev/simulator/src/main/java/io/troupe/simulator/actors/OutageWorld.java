@@ -42,13 +42,11 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   /**
    * Returns the setup of a run with the nodes and the short faults of a scenario.
    *
-   * @param test repeats the run
    * @param settings the resource with what the scenario does not set
    */
-  static Setup setupOf(String test, TransferScenario scenario, String settings) {
+  static Setup setupOf(TransferScenario scenario, String settings) {
     ActorScenario first = scenario.first();
     return new Setup(
-        test,
         Recipe.of(first.recipe().seed()),
         scenario,
         first.nodes(),

@@ -13,11 +13,9 @@ import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
-import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.RepairScenario.Strike;
 import io.troupe.simulator.actors.SimulatedDamage.Effect;
-import io.troupe.simulator.group.SimulationResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +52,9 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   private final Set<NodeId> beingReplaced = new TreeSet<>();
   private int stepsWithoutMajority;
 
-  private RepairSimulation(RepairScenario scenario, Optional<Appendable> traceSink) {
+  RepairSimulation(RepairScenario scenario, Optional<Appendable> traceSink) {
     super(
         new Setup(
-            "RepairSimulationTest",
             scenario.recipe(),
             scenario,
             scenario.nodes(),
@@ -73,20 +70,6 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
         IntStream.range(0, SHARDS)
             .mapToObj(shard -> new AcknowledgedStates(this, shard, seed.stream("client " + shard)))
             .toList();
-  }
-
-  /**
-   * Runs the scenario of a recipe. Its coverage counts each {@link RepairCase} under its name.
-   *
-   * @throws InvariantViolation with the run's report
-   */
-  public static SimulationResult run(Recipe recipe) {
-    return new RepairSimulation(new RepairScenario(recipe), Optional.empty()).run();
-  }
-
-  /** Runs the scenario of a recipe, and writes its whole trace to {@code sink}. */
-  public static SimulationResult run(Recipe recipe, Appendable sink) {
-    return new RepairSimulation(new RepairScenario(recipe), Optional.of(sink)).run();
   }
 
   @Override

@@ -14,7 +14,6 @@ import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.SimulatedNetwork;
-import io.troupe.simulator.group.SimulationResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,10 +60,13 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   private int busyOperators;
   private long lastId;
 
-  private StopSimulation(Recipe recipe, int nodes) {
+  StopSimulation(Recipe recipe, Optional<Appendable> traceSink) {
+    this(recipe, 3 + new Seed(recipe.seed()).stream("shape").nextInt(3), traceSink);
+  }
+
+  private StopSimulation(Recipe recipe, int nodes, Optional<Appendable> traceSink) {
     super(
         new Setup(
-            "StopSimulationTest",
             recipe,
             "scenario " + recipe + " with " + nodes + " nodes",
             nodes,
@@ -76,17 +78,8 @@ public final class StopSimulation extends ActorWorld<NodeId> {
                         + SHARDS
                         + " }")
                 .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
-        Optional.empty());
+        traceSink);
     this.random = new Seed(recipe.seed()).stream("operators");
-  }
-
-  /**
-   * Runs the scenario of a recipe's seed.
-   *
-   * @throws InvariantViolation with the run's report
-   */
-  public static SimulationResult run(Recipe recipe) {
-    return new StopSimulation(recipe, 3 + new Seed(recipe.seed()).stream("shape").nextInt(3)).run();
   }
 
   @Override

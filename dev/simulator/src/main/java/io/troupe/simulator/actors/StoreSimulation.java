@@ -12,7 +12,6 @@ import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.StoreScenario.Outage;
 import io.troupe.simulator.actors.TypedWriter.Kind;
-import io.troupe.simulator.group.SimulationResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -49,10 +48,9 @@ public final class StoreSimulation extends OutageWorld {
   private boolean isWriting = true;
   private long lastId;
 
-  private StoreSimulation(StoreScenario scenario, Optional<Appendable> traceSink) {
+  StoreSimulation(StoreScenario scenario, Optional<Appendable> traceSink) {
     super(
         new Setup(
-            "StoreSimulationTest",
             scenario.recipe(),
             scenario,
             scenario.nodes(),
@@ -80,25 +78,6 @@ public final class StoreSimulation extends OutageWorld {
     clients.add(new StateWriter(this, "state", seed.stream("state")));
     clients.add(entity);
     clients.add(projection);
-  }
-
-  /**
-   * Runs {@code scenario}. Its coverage counts each {@link StoreCase} under its name.
-   *
-   * @throws InvariantViolation with the run's report
-   */
-  public static SimulationResult run(StoreScenario scenario) {
-    return new StoreSimulation(scenario, Optional.empty()).run();
-  }
-
-  /** Runs {@code scenario} while backups are taken, and checks those too (I35, I36). */
-  public static SimulationResult runWithBackups(StoreScenario scenario) {
-    return new StoreSimulation(scenario, Optional.empty()).runWithBackups();
-  }
-
-  /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
-  public static SimulationResult run(StoreScenario scenario, Appendable sink) {
-    return new StoreSimulation(scenario, Optional.of(sink)).run();
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.Booking.Kind;
 import io.troupe.simulator.actors.StoreScenario.Outage;
 import io.troupe.simulator.actors.TransferAccount.Whim;
-import io.troupe.simulator.group.SimulationResult;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -62,13 +61,9 @@ public final class TransferSimulation extends OutageWorld {
   private Duration leapt = Duration.ZERO;
   private long lastReply;
 
-  private TransferSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
-    super(
-        setupOf(
-            scenario.hasProjections() ? "ProjectionSimulationTest" : "TransferSimulationTest",
-            scenario,
-            "transfers.conf"),
-        traceSink);
+  TransferSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
+    super(setupOf(scenario, "transfers.conf"), traceSink);
+
     Seed seed = new Seed(scenario.first().recipe().seed());
     this.scenario = scenario;
     this.clients = new TransferClients(this, seed.stream("clients"));
@@ -81,20 +76,6 @@ public final class TransferSimulation extends OutageWorld {
     this.fanIn = new FanIn(this, seed.stream("fan-in"));
     this.whims = seed.stream("whims");
     this.hasHadFaults = !scenario.first().isCalm();
-  }
-
-  /**
-   * Runs {@code scenario}. Its coverage counts each {@link TransferCase} under its name.
-   *
-   * @throws InvariantViolation with the run's report
-   */
-  public static SimulationResult run(TransferScenario scenario) {
-    return new TransferSimulation(scenario, Optional.empty()).run();
-  }
-
-  /** Runs {@code scenario} and writes its whole trace to {@code sink}. */
-  public static SimulationResult run(TransferScenario scenario, Appendable sink) {
-    return new TransferSimulation(scenario, Optional.of(sink)).run();
   }
 
   @Override

@@ -11,7 +11,6 @@ import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.StoreScenario.Outage;
-import io.troupe.simulator.group.SimulationResult;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,23 +72,14 @@ public final class ViewSimulation extends OutageWorld {
   private boolean isUpgraded;
   private long lastNumber;
 
-  private ViewSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
-    super(setupOf("ViewSimulationTest", scenario, "views.conf"), traceSink);
+  ViewSimulation(TransferScenario scenario, Optional<Appendable> traceSink) {
+    super(setupOf(scenario, "views.conf"), traceSink);
     Seed seed = new Seed(scenario.first().recipe().seed());
     this.scenario = scenario;
     this.operator = new ShardOperator(this, scenario.first(), seed.stream("operator"));
     this.backups = new BackupOperator(this, seed);
     this.choice = seed.stream("views");
     this.view = seed.stream("version").nextBoolean() ? Gauge.FIRST : Gauge.SECOND;
-  }
-
-  /**
-   * Runs {@code scenario}. Its coverage counts each {@link Case} under its name.
-   *
-   * @throws InvariantViolation with the run's report
-   */
-  public static SimulationResult run(TransferScenario scenario) {
-    return new ViewSimulation(scenario, Optional.empty()).run();
   }
 
   @Override

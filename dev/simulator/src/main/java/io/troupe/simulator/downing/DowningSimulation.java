@@ -3,13 +3,16 @@ package io.troupe.simulator.downing;
 import static io.troupe.simulator.downing.DowningWorld.DOWN_AFTER;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.simulator.Coverage;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
+import io.troupe.simulator.Trace;
+import io.troupe.simulator.VirtualTime;
+import io.troupe.simulator.group.SimulationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -25,10 +28,14 @@ public final class DowningSimulation {
   private final String voters;
   private final List<String> shards = new ArrayList<>();
   private final DowningWorld world;
+  private final Trace trace;
   private final List<String> story = new ArrayList<>();
   private final List<Runnable> repairs = new ArrayList<>();
 
-  private DowningSimulation(long seed) {
+  private DowningSimulation(long seed, Optional<Appendable> traceSink) {
+    VirtualTime time = new VirtualTime();
+    this.trace =
+        traceSink.map(sink -> Trace.writtenTo(time, sink)).orElseGet(() -> Trace.lastEvents(time));
     this.random = new Seed(seed).stream("downing");
     this.stores = "abcdefg".substring(0, random.nextBoolean() ? 3 : random.nextInt(4, 8));
     this.members = stores + "xy";
@@ -46,12 +53,12 @@ public final class DowningSimulation {
   }
 
   /**
-   * Returns the reasons for which members have ended.
+   * Runs a seed. Its coverage counts the reasons for which members have ended.
    *
    * @throws InvariantViolation with the seed and the faults
    */
-  public static Set<String> run(long seed) {
-    DowningSimulation simulation = new DowningSimulation(seed);
+  static SimulationResult run(long seed, Optional<Appendable> traceSink) {
+    DowningSimulation simulation = new DowningSimulation(seed, traceSink);
     try {
       for (int wave = 0; wave < WAVES; wave++) {
         simulation.wave();
@@ -59,11 +66,13 @@ public final class DowningSimulation {
     } catch (InvariantViolation found) {
       throw found.foundBy("seed " + seed + ": " + String.join("; ", simulation.story));
     }
-    Set<String> reasons = new TreeSet<>(simulation.world.downedItself.values());
+    Coverage reasons = new Coverage();
+    simulation.world.downedItself.values().forEach(reason -> reasons.count(reason, 1));
     if (!simulation.world.downed.isEmpty()) {
-      reasons.add("another member has downed it");
+      reasons.count("another member has downed it", 1);
     }
-    return reasons;
+    return new SimulationResult(
+        simulation.trace.events(), 0, simulation.trace.fingerprint(), reasons, 0);
   }
 
   private void wave() {
@@ -139,6 +148,7 @@ public final class DowningSimulation {
 
   private void act(String what, Runnable action) {
     story.add(what);
+    trace.record("-", what + " while " + world.downed + " are downed", "");
     action.run();
   }
 

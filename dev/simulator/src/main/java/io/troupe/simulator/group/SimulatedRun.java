@@ -16,7 +16,7 @@ import java.util.random.RandomGenerator;
  * must come to rest (L2). Adds a report to what is found. Single-threaded, and good for one run.
  */
 public final class SimulatedRun {
-  private final String test;
+  private final String name;
   private final Scenario scenario;
   private final World world;
   private final VirtualTime time = new VirtualTime();
@@ -26,17 +26,17 @@ public final class SimulatedRun {
   /**
    * Creates a run.
    *
-   * @param test the simple name of the test that can replay it
+   * @param name of the simulation, for the command that repeats the run
    * @param state prints the state of the group into the report
    * @param sink takes the whole trace, if there is one
    */
   public SimulatedRun(
-      String test,
+      String name,
       Scenario scenario,
       Set<ShellBug> shellBugs,
       Object state,
       Optional<Appendable> sink) {
-    this.test = test;
+    this.name = name;
     this.scenario = scenario;
     this.state = state;
     this.world =
@@ -133,10 +133,10 @@ public final class SimulatedRun {
         + state
         + "last events:\n"
         + String.join("\n", world.trace().tail())
-        + "\nreplay: mvn -B -ntp -pl dev/simulator -am test -Dtest="
-        + test
-        + " -Dtroupe.scenario="
+        + "\nrepeat: dev/hunt --repeat "
+        + name
+        + " "
         + scenario.recipe()
-        + " -Dsurefire.failIfNoSpecifiedTests=false\n";
+        + "\n";
   }
 }

@@ -33,7 +33,7 @@ public final class RegisterSimulation {
   private RegisterSimulation(Recipe recipe, RegisterSubject subject, Optional<Appendable> sink) {
     this.scenario = PaxosScenario.draw(recipe);
     this.random = scenario.seed().stream("clients");
-    this.run = new SimulatedRun("RegisterSimulationTest", scenario, subject.shellBugs(), "", sink);
+    this.run = new SimulatedRun("registers", scenario, subject.shellBugs(), "", sink);
     this.clients =
         new RegisterClients(
             scenario.seed().stream("requests"), run.world().coverage(), run.successes());

@@ -34,7 +34,7 @@ public final class SynodSimulation {
   private SynodSimulation(Recipe recipe, SynodSubject subject, Optional<Appendable> sink) {
     this.scenario = PaxosScenario.draw(recipe);
     this.random = scenario.seed().stream("clients");
-    this.run = new SimulatedRun("SynodSimulationTest", scenario, subject.shellBugs(), "", sink);
+    this.run = new SimulatedRun("synod", scenario, subject.shellBugs(), "", sink);
     this.check = new SynodCheck(scenario.quorums(), run.world().coverage());
     SynodNode.Setup setup = new SynodNode.Setup(run.world(), scenario, subject, check, DECISIONS);
     this.group =

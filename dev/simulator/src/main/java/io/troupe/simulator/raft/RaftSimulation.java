@@ -35,9 +35,7 @@ public final class RaftSimulation {
     List<NodeId> ids = SimulatedGroup.names(scenario.replicas());
     Members configured = Members.of(ids);
     Invariants invariants = new Invariants(ids);
-    this.run =
-        new SimulatedRun(
-            "RaftSimulationTest", scenario, subject.shellBugs(), invariants, traceSink);
+    this.run = new SimulatedRun("raft", scenario, subject.shellBugs(), invariants, traceSink);
     List<RaftNode> nodes = new ArrayList<>();
     this.clients = new RaftClients(run.world(), run.successes(), invariants, nodes);
     this.operator = new Operator(run.world(), nodes);

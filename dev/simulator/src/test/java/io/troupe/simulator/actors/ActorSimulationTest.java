@@ -1,7 +1,7 @@
 package io.troupe.simulator.actors;
 
+import static io.troupe.simulator.actors.ActorSimulations.GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.simulator.Coverage;
@@ -12,11 +12,6 @@ import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.Target;
 import io.troupe.simulator.group.SimulationResult;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.io.Writer;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -24,12 +19,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/**
- * Groups of real actors under faults. With {@code -Dsimulation.scenario=..}, that one only; {@code
- * -Dsimulation.trace=FILE} writes its trace.
- */
+/** Groups of real actors under faults. */
 class ActorSimulationTest {
-  private static final String GIVEN = System.getProperty("simulation.scenario", "");
   private static final int MIN_SEEDS = 3;
   private static final int SEEDS_OF_CI = 10;
   private static final int MAX_SEEDS = 200;
@@ -51,13 +42,12 @@ class ActorSimulationTest {
   /** Runs seeds until all that is expected has happened. */
   @Test
   void real_actors_keep_their_promises_under_faults() {
-    Coverage coverage = run(1, MIN_SEEDS);
+    Coverage coverage = GROUP.runSeeds(1, MIN_SEEDS);
 
-    assumeTrue(GIVEN.isEmpty(), "not everything happens in one scenario");
     for (int seed = MIN_SEEDS + 1;
         seed <= MAX_SEEDS && !Collections.disjoint(coverage.missing(), EXPECTED);
         seed++) {
-      coverage.add(run(seed, 1));
+      coverage.add(GROUP.run(seed).coverage());
     }
     assertThat(coverage.missing()).doesNotContainAnyElementsOf(EXPECTED);
   }
@@ -65,7 +55,7 @@ class ActorSimulationTest {
   @Test
   @Tag("ci")
   void real_actors_keep_their_promises_with_further_seeds() {
-    run(MIN_SEEDS + 1, SEEDS_OF_CI - MIN_SEEDS);
+    GROUP.runSeeds(MIN_SEEDS + 1, SEEDS_OF_CI - MIN_SEEDS);
   }
 
   /** Only one drawn scenario in about seventy has this. Of two nodes, one is a follower. */
@@ -89,36 +79,6 @@ class ActorSimulationTest {
                 new FaultPlan(calm.network(), calm.schedule(), calm.disk(), copies)));
 
     assertThat(result.coverage().of(Sometimes.OLD_COPY_NOTICED)).isPositive();
-  }
-
-  /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
-  @Test
-  @Tag("soak")
-  void real_actors_keep_their_promises_for_long() {
-    run(Integer.getInteger("simulation.from", 1), Integer.getInteger("simulation.seeds", 10_000));
-  }
-
-  private static Coverage run(int from, int count) {
-    Coverage coverage = new Coverage();
-    if (!GIVEN.isEmpty()) {
-      return runOne(ActorScenario.draw(Recipe.parse(GIVEN))).coverage();
-    }
-    for (int seed = from; seed < from + count; seed++) {
-      coverage.add(ActorSimulation.run(ActorScenario.draw(Recipe.of(seed))).coverage());
-    }
-    return coverage;
-  }
-
-  private static SimulationResult runOne(ActorScenario scenario) {
-    String trace = System.getProperty("simulation.trace", "");
-    if (trace.isEmpty()) {
-      return ActorSimulation.run(scenario);
-    }
-    try (Writer sink = Files.newBufferedWriter(Path.of(trace))) {
-      return ActorSimulation.run(scenario, sink);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** The journal gives up the write first, and then cannot be read back for as long. */
@@ -169,14 +129,5 @@ class ActorSimulationTest {
 
   private static long nanos(int seconds) {
     return Duration.ofSeconds(seconds).toNanos();
-  }
-
-  @Test
-  void the_same_seed_gives_the_same_run() {
-    SimulationResult first = ActorSimulation.run(ActorScenario.draw(Recipe.of(5)));
-    SimulationResult second = ActorSimulation.run(ActorScenario.draw(Recipe.of(5)));
-
-    assertThat(second.fingerprint()).isEqualTo(first.fingerprint());
-    assertThat(second.steps()).isEqualTo(first.steps());
   }
 }

@@ -72,7 +72,6 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
       Consumer<GroupWorld> test) {
     super(
         new Setup(
-            "GroupWorld",
             Recipe.of(1),
             settings,
             VOTERS + further.size(),

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -223,21 +224,11 @@ class LeaveTest {
   @Test
   @Tag("ci")
   void no_orderly_leave_takes_a_majority() {
-    IntStream.rangeClosed(1, 3).forEach(LeaveTest::leaveAtRandom);
-  }
-
-  /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
-  @Test
-  @Tag("soak")
-  void no_orderly_leave_takes_a_majority_for_many_seeds() {
-    int from = Integer.getInteger("simulation.from", 1);
-    IntStream.range(from, from + Integer.getInteger("simulation.seeds", 200))
-        .forEach(LeaveTest::leaveAtRandom);
+    ActorSimulations.LEAVES.runSeeds(1, 3);
   }
 
   /** Three nodes stay, of which one has a short fault. The others leave, and one may be dead. */
-  private static void leaveAtRandom(int seed) {
-    System.out.println("nodes leave with -Dsimulation.from=" + seed);
+  static StoreWorld leavingAtRandom(long seed, Optional<Appendable> trace) {
     Random random = new Random(new SplittableRandom(seed).nextLong());
     int size = random.nextInt(4, 8);
     List<Integer> nodes = new ArrayList<>(IntStream.range(0, size).boxed().toList());
@@ -245,9 +236,10 @@ class LeaveTest {
     List<Integer> leaving = nodes.subList(3, size);
     String settings =
         "moves-at-once = " + random.nextInt(1, 5) + "\n" + (random.nextBoolean() ? PATIENT : "");
-    run(
+    return StoreSteps.world(
         size,
-        settings,
+        withShards(settings),
+        trace,
         world -> {
           requireWrites(world);
           world
@@ -291,7 +283,11 @@ class LeaveTest {
   }
 
   private static void run(int nodes, String settings, Consumer<StoreWorld> test) {
-    StoreSteps.run(nodes, "troupe.sharding { shards = " + SHARDS + "\n" + settings + "\n}", test);
+    StoreSteps.run(nodes, withShards(settings), test);
+  }
+
+  private static String withShards(String settings) {
+    return "troupe.sharding { shards = " + SHARDS + "\n" + settings + "\n}";
   }
 
   /** Begins a node's shutdown, at whose end the process is gone. */

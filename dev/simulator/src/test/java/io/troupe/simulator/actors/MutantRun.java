@@ -2,8 +2,7 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.simulator.InvariantViolation;
-import io.troupe.simulator.Recipe;
-import io.troupe.simulator.downing.DowningSimulation;
+import io.troupe.simulator.downing.DowningSimulations;
 import io.troupe.simulator.raft.RaftScenario;
 import io.troupe.simulator.raft.RaftSimulation;
 
@@ -13,23 +12,22 @@ public final class MutantRun {
 
   /** Returns what a run of real actors finds, or an empty string. */
   public static String violationOfActors(long seed) {
-    return violationOf(() -> ActorSimulation.run(ActorScenario.draw(Recipe.of(seed))));
+    return violationOf(() -> ActorSimulations.GROUP.run(seed));
   }
 
   /** Returns what a run of entities finds, or an empty string. */
   public static String violationOfEntities(long seed) {
-    Recipe recipe = Recipe.of(seed, EntityScenario.HORIZON_MILLIS);
-    return violationOf(() -> EntitySimulation.run(EntityScenario.draw(recipe)));
+    return violationOf(() -> ActorSimulations.ENTITIES.run(seed));
   }
 
   /** Returns what a run of the store's plugins through long outages finds, or an empty string. */
   public static String violationOfPlugins(long seed) {
-    return violationOf(() -> StoreSimulation.run(StoreScenario.draw(Recipe.of(seed))));
+    return violationOf(() -> ActorSimulations.STORE.run(seed));
   }
 
   /** Returns what a run of transfers by keys, sends and timers finds, or an empty string. */
   public static String violationOfTransfers(long seed) {
-    return violationOf(() -> TransferSimulation.run(TransferScenario.draw(seed)));
+    return violationOf(() -> ActorSimulations.TRANSFERS.run(seed));
   }
 
   /** Returns what a run of transfers finds that loses replies for long, or an empty string. */
@@ -43,18 +41,17 @@ public final class MutantRun {
 
   /** Returns what a run of operators who stop nodes finds, or an empty string. */
   public static String violationOfStops(long seed) {
-    return violationOf(() -> StopSimulation.run(Recipe.of(seed)));
+    return violationOf(() -> ActorSimulations.STOPS.run(seed));
   }
 
   /** Returns what a run of several faults at once and their repair finds, or an empty string. */
   public static String violationOfRepairs(long seed) {
-    return violationOf(() -> RepairSimulation.run(Recipe.of(seed)));
+    return violationOf(() -> ActorSimulations.REPAIRS.run(seed));
   }
 
   /** Returns what a run of entities with backups finds, or an empty string. */
   public static String violationOfBackups(long seed) {
-    Recipe recipe = Recipe.of(seed, EntityScenario.HORIZON_MILLIS);
-    return violationOf(() -> EntitySimulation.runWithBackups(EntityScenario.draw(recipe)));
+    return violationOf(() -> ActorSimulations.BACKUPS.run(seed));
   }
 
   /** Returns what a run of a group that moves finds, of the protocol alone; or an empty string. */
@@ -77,7 +74,7 @@ public final class MutantRun {
 
   /** Returns what a run of the downing provider's decisions finds, or an empty string. */
   public static String violationOfDowning(long seed) {
-    return violationOf(() -> DowningSimulation.run(seed));
+    return violationOf(() -> DowningSimulations.DOWNING.run(seed));
   }
 
   private static String violationOf(Runnable run) {

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Test;
 /** Changes of the number of replicas, and faults in the middle of them (L15). */
 class ReplicaCountTest {
   private static final int SHARDS = 5;
+  private static final String SETTINGS =
+      "troupe.sharding { moves-at-once = 2, shards = " + SHARDS + " }\n";
 
   private enum Fault {
     TWO_DIE,
@@ -112,29 +115,30 @@ class ReplicaCountTest {
         });
   }
 
-  /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
   @Test
   @Tag("ci")
   void no_step_costs_a_shard_its_majority() {
-    int from = Integer.getInteger("simulation.from", 0);
-    int faults = Fault.values().length;
-    for (int seed = from; seed < from + Integer.getInteger("simulation.seeds", faults); seed++) {
-      Fault fault = List.of(Fault.values()).get(seed % faults);
-      Random random = new Random(new SplittableRandom(seed).nextLong());
-      System.out.println("seed " + seed + ": " + fault);
-      run(
-          5 + seed / faults % 3,
-          "",
-          world -> {
-            for (int replicas : List.of(5, 3)) {
-              interrupt(world, replicas, fault, random);
-              awaitHolders(world, world.all().size());
-              change(world, replicas);
-              awaitHolders(world, world.all().size());
-              requireWrites(world);
-            }
-          });
-    }
+    ActorSimulations.REPLICA_FAULTS.runSeeds(0, Fault.values().length);
+  }
+
+  /** Raises and lowers the number. Consecutive seeds take the faults in turns. */
+  static StoreWorld interruptedAtRandom(long seed, Optional<Appendable> trace) {
+    List<Fault> faults = List.of(Fault.values());
+    Fault fault = faults.get(Math.floorMod(seed, faults.size()));
+    Random random = new Random(new SplittableRandom(seed).nextLong());
+    return StoreSteps.world(
+        5 + Math.floorMod(seed / faults.size(), 3),
+        SETTINGS,
+        trace,
+        world -> {
+          for (int replicas : List.of(5, 3)) {
+            interrupt(world, replicas, fault, random);
+            awaitHolders(world, world.all().size());
+            change(world, replicas);
+            awaitHolders(world, world.all().size());
+            requireWrites(world);
+          }
+        });
   }
 
   /** Strikes in the middle of a change, checks the shards, and mends the fault. */
@@ -261,7 +265,6 @@ class ReplicaCountTest {
   }
 
   private static void run(int nodes, String settings, Consumer<StoreWorld> test) {
-    StoreSteps.run(
-        nodes, "troupe.sharding { moves-at-once = 2, shards = " + SHARDS + " }\n" + settings, test);
+    StoreSteps.run(nodes, SETTINGS + settings, test);
   }
 }

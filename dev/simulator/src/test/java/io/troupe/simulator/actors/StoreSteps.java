@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -21,16 +22,21 @@ final class StoreSteps {
 
   /** Runs a test once all nodes hold their shards. */
   static void run(int nodes, String settings, Consumer<StoreWorld> test) {
-    new StoreWorld(
-            nodes,
-            "ring",
-            settings,
-            entity -> Behaviors.empty(),
-            world -> {
-              awaitHolders(world, nodes);
-              test.accept(world);
-            })
-        .run();
+    world(nodes, settings, Optional.empty(), test).run();
+  }
+
+  static StoreWorld world(
+      int nodes, String settings, Optional<Appendable> trace, Consumer<StoreWorld> test) {
+    return new StoreWorld(
+        nodes,
+        "ring",
+        settings,
+        entity -> Behaviors.empty(),
+        trace,
+        world -> {
+          awaitHolders(world, nodes);
+          test.accept(world);
+        });
   }
 
   static void awaitEnd(StoreWorld world, int node) {

@@ -49,9 +49,18 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
       String settings,
       Function<EntityContext<String>, Behavior<String>> entities,
       Consumer<StoreWorld> test) {
+    this(nodes, target, settings, entities, Optional.empty(), test);
+  }
+
+  StoreWorld(
+      int nodes,
+      String target,
+      String settings,
+      Function<EntityContext<String>, Behavior<String>> entities,
+      Optional<Appendable> trace,
+      Consumer<StoreWorld> test) {
     super(
         new Setup(
-            "StoreWorld",
             Recipe.of(1),
             settings,
             nodes,
@@ -61,7 +70,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
             ConfigFactory.parseString(
                     "troupe.sharding { founding-nodes = [n1, n2, n3], shards = 2 }\n" + settings)
                 .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
-        Optional.empty());
+        trace);
     this.entities = entities;
     this.test = test;
   }

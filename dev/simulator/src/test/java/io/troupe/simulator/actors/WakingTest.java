@@ -50,7 +50,6 @@ class WakingTest {
     private World(int count, Optional<Appendable> sink, Consumer<World> test) {
       super(
           new Setup(
-              "WakingTest",
               Recipe.of(1),
               count + " groups",
               3,

@@ -57,7 +57,6 @@ final class WideWorld extends ActorWorld<ShardingAdmin> {
   WideWorld(int founders, int nodes, String settings, Consumer<WideWorld> test) {
     super(
         new Setup(
-            "WideClusterTest",
             Recipe.of(1),
             settings,
             nodes,

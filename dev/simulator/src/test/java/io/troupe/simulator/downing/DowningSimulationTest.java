@@ -8,8 +8,6 @@ import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,9 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DowningSimulationTest {
   private static final int LONG = 5 * DOWN_AFTER;
   private static final Placement THREE = Letters.placement("abc", List.of("abc", "abc"), Map.of());
-
-  /** Being downed, having a singleton, and the six of {@code Quarantines}. */
-  private static final int REASONS_TO_END = 8;
 
   private static DowningWorld world(String members, String singletonHosts) {
     return new DowningWorld(THREE, new DowningWorld.Setup(members, singletonHosts, 3, true));
@@ -197,23 +192,6 @@ class DowningSimulationTest {
 
   @Test
   void under_several_faults_at_once_a_member_ends_only_when_it_must() {
-    assertThat(run(1, 50)).isNotEmpty();
-  }
-
-  /** {@code -Dsimulation.seeds=..} says how many, {@code -Dsimulation.from=..} where it begins. */
-  @Test
-  @Tag("soak")
-  void the_same_holds_in_many_runs_with_every_reason_to_end() {
-    int from = Integer.getInteger("simulation.from", 1);
-
-    assertThat(run(from, Integer.getInteger("simulation.seeds", 3_000))).hasSize(REASONS_TO_END);
-  }
-
-  private static Set<String> run(int from, int count) {
-    Set<String> reasons = new TreeSet<>();
-    for (int seed = from; seed < from + count; seed++) {
-      reasons.addAll(DowningSimulation.run(seed));
-    }
-    return reasons;
+    assertThat(DowningSimulations.DOWNING.runSeeds(1, 50).others()).isNotEmpty();
   }
 }

@@ -3,6 +3,8 @@ package io.troupe.simulator.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.simulator.InvariantViolation;
+import io.troupe.simulator.Recipe;
+import io.troupe.simulator.group.SimulationResult;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,7 +27,7 @@ class PaxosMutantTest {
    * @param run runs what has it
    * @param invariants one of which is seen to be violated first
    */
-  record Bug(String name, long firstSeed, Runs.Run run, Set<String> invariants) {
+  record Bug(String name, long firstSeed, Run run, Set<String> invariants) {
     Bug from(long seed) {
       return new Bug(name, seed, run, invariants);
     }
@@ -114,10 +116,15 @@ class PaxosMutantTest {
 
   private static Optional<InvariantViolation> violation(Bug bug, long seed) {
     try {
-      bug.run.of(Runs.recipe(seed), Optional.empty());
+      bug.run.of(PaxosSimulations.SYNOD.recipe(seed), Optional.empty());
       return Optional.empty();
     } catch (InvariantViolation violation) {
       return Optional.of(violation);
     }
+  }
+
+  /** Runs a recipe. */
+  interface Run {
+    SimulationResult of(Recipe recipe, Optional<Appendable> trace);
   }
 }

@@ -81,7 +81,7 @@ class ShrinkingTest {
         .hasMessageContaining("found by scenario " + shrunk.finding().recipe() + ", shrunk in ")
         .hasMessageContaining("RaftSettings[")
         .hasMessageContaining("last events:\n{\"t\":")
-        .hasMessageContaining(" -Dtroupe.scenario=" + shrunk.result().recipe() + " ");
+        .hasMessageContaining("dev/hunt --repeat raft " + shrunk.result().recipe() + "\n");
   }
 
   private static InvariantViolation replay(Mutant mutant, String recipe) {

@@ -1,0 +1,45 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.persistence.Directories;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+
+/**
+ * The directories of runs. They are in memory if the machine allows it: nothing is lost there in a
+ * simulated crash. All names are equally long, because messages contain them.
+ */
+public final class RunDirectories {
+  private static final Path MEMORY = Path.of("/dev/shm");
+
+  private RunDirectories() {}
+
+  static Path create() {
+    try {
+      return Files.createDirectory(
+          parent().resolve(prefix(ProcessHandle.current().pid()) + UUID.randomUUID()));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Deletes what a process has left that ended in the middle of a run. */
+  public static void deleteOf(long pid) throws IOException {
+    try (DirectoryStream<Path> left = Files.newDirectoryStream(parent(), prefix(pid) + "*")) {
+      for (Path directory : left) {
+        Directories.deleteAll(directory);
+      }
+    }
+  }
+
+  private static Path parent() {
+    return Files.isDirectory(MEMORY) ? MEMORY : Path.of(System.getProperty("java.io.tmpdir"));
+  }
+
+  private static String prefix(long pid) {
+    return "troupe-run-%08x-".formatted(pid);
+  }
+}
