@@ -45,6 +45,7 @@
     <module>integrations/management</module>
     <module>integrations/cli</module>
     <module>integrations/s3</module>
+    <module>integrations/rocksdb</module>
     <module>integrations/projection</module>
     <module>packaging/scala3</module>
     <module>dev/simulator</module>
@@ -326,6 +327,11 @@
       <dependency>
         <groupId>io.troupe</groupId>
         <artifactId>troupe-s3</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-rocksdb</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -32,6 +32,10 @@
     </dependency>
     <dependency>
       <groupId>io.troupe</groupId>
+      <artifactId>troupe-rocksdb</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
       <artifactId>troupe-projection</artifactId>
     </dependency>
     <dependency>

@@ -3,23 +3,16 @@ package io.troupe.persistence.database;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.database.KeyRanges.Range;
-import io.troupe.persistence.database.StateDatabase.Changes;
-import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CompactionTest {
@@ -29,46 +22,6 @@ class CompactionTest {
 
   private static byte[] key(int number) {
     return ByteBuffer.allocate(1 + Integer.BYTES).put((byte) 'k').putInt(number).array();
-  }
-
-  private long bytesOnDisk() {
-    File[] files = Objects.requireNonNull(directory.resolve("db").toFile().listFiles());
-    return Arrays.stream(files).mapToLong(File::length).sum();
-  }
-
-  /** With the large write buffer everything is still in it; with the small one, in many tables. */
-  @ParameterizedTest
-  @CsvSource({
-    "true, 16000000, 1000",
-    "false, 16000000, 1000",
-    "true, 1000000, 5000",
-    "false, 1000000, 5000"
-  })
-  void the_space_of_deleted_entries_comes_back_without_further_writes(
-      boolean useNative, int writeBufferBytes, int entries) throws IOException {
-    try (StateDatabase database = StateDatabase.open(directory, useNative, writeBufferBytes)) {
-      for (int number = 0; number < entries; number++) {
-        database.write(new Changes().put(key(number), new byte[VALUE_BYTES]));
-      }
-      for (int number = 1; number < entries - 1; number++) {
-        database.write(new Changes().delete(key(number)));
-      }
-      assertThat(bytesOnDisk()).isGreaterThan((long) entries * VALUE_BYTES / 2);
-
-      database.compact(key(0), key(entries / 2));
-      database.compact(key(entries / 2), key(entries));
-
-      long began = System.nanoTime();
-      while (bytesOnDisk() > 500_000) {
-        assertThat(Duration.ofNanos(System.nanoTime() - began))
-            .as("time with %d bytes on disk", bytesOnDisk())
-            .isLessThan(Duration.ofMinutes(1));
-        LockSupport.parkNanos(10_000_000);
-      }
-      List<byte[]> left = new ArrayList<>();
-      database.scan(new byte[0], (key, value) -> left.add(key));
-      assertThat(left).containsExactly(key(0), key(entries - 1));
-    }
   }
 
   /** The tables of these writes fit between the two groups of tables that are being merged. */

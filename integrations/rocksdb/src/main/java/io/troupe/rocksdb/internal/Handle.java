@@ -1,0 +1,207 @@
+package io.troupe.rocksdb.internal;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.JournalDamage;
+import io.troupe.persistence.database.LogFile;
+import io.troupe.persistence.database.Manifest;
+import io.troupe.persistence.database.StateOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Snapshot;
+
+/**
+ * An open RocksDB that can be closed while others use it. All native calls go through {@link
+ * #call}: {@link #close} waits for the calls under way, and later calls fail. RocksDB alone would
+ * crash the JVM.
+ *
+ * <p>Threads: any.
+ */
+final class Handle implements AutoCloseable {
+  enum Mode {
+    CREATE,
+    WRITE,
+    /** Changes no file, takes no lock, and opens although tables are damaged or missing. */
+    READ
+  }
+
+  /** Code that uses RocksDB, and closes its iterators before it returns. */
+  @FunctionalInterface
+  interface Call<T extends @Nullable Object> {
+    T on(RocksDB db) throws RocksDBException;
+  }
+
+  /** A {@link Call} without a result. */
+  @FunctionalInterface
+  interface Action {
+    void on(RocksDB db) throws RocksDBException;
+  }
+
+  private final Path files;
+  private final NativeOptions options;
+  private final RocksDB db;
+  private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
+  private final Set<Snapshot> snapshots = new HashSet<>();
+  private volatile boolean isClosed;
+
+  private Handle(Path files, NativeOptions options, RocksDB db) {
+    this.files = files;
+    this.options = options;
+    this.db = db;
+  }
+
+  static Handle open(Path files, StateOptions state, Mode mode) throws IOException {
+    if (mode != Mode.CREATE) {
+      requireWholeManifest(files);
+    }
+    NativeOptions owned = new NativeOptions(state);
+    Options options =
+        owned.get().setCreateIfMissing(mode == Mode.CREATE).setParanoidChecks(mode != Mode.READ);
+    String path = files.toString();
+    try {
+      return new Handle(
+          files,
+          owned,
+          mode == Mode.READ ? RocksDB.openReadOnly(options, path) : RocksDB.open(options, path));
+    } catch (RocksDBException e) {
+      owned.close();
+      JournalException failure = Failures.of(files, e);
+      if (failure instanceof JournalException.Damaged) {
+        throw failure;
+      }
+      throw new IOException(
+          "RocksDB cannot open " + files + " (" + e.getMessage() + "); check the disk", e);
+    }
+  }
+
+  /**
+   * RocksDB takes an altered length in the manifest for an unfinished write, and deletes the tables
+   * that are named behind it. Its manifest has the same frames as LevelDB's.
+   */
+  private static void requireWholeManifest(Path files) throws IOException {
+    Path manifest = Manifest.fileOf(files);
+    LogFile.Scan scan = LogFile.scan(manifest, LogFile.UNNUMBERED, (record, begin, end) -> {});
+    if (scan.goodEnd() != Files.size(manifest)) {
+      throw JournalDamage.of(manifest, "is damaged");
+    }
+  }
+
+  Path files() {
+    return files;
+  }
+
+  /** Returns the most that the first level below the new tables holds. */
+  long firstLevelBytes() {
+    return call(open -> options.get().maxBytesForLevelBase());
+  }
+
+  <T extends @Nullable Object> T call(Call<T> call) {
+    use.readLock().lock();
+    try {
+      requireOpen();
+      return call.on(db);
+    } catch (RocksDBException e) {
+      throw Failures.of(files, e);
+    } finally {
+      use.readLock().unlock();
+    }
+  }
+
+  void run(Action action) {
+    call(
+        open -> {
+          action.on(open);
+          return true;
+        });
+  }
+
+  /** Passes on keys and stored values from a key on, while the visitor returns true. */
+  void scan(ReadOptions reading, byte[] from, BiPredicate<byte[], byte[]> visitor) {
+    run(
+        open -> {
+          try (RocksIterator entries = open.newIterator(reading)) {
+            entries.seek(from);
+            while (entries.isValid() && visitor.test(entries.key(), entries.value())) {
+              requireOpen();
+              entries.next();
+            }
+            entries.status(); // an error also ends the entries
+          }
+        });
+  }
+
+  /** Returns a snapshot that lasts until {@link #release} or {@link #close}. */
+  Snapshot newSnapshot() {
+    return call(
+        open -> {
+          synchronized (snapshots) {
+            Snapshot snapshot = open.getSnapshot();
+            snapshots.add(snapshot);
+            return snapshot;
+          }
+        });
+  }
+
+  /** Returns the snapshots that were not released yet. */
+  Set<Snapshot> snapshots() {
+    synchronized (snapshots) {
+      return Set.copyOf(snapshots);
+    }
+  }
+
+  void release(Snapshot snapshot) {
+    use.readLock().lock();
+    try {
+      synchronized (snapshots) {
+        if (snapshots.remove(snapshot)) {
+          db.releaseSnapshot(snapshot);
+        }
+      }
+    } finally {
+      use.readLock().unlock();
+    }
+  }
+
+  /** Waits between two looks at work in the background. Fails if the database is being closed. */
+  void pause(Duration time) {
+    LockSupport.parkNanos(time.toNanos());
+    requireOpen();
+    if (Thread.currentThread().isInterrupted()) {
+      throw new JournalException.Unavailable("interrupted while waiting for " + files);
+    }
+  }
+
+  void requireOpen() {
+    if (isClosed) {
+      throw new JournalException.Unavailable("database " + files + " is closed");
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    if (isClosed) {
+      return;
+    }
+    isClosed = true;
+    db.cancelAllBackgroundWork(/* wait= */ false); // ends the calls that wait for a compaction
+    use.writeLock().lock();
+    try (options) {
+      snapshots().forEach(this::release);
+      db.close();
+    } finally {
+      use.writeLock().unlock();
+    }
+  }
+}

@@ -1,0 +1,147 @@
+package io.troupe.rocksdb.internal;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.CheckedValue;
+import io.troupe.persistence.database.Compactor;
+import io.troupe.persistence.database.Scrub;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateDatabase.Changes;
+import io.troupe.persistence.database.StateDatabase.Frozen;
+import io.troupe.persistence.database.StateDatabase.Visitor;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.Snapshot;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A {@link StateDatabase} on RocksDB. It asks for no pauses, since RocksDB delays writes by itself.
+ */
+final class RocksdbStateDatabase implements StateDatabase {
+  private static final Logger LOG = LoggerFactory.getLogger(RocksdbStateDatabase.class);
+  private static final ReadOptions NEWEST = new ReadOptions();
+
+  private final Handle handle;
+  private final Runnable onClose;
+  private final Writes writes;
+  private final Cleanup cleanup;
+  private final Compactor compactor;
+  private final Tables tables;
+
+  RocksdbStateDatabase(Handle handle, Runnable onClose) {
+    this.handle = handle;
+    this.onClose = onClose;
+    this.writes = new Writes(handle);
+    this.cleanup = new Cleanup(handle, writes);
+    this.compactor = new Compactor(handle.files(), cleanup::freeSpace);
+    this.tables = new Tables(handle);
+    LOG.info("Opened RocksDB {}, version {}", handle.files(), RocksDB.rocksdbVersion());
+  }
+
+  @Override
+  public void write(Changes changes) {
+    writes.write(changes);
+  }
+
+  @Override
+  public long compactionDebtBytes() {
+    try {
+      return handle.call(db -> db.getLongProperty("rocksdb.estimate-pending-compaction-bytes"));
+    } catch (JournalException.Unavailable closed) {
+      return 0;
+    }
+  }
+
+  @Override
+  public void compact(byte[] from, byte[] to) {
+    compactor.request(from, to);
+  }
+
+  @Override
+  public CompletionStage<Void> scrub(List<byte[]> prefixes) {
+    return Scrub.inBackground(() -> cleanup.scrub(prefixes));
+  }
+
+  @Override
+  public long approximateBytes(byte[] from, byte[] to) {
+    return cleanup.bytesBetween(from, to);
+  }
+
+  @Override
+  public Optional<ByteBuffer> get(byte[] key) {
+    return handle
+        .call(db -> Optional.ofNullable(db.get(key)))
+        .map(value -> CheckedValue.openIn(handle.files(), key, value));
+  }
+
+  @Override
+  public void scan(byte[] from, Visitor visitor) {
+    handle.scan(NEWEST, from, verifying(visitor));
+  }
+
+  private BiPredicate<byte[], byte[]> verifying(Visitor visitor) {
+    return (key, value) -> visitor.visit(key, CheckedValue.openIn(handle.files(), key, value));
+  }
+
+  @Override
+  public Frozen freeze() {
+    return new FrozenSnapshot(handle.newSnapshot());
+  }
+
+  /** Keeps no iterator between two scans, as an iterator holds old write buffers in memory. */
+  private final class FrozenSnapshot implements Frozen {
+    private final Snapshot snapshot;
+    private boolean isClosed;
+
+    private FrozenSnapshot(Snapshot snapshot) {
+      this.snapshot = snapshot;
+    }
+
+    @Override
+    public synchronized void scan(byte[] from, Visitor visitor) {
+      handle.requireOpen();
+      if (isClosed) {
+        throw new IllegalStateException("this snapshot of the database is closed");
+      }
+      try (ReadOptions reading = new ReadOptions().setSnapshot(snapshot)) {
+        handle.scan(reading, from, verifying(visitor));
+      }
+    }
+
+    @Override
+    public synchronized void close() {
+      isClosed = true;
+      handle.release(snapshot);
+    }
+  }
+
+  @Override
+  public long verifyNext() throws IOException {
+    return tables.verifyNext();
+  }
+
+  @Override
+  public long mark() {
+    return writes.mark();
+  }
+
+  @Override
+  public boolean isDurable(long mark) {
+    return writes.isDurable(mark);
+  }
+
+  @Override
+  public void close() {
+    try {
+      handle.close();
+    } finally {
+      onClose.run();
+    }
+  }
+}

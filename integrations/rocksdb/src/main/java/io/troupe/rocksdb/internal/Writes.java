@@ -1,0 +1,200 @@
+package io.troupe.rocksdb.internal;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.CheckedValue;
+import io.troupe.persistence.database.StateDatabase.Changes;
+import io.troupe.persistence.database.StateEngine;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * Writes without RocksDB's log, and tells which changes are in tables and so survive a crash. A
+ * mark is RocksDB's sequence number, which counts the changes.
+ *
+ * <p>Nothing here waits inside RocksDB for a flush: on a full disk that wait would not end.
+ *
+ * <p>Threads: any.
+ */
+final class Writes {
+  private static final long WAIT_FOR_TABLE_NANOS = Duration.ofSeconds(5).toNanos();
+  private static final Duration PAUSE = Duration.ofMillis(2);
+  private static final int BATCH_BYTES = 1 << 20;
+  private static final WriteOptions AT_ONCE =
+      new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+  private static final WriteOptions PACED = new WriteOptions().setDisableWAL(true);
+  private static final FlushOptions IN_BACKGROUND =
+      new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
+
+  private final Handle handle;
+
+  /** The mark for which somebody has waited longest, and since when. */
+  private long awaitedMark;
+
+  private long awaitedSinceNanos;
+
+  Writes(Handle handle) {
+    this.handle = handle;
+  }
+
+  void write(Changes changes) {
+    try (WriteBatch batch = new WriteBatch()) {
+      changes.forEach(
+          (key, value) ->
+              add(
+                  batch,
+                  key,
+                  value.isEmpty()
+                      ? null
+                      : CheckedValue.seal(key, CheckedValue.head(0, 0), value.get())));
+      write(batch);
+    }
+  }
+
+  private void write(WriteBatch batch) {
+    while (!handle.call(db -> tryWrite(db, batch))) {
+      requireWorking();
+      handle.pause(PAUSE);
+    }
+  }
+
+  /** Writes values that have their checksums already. */
+  void putAll(StateEngine.Source entries) throws IOException {
+    try (WriteBatch batch = new WriteBatch()) {
+      entries.forEach(
+          (key, value) -> {
+            add(batch, key, value);
+            if (batch.getDataSize() >= BATCH_BYTES) {
+              write(batch);
+              batch.clear();
+            }
+          });
+      write(batch);
+    }
+  }
+
+  private void add(WriteBatch batch, byte[] key, byte @Nullable [] value) {
+    try {
+      if (value == null) {
+        batch.delete(key);
+      } else {
+        batch.put(key, value);
+      }
+    } catch (RocksDBException e) {
+      throw Failures.of(handle.files(), e);
+    }
+  }
+
+  /**
+   * Lets RocksDB delay a write while compactions are behind. Returns false if it has stopped all
+   * writes.
+   */
+  private static boolean tryWrite(RocksDB db, WriteBatch batch) throws RocksDBException {
+    try {
+      db.write(AT_ONCE, batch);
+    } catch (RocksDBException e) {
+      if (!Failures.has(e, Status.Code.Incomplete)) {
+        throw e;
+      } else if (db.getLongProperty("rocksdb.is-write-stopped") != 0) {
+        return false;
+      }
+      db.write(PACED, batch);
+    }
+    return true;
+  }
+
+  long mark() {
+    return handle.call(RocksDB::getLatestSequenceNumber);
+  }
+
+  /** Whoever waits may refuse all changes meanwhile, so a buffer that does not fill is flushed. */
+  boolean isDurable(long mark) {
+    long flushed = flushedMark();
+    if (mark > flushed) {
+      requireWorking();
+      if (hasWaitedLong(mark, flushed)) {
+        beginFlush();
+      }
+    }
+    return mark <= flushed;
+  }
+
+  private synchronized boolean hasWaitedLong(long mark, long flushed) {
+    if (awaitedMark <= flushed) {
+      awaitedMark = mark;
+      awaitedSinceNanos = System.nanoTime();
+    }
+    return System.nanoTime() - awaitedSinceNanos >= WAIT_FOR_TABLE_NANOS;
+  }
+
+  /** Returns when all earlier changes are durable. */
+  void flush() {
+    long mark = mark();
+    while (flushedMark() < mark) {
+      requireWorking();
+      beginFlush();
+      handle.pause(PAUSE);
+    }
+  }
+
+  /**
+   * Returns when RocksDB has a new manifest. The change for that deletes the key that nobody may
+   * use.
+   */
+  void renewManifest() {
+    try (WriteBatch batch = new WriteBatch()) {
+      add(batch, new byte[0], null);
+      write(batch);
+    }
+    flush();
+  }
+
+  /**
+   * Does nothing during another flush, or while writes are held back: one more table would stop
+   * them.
+   */
+  private void beginFlush() {
+    handle.run(
+        db -> {
+          if (db.getLongProperty("rocksdb.num-immutable-mem-table") == 0
+              && db.getLongProperty("rocksdb.actual-delayed-write-rate") == 0
+              && db.getLongProperty("rocksdb.is-write-stopped") == 0) {
+            db.flush(IN_BACKGROUND);
+          }
+        });
+  }
+
+  /**
+   * Each change is one entry of a write buffer until its table and the manifest are synced. In this
+   * order of reading, a concurrent write or change of buffers can only lower the result.
+   */
+  private long flushedMark() {
+    return handle.call(
+        db ->
+            db.getLatestSequenceNumber()
+                - db.getLongProperty("rocksdb.num-entries-active-mem-table")
+                - db.getLongProperty("rocksdb.num-entries-imm-mem-tables"));
+  }
+
+  /** Fails if a flush or a compaction has failed. An empty write mostly gives the reason. */
+  private void requireWorking() {
+    handle.run(
+        db -> {
+          if (db.getLongProperty("rocksdb.background-errors") > 0) {
+            try (WriteBatch nothing = new WriteBatch()) {
+              db.write(AT_ONCE, nothing);
+            }
+            throw new JournalException.Unavailable(
+                "RocksDB could not write a table in "
+                    + handle.files()
+                    + "; the log has the reason");
+          }
+        });
+  }
+}

@@ -1,0 +1,336 @@
+package io.troupe.persistence.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.troupe.persistence.DataDirectoryException;
+import io.troupe.persistence.Directories;
+import io.troupe.persistence.JournalException;
+import io.troupe.persistence.database.StateDatabase.Changes;
+import io.troupe.persistence.database.StateDatabase.Frozen;
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** What each engine does. A subclass has a static method {@code engines}. */
+@Timeout(120)
+public abstract class StateDatabaseContract {
+  private static final int WRITE_BUFFER_BYTES = 64 << 10;
+  private static final byte[] APPLIED = {'a'};
+
+  @TempDir protected Path directory;
+
+  protected StateDatabase open(TestedEngine engine) throws IOException {
+    return engine.open(directory.resolve("state"), WRITE_BUFFER_BYTES);
+  }
+
+  private static byte[] key(long number) {
+    return ByteBuffer.allocate(1 + Long.BYTES).put((byte) 'k').putLong(number).array();
+  }
+
+  private static byte[] bytes(long number) {
+    return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
+  }
+
+  protected static void writeUpTo(StateDatabase database, long from, long to) {
+    for (long number = from; number <= to; number++) {
+      database.write(new Changes().put(key(number), new byte[500]).put(APPLIED, bytes(number)));
+    }
+  }
+
+  protected static long applied(StateDatabase database) {
+    return database.get(APPLIED).map(ByteBuffer::getLong).orElse(0L);
+  }
+
+  protected static List<Long> numbers(StateDatabase database) {
+    List<Long> found = new ArrayList<>();
+    database.scan(key(0), (key, value) -> found.add(ByteBuffer.wrap(key, 1, 8).getLong()));
+    return found;
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void what_was_written_can_be_read_at_once_in_order(TestedEngine engine) throws IOException {
+    try (StateDatabase database = open(engine)) {
+      database.write(new Changes().put(key(2), bytes(20)).put(key(1), bytes(10)));
+      database.write(new Changes().put(key(3), bytes(30)).delete(key(2)));
+
+      assertThat(numbers(database)).containsExactly(1L, 3L);
+      assertThat(database.get(key(3)).map(ByteBuffer::getLong)).contains(30L);
+      assertThat(database.get(key(2))).isEqualTo(Optional.empty());
+    }
+  }
+
+  protected void awaitSmallChange(TestedEngine engine) throws IOException {
+    try (StateDatabase database = open(engine)) {
+      writeUpTo(database, 1, 1);
+      long mark = database.mark();
+
+      long began = System.nanoTime();
+      while (!database.isDurable(mark)) {
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isLessThan(Duration.ofMinutes(1));
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void after_a_crash_there_are_all_changes_up_to_some_moment_and_what_was_durable_is_among_them(
+      TestedEngine engine) throws IOException {
+    long durable = 0;
+    long written = 0;
+    try (StateDatabase database = open(engine)) {
+      while (durable == 0) {
+        written += 100;
+        writeUpTo(database, written - 99, written);
+        long mark = database.mark();
+        long marked = written;
+        while (written < marked + 1000 && durable == 0) {
+          writeUpTo(database, written + 1, written + 1);
+          written++;
+          durable = database.isDurable(mark) ? marked : 0;
+        }
+      }
+    }
+
+    // To close it syncs nothing either: an opening looks at the tables only.
+    try (StateDatabase database = open(engine)) {
+      long applied = applied(database);
+      assertThat(applied).isBetween(durable, written);
+      assertThat(numbers(database)).hasSize((int) applied).endsWith(applied);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void what_is_frozen_does_not_change(TestedEngine engine) throws IOException {
+    try (StateDatabase database = open(engine)) {
+      writeUpTo(database, 1, 10);
+      try (Frozen frozen = database.freeze()) {
+        writeUpTo(database, 11, 500);
+        for (long number = 1; number <= 10; number++) {
+          database.write(new Changes().delete(key(number)));
+        }
+
+        List<Long> found = new ArrayList<>();
+        frozen.scan(key(0), (key, value) -> found.add(ByteBuffer.wrap(key, 1, 8).getLong()));
+
+        assertThat(found).containsExactly(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L, 10L);
+      }
+      assertThat(numbers(database)).startsWith(11L);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void a_frozen_scan_begins_at_its_key_wherever_the_last_one_has_ended(TestedEngine engine)
+      throws IOException {
+    try (StateDatabase database = open(engine)) {
+      writeUpTo(database, 1, 10);
+      database.write(new Changes().delete(key(3)));
+      List<Long> found = new ArrayList<>();
+
+      try (Frozen frozen = database.freeze()) {
+        for (long from : new long[] {1, 2, 3, 4, 6, 7, 2, 10, 11, 10}) {
+          frozen.scan(key(from), (key, value) -> !found.add(ByteBuffer.wrap(key, 1, 8).getLong()));
+        }
+      }
+
+      assertThat(found).containsExactly(1L, 2L, 4L, 4L, 6L, 7L, 2L, 10L, 10L);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void what_is_still_frozen_does_not_keep_the_database_open(TestedEngine engine)
+      throws IOException {
+    StateDatabase database = open(engine);
+    Frozen frozen = database.freeze();
+
+    database.close();
+    frozen.close();
+
+    assertThatExceptionOfType(JournalException.Unavailable.class)
+        .isThrownBy(() -> frozen.scan(key(0), (key, value) -> true));
+    open(engine).close();
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void an_altered_value_is_reported(TestedEngine engine) throws IOException {
+    try (StateDatabase database = open(engine)) {
+      writeUpTo(database, 1, 1000);
+    }
+    flipBit(liveTable());
+
+    assertThatExceptionOfType(JournalException.Damaged.class)
+        .isThrownBy(
+            () -> {
+              try (StateDatabase database = open(engine)) {
+                numbers(database);
+              }
+            });
+  }
+
+  /** Leaves a closed database whose first entries are in a table. Too few for a compaction. */
+  private void writeTable(TestedEngine engine) throws IOException {
+    try (StateDatabase database = open(engine)) {
+      writeUpTo(database, 1, 2);
+      long mark = database.mark();
+      writeUpTo(database, 3, 150);
+      while (!database.isDurable(mark)) {
+        LockSupport.parkNanos(1_000_000);
+      }
+    }
+  }
+
+  private static void flipBit(Path table) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(table.toFile(), "rw")) {
+      file.seek(300);
+      int old = file.read();
+      file.seek(300);
+      file.write(old ^ 1);
+    }
+  }
+
+  private static long verifyAll(StateDatabase database) throws IOException {
+    long bytes = 0;
+    for (long next = database.verifyNext(); next > 0; next = database.verifyNext()) {
+      bytes += next;
+    }
+    return bytes;
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void a_bit_that_flips_where_nobody_reads_is_found_by_the_next_scan(TestedEngine engine)
+      throws IOException {
+    writeTable(engine);
+    try (StateDatabase database = open(engine)) {
+      assertThat(verifyAll(database)).isGreaterThanOrEqualTo(Files.size(liveTable()));
+
+      flipBit(liveTable());
+
+      assertThatExceptionOfType(JournalException.Damaged.class)
+          .isThrownBy(() -> verifyAll(database))
+          .withMessageContaining(liveTable().getFileName() + " is damaged");
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void damage_that_a_compaction_meets_is_not_taken_for_a_failing_disk(TestedEngine engine)
+      throws IOException {
+    writeTable(engine);
+    flipBit(liveTable());
+
+    try (StateDatabase database = open(engine)) {
+      assertThatExceptionOfType(JournalException.Damaged.class)
+          .isThrownBy(
+              () -> {
+                for (int round = 0; round < 10_000; round++) {
+                  writeUpTo(database, 1, 1);
+                  database.compact(APPLIED, key(Long.MAX_VALUE));
+                  LockSupport.parkNanos(1_000_000);
+                }
+              })
+          .satisfies(
+              damage ->
+                  assertThat(damage.getMessage().toLowerCase(Locale.ROOT)).contains("checksum"));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void what_is_set_aside_leaves_an_empty_database_and_can_be_put_back(TestedEngine engine)
+      throws IOException {
+    Path state = directory.resolve("state");
+    writeTable(engine);
+
+    StateDatabase.setAside(state, "old");
+    try (StateDatabase database = open(engine)) {
+      assertThat(numbers(database)).isEmpty();
+    }
+
+    Directories.deleteAll(state.resolve("db"));
+    Files.move(state.resolve("old"), state.resolve("db"));
+    try (StateDatabase database = open(engine)) {
+      assertThat(numbers(database)).startsWith(1L, 2L);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void a_directory_in_use_is_refused(TestedEngine engine) throws IOException {
+    try (StateDatabase database = open(engine)) {
+      assertThat(numbers(database)).isEmpty();
+      assertThatExceptionOfType(DataDirectoryException.class)
+          .isThrownBy(() -> open(engine))
+          .withMessageContaining("is in use");
+    }
+  }
+
+  private long bytesOnDisk() {
+    File[] files = Objects.requireNonNull(directory.resolve("state/db").toFile().listFiles());
+    return Arrays.stream(files).mapToLong(File::length).sum();
+  }
+
+  /** With the large write buffer everything is still in it; with the small one, in many tables. */
+  @ParameterizedTest
+  @MethodSource("engines")
+  void the_space_of_deleted_entries_comes_back_without_further_writes(TestedEngine engine)
+      throws IOException {
+    if (engine != TestedEngine.ROCKSDB) { // which has no file for its write buffer
+      deleteAndCompact(engine, 16_000_000, 1000);
+      Directories.deleteAll(directory.resolve("state"));
+    }
+    deleteAndCompact(engine, 1_000_000, 5000);
+  }
+
+  private void deleteAndCompact(TestedEngine engine, int writeBufferBytes, int entries)
+      throws IOException {
+    int valueBytes = 4000;
+    try (StateDatabase database = engine.open(directory.resolve("state"), writeBufferBytes)) {
+      for (int number = 0; number < entries; number++) {
+        database.write(new Changes().put(key(number), new byte[valueBytes]));
+      }
+      for (int number = 1; number < entries - 1; number++) {
+        database.write(new Changes().delete(key(number)));
+      }
+      assertThat(bytesOnDisk()).isGreaterThan((long) entries * valueBytes / 2);
+
+      database.compact(key(0), key(entries / 2));
+      database.compact(key(entries / 2), key(entries));
+
+      long began = System.nanoTime();
+      while (bytesOnDisk() > 500_000) {
+        assertThat(Duration.ofNanos(System.nanoTime() - began))
+            .as("time with %d bytes on disk", bytesOnDisk())
+            .isLessThan(Duration.ofMinutes(1));
+        LockSupport.parkNanos(10_000_000);
+      }
+      List<byte[]> left = new ArrayList<>();
+      database.scan(new byte[0], (key, value) -> left.add(key));
+      assertThat(left).containsExactly(key(0), key(entries - 1));
+    }
+  }
+
+  /** Returns the oldest table that the database uses. */
+  protected abstract Path liveTable() throws IOException;
+}
