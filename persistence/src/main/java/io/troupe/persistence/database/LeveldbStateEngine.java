@@ -8,7 +8,7 @@ import org.apache.pekko.stream.javadsl.Source;
 
 /** The default {@link StateEngine}: native LevelDB, or its port to Java. */
 final class LeveldbStateEngine implements StateEngine {
-  private static final String CUT = "cut";
+  static final String CUT = "cut";
   private static final int BATCH_BYTES = 1 << 20;
 
   @Override

@@ -1,5 +1,6 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.ProgressListener;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -32,6 +33,8 @@ public interface StateDatabase extends AutoCloseable {
   /**
    * Opens a database in a directory, which is created on first use and locked while it is open.
    * Every value is stored with a checksum over key and value, which is verified when it is read.
+   * The engine of the options counts only for a new database: files are opened by the engine that
+   * wrote them.
    *
    * @throws io.troupe.persistence.DataDirectoryException if the directory is not ours to use
    * @throws io.troupe.persistence.JournalException.Damaged if a file is missing or altered
@@ -88,6 +91,24 @@ public interface StateDatabase extends AutoCloseable {
       Path path, String name, List<byte[]> prefixes, boolean useNative, int writeBufferBytes)
       throws IOException {
     rebuild(path, name, prefixes, StateOptions.leveldb(useNative, writeBufferBytes));
+  }
+
+  /** Returns the name of the engine that has written the files; LevelDB if there are none. */
+  static String engineOf(Path path) throws IOException {
+    return StateDirectory.engineOf(path);
+  }
+
+  /**
+   * Copies a closed database into the engine of the options, unless it has that engine. The old
+   * files are deleted after the new ones were read back. If this fails, or after a crash, the next
+   * {@link #open} finds all entries in one of the two engines, and deletes the other's files.
+   *
+   * @param progress called for each entry and between all steps; it may throw to stop the change
+   * @throws io.troupe.persistence.JournalException.Damaged if an entry may be missing or altered
+   */
+  static void changeEngine(Path path, StateOptions options, ProgressListener progress)
+      throws IOException {
+    StateDirectory.changeEngine(path, options, progress);
   }
 
   /** Changes that are made together or not at all. Not thread-safe. */

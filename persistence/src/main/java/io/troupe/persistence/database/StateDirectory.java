@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DataDirectory;
-import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DurableFile;
+import io.troupe.persistence.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +27,13 @@ final class StateDirectory {
   /** The files may be those of another engine. Releases that have only LevelDB refuse this. */
   private static final String ANY_ENGINE_FORMAT = "state-format=3\n";
 
-  private static final byte[] UNUSED_PREFIX = {-1};
+  /** The files of the former engine, between the end of a change and their deletion. */
+  private static final String REPLACED = "replaced";
+
+  private static final List<byte[]> ALL_KEYS = List.of(new byte[0]);
+
+  /** A change of the engine leaves so much of the disk to the journal. */
+  private static final long SPARE_BYTES = 64 << 20;
 
   private StateDirectory() {}
 
@@ -51,27 +57,75 @@ final class StateDirectory {
     Path files = directory.resolve(FILES);
     if (directory.isNew()) {
       StateEngines.create(files, options, none -> {});
-      writeFormat(directory, options);
+      writeFormat(directory, formatOf(options.engine()));
       directory.filled();
     }
-    String format = readFormat(directory.resolve(MARKER));
-    StateRebuild.finish(files);
-    StateEngine engine = requireEngine(files, options);
-    if (!format.equals(formatOf(options))) {
-      writeFormat(directory, options);
-    }
-    return engine.open(files, options, directory::close);
+    return settle(directory).open(files, options, directory::close);
   }
 
-  private static StateEngine requireEngine(Path files, StateOptions options) throws IOException {
-    StateEngine found = StateEngines.of(files);
-    if (!found.name().equals(options.engine())) {
-      found.read(files, UNUSED_PREFIX, (key, value) -> {}); // lost files are damage
-      throw new DataDirectoryException(
-          "%s was written by %s: set troupe.sharding.state.engine = %2$s"
-              .formatted(files, found.name()));
+  /**
+   * Completes or undoes an interrupted replacement of the files, and returns their engine. Other
+   * copies of the entries are deleted before the database is used, as no scrub would reach them.
+   */
+  private static StateEngine settle(DataDirectory directory) throws IOException {
+    Path files = directory.resolve(FILES);
+    String format = readFormat(directory.resolve(MARKER));
+    StateRebuild.finish(files);
+    StateEngine engine = StateEngines.of(files);
+    if (Files.isDirectory(files)) {
+      Directories.sync(directory.path()); // an earlier process may have ended after a rename
+      Directories.deleteAll(directory.resolve(REPLACED));
+      if (!engine.name().equals(StateOptions.LEVELDB)) {
+        Directories.deleteAll(directory.resolve(LeveldbStateEngine.CUT));
+      }
+      if (!format.equals(formatOf(engine.name()))) {
+        Directories.sync(directory.path()); // earlier releases would not delete the replaced files
+        writeFormat(directory, formatOf(engine.name()));
+      }
     }
-    return found;
+    return engine;
+  }
+
+  /** See {@link StateDatabase#engineOf}. */
+  static String engineOf(Path path) throws IOException {
+    return StateEngines.nameOf(path.resolve(FILES));
+  }
+
+  /** See {@link StateDatabase#changeEngine}. */
+  static void changeEngine(Path path, StateOptions options, ProgressListener progress)
+      throws IOException {
+    try (DataDirectory directory = DataDirectory.openToFill(path, OWNER)) {
+      if (directory.isNew() || settle(directory).name().equals(options.engine())) {
+        return;
+      }
+      Path files = directory.resolve(FILES);
+      long bytes = StateRebuild.bytesOf(files);
+      requireSpace(path, bytes + SPARE_BYTES);
+      Runnable afterStep = () -> progress.at(2 * bytes, 2 * bytes);
+      StateRebuild.copy(files, ALL_KEYS, options, progress);
+      afterStep.run();
+      writeFormat(directory, ANY_ENGINE_FORMAT);
+      afterStep.run();
+      StateRebuild.commit(files, directory.resolve(REPLACED));
+      afterStep.run();
+      StateRebuild.finish(files);
+      afterStep.run();
+      settle(directory);
+    }
+  }
+
+  private static void requireSpace(Path path, long bytes) throws IOException {
+    long free = path.toFile().getUsableSpace();
+    if (free < bytes && path.toFile().getTotalSpace() > 0) {
+      throw new IOException(
+          "the copy needs "
+              + (bytes >> 20)
+              + " MiB in "
+              + path
+              + ", and "
+              + (free >> 20)
+              + " MiB are free");
+    }
   }
 
   /**
@@ -98,23 +152,24 @@ final class StateDirectory {
   static void rebuild(Path path, String name, List<byte[]> prefixes, StateOptions options)
       throws IOException {
     try (DataDirectory directory = DataDirectory.openToFill(path, OWNER)) {
-      StateRebuild.finish(directory.resolve(FILES));
+      Path files = directory.resolve(FILES);
+      StateRebuild.finish(files);
+      StateRebuild.copy(files, prefixes, options, (done, total) -> {});
       if (!options.isLeveldb()) {
-        writeFormat(directory, options);
+        writeFormat(directory, ANY_ENGINE_FORMAT);
       }
-      StateRebuild.run(directory.resolve(FILES), directory.resolve(name), prefixes, options);
-      writeFormat(directory, options);
+      StateRebuild.commit(files, directory.resolve(name));
+      StateRebuild.finish(files);
+      writeFormat(directory, formatOf(options.engine()));
     }
   }
 
-  private static String formatOf(StateOptions options) {
-    return options.isLeveldb() ? LEVELDB_FORMAT : ANY_ENGINE_FORMAT;
+  private static String formatOf(String engine) {
+    return engine.equals(StateOptions.LEVELDB) ? LEVELDB_FORMAT : ANY_ENGINE_FORMAT;
   }
 
-  private static void writeFormat(DataDirectory directory, StateOptions options)
-      throws IOException {
-    DurableFile.write(
-        directory.resolve(MARKER), out -> out.write(formatOf(options).getBytes(UTF_8)));
+  private static void writeFormat(DataDirectory directory, String format) throws IOException {
+    DurableFile.write(directory.resolve(MARKER), out -> out.write(format.getBytes(UTF_8)));
   }
 
   private static String readFormat(Path marker) throws IOException {

@@ -44,11 +44,19 @@ public final class StateEngines {
 
   /** Returns the name of the engine that has written some files. */
   static String nameOf(Path files) throws IOException {
+    // Some tools that copy a directory leave out empty files. RocksDB itself writes IDENTITY.
+    return exists(files.resolve(LABEL + StateOptions.ROCKSDB)) || exists(files.resolve("IDENTITY"))
+        ? StateOptions.ROCKSDB
+        : StateOptions.LEVELDB;
+  }
+
+  /** {@link Files#exists} would hide a failing disk. */
+  private static boolean exists(Path file) throws IOException {
     try {
-      Files.size(files.resolve(LABEL + StateOptions.ROCKSDB)); // Files.exists hides a failing disk
-      return StateOptions.ROCKSDB;
-    } catch (NoSuchFileException unlabelled) {
-      return StateOptions.LEVELDB;
+      Files.size(file);
+      return true;
+    } catch (NoSuchFileException missing) {
+      return false;
     }
   }
 

@@ -3,14 +3,18 @@ package io.troupe.persistence.database;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.ProgressListener;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
 
 /**
- * Replaces the files of a closed state database by new ones that have a part of its entries.
+ * Replaces the files of a closed state database by new ones that have all or a part of its entries.
  *
  * <p>The new files are complete and durable before the old ones are renamed. So a crash leaves the
  * old files in their place, or else the new ones under {@link #NEW_FILES}, for {@link #finish}.
@@ -20,17 +24,31 @@ final class StateRebuild {
 
   private StateRebuild() {}
 
-  /** See {@link StateDatabase#rebuild}. */
-  static void run(Path files, Path aside, List<byte[]> prefixes, StateOptions options)
+  /**
+   * Writes the new files beside the old ones, and compares the entries of both. A failure deletes
+   * the new files.
+   */
+  static void copy(
+      Path files, List<byte[]> prefixes, StateOptions options, ProgressListener progress)
       throws IOException {
     Path rebuilt = files.resolveSibling(NEW_FILES);
     // Without this directory, unfinished files would count as finished.
     FileAccess.inheritedBy(files).createDirectory(files);
     Directories.sync(files.resolve(".."));
     try {
-      StateEngines.create(rebuilt, options, target -> read(files, prefixes, target));
+      long fileBytes = bytesOf(files);
+      Tally copied = new Tally(bytes -> progress.at(Math.min(bytes, fileBytes), 2 * fileBytes));
+      StateEngines.create(
+          rebuilt, options, target -> read(files, prefixes, target.andThen(copied)));
       Directories.sync(files.resolve(".."));
-      read(rebuilt, prefixes, (key, value) -> {});
+      double scale = (double) fileBytes / Math.max(1, copied.bytes);
+      Tally found =
+          new Tally(bytes -> progress.at(fileBytes + (long) (bytes * scale), 2 * fileBytes));
+      read(rebuilt, prefixes, found);
+      if (!found.matches(copied)) {
+        throw new IOException(
+            rebuilt + " does not have the entries that were written to it; check the disk");
+      }
     } catch (IOException | JournalException.Damaged failed) {
       Directories.deleteAll(rebuilt);
       throw failed;
@@ -38,9 +56,19 @@ final class StateRebuild {
       Directories.deleteAll(rebuilt);
       throw new IOException(rebuilt + " cannot be written: " + failed, failed);
     }
+  }
+
+  /** Renames the old files, after a {@link #copy}. From here on, the new files count. */
+  static void commit(Path files, Path aside) throws IOException {
     Files.move(files, aside);
     Directories.sync(aside.resolve(".."));
-    finish(files);
+  }
+
+  /** Returns the size of the files of a closed database. */
+  static long bytesOf(Path files) throws IOException {
+    try (Stream<Path> all = Files.list(files)) {
+      return all.mapToLong(file -> file.toFile().length()).sum();
+    }
   }
 
   /** Puts new files in the place of old ones that were renamed, or deletes unfinished new ones. */
@@ -58,6 +86,29 @@ final class StateRebuild {
       throws IOException {
     for (byte[] prefix : prefixes) {
       StateEngines.of(files).read(files, prefix, consumer);
+    }
+  }
+
+  /** The size and the checksum of a sequence of entries. */
+  private static final class Tally implements BiConsumer<byte[], byte[]> {
+    private final CRC32 checksum = new CRC32();
+    private final LongConsumer onBytes;
+    private long bytes;
+
+    private Tally(LongConsumer onBytes) {
+      this.onBytes = onBytes;
+    }
+
+    @Override
+    public void accept(byte[] key, byte[] value) {
+      checksum.update(key);
+      checksum.update(value);
+      bytes += key.length + value.length;
+      onBytes.accept(bytes);
+    }
+
+    private boolean matches(Tally other) {
+      return bytes == other.bytes && checksum.getValue() == other.checksum.getValue();
     }
   }
 }

@@ -22,6 +22,7 @@ import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.database.EngineChange;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.ring.Placement;
@@ -92,7 +93,9 @@ public final class StoreNode implements Extension {
             host.surroundings(),
             host.directory("shards"),
             settings,
+            host.compatibility()::level,
             new RingFile(host).isReplicated());
+    EngineChange engineChange = new EngineChange(database, settings.stateOptions().engine());
     this.maintenance = new Maintenance(shared, database, shards.largeItems(), ring::placement);
     Adapter.toClassic(system).registerOnTermination(database::close);
     this.health =
@@ -105,9 +108,11 @@ public final class StoreNode implements Extension {
                 maintenance::isRefilling,
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,
+                engineChange::progress,
                 restoreGate::problems));
     health.problems().add("the restore", restoreGate::problems);
     health.problems().add("the database", database::problems);
+    health.problems().add("the engine", engineChange::problems);
     health.problems().add("erasure", maintenance::problems);
     health.problems().add("the entities", () -> run.measurements().failing().problems(run.self()));
     Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
@@ -119,7 +124,11 @@ public final class StoreNode implements Extension {
       followCluster();
     }
     ring.watch(this::onPlacement);
-    LocalNode.whenFoundersAreKnown(system, self, this::startRing);
+    engineChange
+        .start(
+            system.dispatchers().lookup(ShardingDispatcher.IO),
+            () -> LocalNode.whenFoundersAreKnown(system, self, this::startRing))
+        .whenComplete((done, failed) -> endIfFailed(failed));
   }
 
   /**
@@ -177,6 +186,15 @@ public final class StoreNode implements Extension {
                 "a send or a timer has been due for over %d s: `troupe deliveries` shows which, and why. Its receiver is %s"
                     .formatted(limit.toSeconds(), receiver))
         .toList();
+  }
+
+  /** No caller waits for the part of the start that follows a change of the engine. */
+  private void endIfFailed(@Nullable Throwable failure) {
+    if (failure != null) {
+      LoggerFactory.getLogger(StoreNode.class)
+          .error("The store could not start, so this node ends", failure);
+      system.terminate();
+    }
   }
 
   private void followCluster() {

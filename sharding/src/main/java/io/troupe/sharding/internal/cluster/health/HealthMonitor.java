@@ -72,6 +72,7 @@ public final class HealthMonitor {
    * @param isRefilling whether its state was damaged, and is not complete again yet
    * @param isDamaged whether anything is wrong with the shards' database
    * @param isWhole whether the state of a shard is sound nevertheless
+   * @param whyNotStarted the work that it does before it starts any replica
    * @param whyClosed why the application cannot use the store yet, as before a restore
    */
   public record Setup(
@@ -81,6 +82,7 @@ public final class HealthMonitor {
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
       IntPredicate isWhole,
+      Supplier<List<String>> whyNotStarted,
       Supplier<List<String>> whyClosed) {}
 
   private record View(Survey now, Optional<Survey> earlier) {}
@@ -442,6 +444,10 @@ public final class HealthMonitor {
   }
 
   private String notPlaced() {
+    List<String> work = setup.whyNotStarted().get();
+    if (!work.isEmpty()) {
+      return String.join("; ", work);
+    }
     return ("node %s has not heard from the group ring: the store is not founded yet, or most of"
             + " its nodes are away")
         .formatted(self);

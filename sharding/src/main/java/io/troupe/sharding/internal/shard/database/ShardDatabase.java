@@ -6,6 +6,7 @@ import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -25,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +48,9 @@ public final class ShardDatabase implements AutoCloseable {
   /** Replicas that start within so long after a failed attempt to open do not try again. */
   private static final long RETRY_NANOS = Duration.ofMillis(250).toNanos();
 
+  /** Below this level a node may be rolled back to a release that has only LevelDB. */
+  private static final int LEVEL_OF_OTHER_ENGINES = 4;
+
   /** Code that uses the database. */
   @FunctionalInterface
   interface Use<T, E extends Exception> {
@@ -55,6 +60,7 @@ public final class ShardDatabase implements AutoCloseable {
   private final Surroundings surroundings;
   private final Path directory;
   private final StoreSettings settings;
+  private final IntSupplier level;
   private final DamageRecord damage = new DamageRecord();
 
   /** The newest opening, which may have failed; none if the database was damaged at the start. */
@@ -72,17 +78,26 @@ public final class ShardDatabase implements AutoCloseable {
   private final AtomicInteger reopenings = new AtomicInteger();
 
   private long attemptNanos;
-  private boolean isClosed;
+  private volatile boolean isClosed;
+
+  /** The engine of the files, when they were last opened. */
+  private volatile String engine = StateOptions.LEVELDB;
 
   /**
    * Opens the database.
    *
+   * @param level gives the compatibility level
    * @param hasOtherReplicas as far as is known yet
    * @throws UncheckedIOException if the directory cannot be used
    * @throws JournalException.Damaged if it is damaged, and nothing of it can be put into service
    */
   public ShardDatabase(
-      Surroundings surroundings, Path directory, StoreSettings settings, boolean hasOtherReplicas) {
+      Surroundings surroundings,
+      Path directory,
+      StoreSettings settings,
+      IntSupplier level,
+      boolean hasOtherReplicas) {
+    this.level = level;
     this.surroundings = surroundings;
     this.directory = directory;
     this.settings = settings;
@@ -121,10 +136,44 @@ public final class ShardDatabase implements AutoCloseable {
 
   private Opening open() throws IOException {
     try {
-      return new Opening(surroundings.openStates(directory, settings.stateOptions()));
+      StateDatabase opened = surroundings.openStates(directory, settings.stateOptions());
+      try {
+        engine = StateDatabase.engineOf(directory);
+      } catch (IOException failed) {
+        opened.close();
+        throw failed;
+      }
+      return new Opening(opened);
     } catch (JournalException.Damaged found) {
+      engine = StateDatabase.engineOf(directory);
       throw JournalDamage.withoutFix(found);
     }
+  }
+
+  String engine() {
+    return engine;
+  }
+
+  /** Returns the options for new files. A state stays on LevelDB while a rollback is possible. */
+  StateOptions allowedOptions() {
+    StateOptions configured = settings.stateOptions();
+    return engine.equals(StateOptions.LEVELDB) && level.getAsInt() < LEVEL_OF_OTHER_ENGINES
+        ? StateOptions.leveldb(configured.useNative(), configured.writeBufferBytes())
+        : configured;
+  }
+
+  /** Closes the database for some work on its files, and tries to open it again. */
+  synchronized void whileClosed(Runnable work) {
+    if (!isClosed) {
+      endOpening();
+      work.run();
+      reopen();
+    }
+  }
+
+  /** Returns whether the node has ended, or waits in {@link #close} for work on the files. */
+  boolean isClosed() {
+    return isClosed;
   }
 
   /** Takes note whether every shard is on another node, too. */
@@ -282,7 +331,7 @@ public final class ShardDatabase implements AutoCloseable {
     try {
       endOpening();
       surroundings.rebuildStates(
-          directory, DamagedCopies.nextName(directory), prefixes(shards), settings.stateOptions());
+          directory, DamagedCopies.nextName(directory), prefixes(shards), allowedOptions());
       copies = DamagedCopies.in(directory);
       notOpened = null;
       damage.clear();
@@ -427,8 +476,10 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   @Override
-  public synchronized void close() {
+  public void close() {
     isClosed = true;
-    Optional.ofNullable(opening).ifPresent(this::close);
+    synchronized (this) {
+      Optional.ofNullable(opening).ifPresent(this::close);
+    }
   }
 }
