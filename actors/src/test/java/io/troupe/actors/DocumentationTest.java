@@ -143,7 +143,7 @@ class DocumentationTest {
 
   /** The example's own build compiles and tests them. */
   @Test
-  void the_code_of_the_tutorial_stands_in_the_example() throws IOException {
+  void the_code_of_the_move_from_a_database_stands_in_the_example() throws IOException {
     String example;
     try (Stream<Path> files = Files.walk(ROOT.resolve("examples/bank/src/main/java"))) {
       example =
@@ -154,10 +154,27 @@ class DocumentationTest {
               .replaceAll("(?m)^ +", "");
     }
 
-    assertThat(blocks("java", ROOT.resolve("docs/start/tutorial.md")))
+    assertThat(blocks("java", ROOT.resolve("docs/migrate/steps.md")))
         .hasSizeGreaterThan(2)
         .allSatisfy(
             block -> assertThat(example).contains(block.group(1).replaceAll("(?m)^ +", "")));
+  }
+
+  /** A reader who copies the files into an empty folder has the example, which CI tests. */
+  @Test
+  void the_tutorial_shows_every_file_of_its_example_whole() throws IOException {
+    Path example = ROOT.resolve("examples/seats");
+    Map<Path, String> shown =
+        Pattern.compile("(?s)Create `([^`]+)`:\n\n```\\w+\n(.*?)```")
+            .matcher(read(ROOT.resolve("docs/start/tutorial.md")))
+            .results()
+            .collect(Collectors.toMap(it -> example.resolve(it.group(1)), it -> it.group(2)));
+
+    try (Stream<Path> files =
+        Stream.concat(Stream.of(example.resolve("pom.xml")), Files.walk(example.resolve("src")))) {
+      assertThat(files.filter(Files::isRegularFile)).hasSameElementsAs(shown.keySet());
+    }
+    shown.forEach((file, text) -> assertThat(file).hasContent(text));
   }
 
   /** A reader of "What the log has" must first find out what the thing is. */
