@@ -354,8 +354,9 @@ class MetricsTest {
   /** Only a node with peers has their lag; MonitoringTest compares that row, too. */
   @Test
   void the_table_of_the_manual_is_that_of_the_route() throws IOException {
-    String manual = Files.readString(Path.of("../../docs/operate/monitoring.md"));
-    List<String> documented = pairs("(?m)^\\| `(troupe_\\w+)` \\| (\\w+) ", manual);
+    String manual = Files.readString(Path.of("../../docs/reference/metrics.md"));
+    List<String> documented =
+        pairs("(?m)^\\| `(troupe_(?!view_|projection_)\\w+)` \\| (\\w+) ", manual);
 
     List<String> served = pairs("(?m)^# TYPE (\\w+)(?<!_max) (\\w+)$", node.get("/metrics").body());
 

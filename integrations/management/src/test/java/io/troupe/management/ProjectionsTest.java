@@ -76,8 +76,8 @@ class ProjectionsTest {
     assertThat(all("(?m)^# TYPE (troupe_projection_\\w+) gauge", metrics))
         .containsExactlyInAnyOrderElementsOf(
             all(
-                "(?m)^\\| `(troupe_\\w+)`",
-                Files.readString(Path.of("../../docs/build/projections.md"))));
+                "(?m)^\\| `(troupe_projection_\\w+)`",
+                Files.readString(Path.of("../../docs/reference/metrics.md"))));
 
     assertThat(post("pause", "{'name': 'mail'}").json().get("keys")).hasSize(1);
     assertThat(worker("mail").get("state").asText()).isEqualTo("paused");

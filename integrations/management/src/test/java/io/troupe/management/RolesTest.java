@@ -53,7 +53,7 @@ class RolesTest {
     node.close();
   }
 
-  /** The dashboard's files and its endless stream are not in the manual's table. */
+  /** Leaves out the dashboard's files, and its endless stream. */
   static Stream<Router.Route> routes() {
     return ManagementNode.get(node.system()).routes().stream()
         .filter(
@@ -142,8 +142,8 @@ class RolesTest {
                     route.method(),
                     route.pattern().replaceAll("\\{.*?}", "[A-Z]+"),
                     String.join("|", NEEDS)));
-    Matcher found = row.matcher(Files.readString(Path.of("../../docs/reference/management.md")));
-    assertThat(found.find()).as("docs/reference/management.md has a row for %s", route).isTrue();
+    Matcher found = row.matcher(Files.readString(Path.of("../../docs/reference/routes.md")));
+    assertThat(found.find()).as("docs/reference/routes.md has a row for %s", route).isTrue();
     return found.group(1);
   }
 

@@ -38,6 +38,7 @@ class MonitoringTest {
   private static final Path RULES = Path.of("../../integrations/monitoring/alerts.yml");
   private static final Path BOARD = Path.of("../../integrations/monitoring/grafana.json");
   private static final Path MANUAL = Path.of("../../docs/operate/monitoring.md");
+  private static final Path METRICS = Path.of("../../docs/reference/metrics.md");
 
   private final Deque<AutoCloseable> running = new ArrayDeque<>();
   private WatchedCluster cluster;
@@ -120,10 +121,8 @@ class MonitoringTest {
     List<String> stored = new ArrayList<>();
     prometheus.get("label/__name__/values").forEach(name -> stored.add(name.asText()));
     // The demo has no projection and no view.
-    for (String topic : List.of("../build/projections.md", "../build/views.md")) {
-      stored.addAll(
-          all("(?m)^\\| `(troupe_\\w+)`", Files.readString(MANUAL.resolveSibling(topic))));
-    }
+    String metrics = Files.readString(METRICS);
+    stored.addAll(all("(?m)^\\| `(troupe_(?:view|projection)_\\w+)`", metrics));
     JsonNode rules = prometheus.get("rules").at("/groups/0/rules");
     String manual = Files.readString(MANUAL);
 
@@ -144,7 +143,7 @@ class MonitoringTest {
     assertThat(panels).isNotEmpty();
     assertThat(all("(troupe_\\w+)", Files.readString(RULES) + Files.readString(BOARD)))
         .isSubsetOf(stored);
-    assertThat(all("(?m)^\\| `(troupe_\\w+)`", manual))
+    assertThat(all("(?m)^\\| `(troupe_(?!view_|projection_)\\w+)`", metrics))
         .containsExactlyInAnyOrderElementsOf(all("(?m)^# TYPE (\\w+)(?<!_max) ", scraped));
     assertThat(all("(?m)^\\| `(Troupe\\w+)`", manual)).isEqualTo(rules.findValuesAsText("name"));
     assertThat(prometheus.query("ALERTS{alertname=~'.*(Down|Unavailable)',alertstate='firing'}"))

@@ -74,7 +74,9 @@ public final class GroupCommand {
       name = "status",
       mixinStandardHelpOptions = true,
       description = "Show who leads, and who the members are.")
-  int status(@Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name)
+  int status(
+      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The group. Default: all.")
+          @Nullable String name)
       throws CommandFailure {
     List<List<String>> rows = new ArrayList<>();
     for (GroupView group : named(name)) {
@@ -114,8 +116,14 @@ public final class GroupCommand {
         "They receive the state first, and vote when they have it."
       })
   int add(
-      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
-      @Option(names = "--node", paramLabel = "NODE", required = true) List<String> nodes,
+      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The group. Default: all.")
+          @Nullable String name,
+      @Option(
+              names = "--node",
+              paramLabel = "NODE",
+              required = true,
+              description = "A troupe.node-id.")
+          List<String> nodes,
       @Option(
               names = "--instead-of",
               paramLabel = "NODE",
@@ -141,8 +149,14 @@ public final class GroupCommand {
       mixinStandardHelpOptions = true,
       description = "Remove members. Their copies of the group's data are useless afterwards.")
   int remove(
-      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
-      @Option(names = "--node", paramLabel = "NODE", required = true) List<String> nodes,
+      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The group. Default: all.")
+          @Nullable String name,
+      @Option(
+              names = "--node",
+              paramLabel = "NODE",
+              required = true,
+              description = "A troupe.node-id.")
+          List<String> nodes,
       @Option(names = "--even", description = EVEN) boolean even)
       throws CommandFailure {
     return change(
@@ -168,8 +182,14 @@ public final class GroupCommand {
             + " state, the others decide without it."
       })
   int replace(
-      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
-      @Option(names = "--node", paramLabel = "NODE", required = true) String node)
+      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The group. Default: all.")
+          @Nullable String name,
+      @Option(
+              names = "--node",
+              paramLabel = "NODE",
+              required = true,
+              description = "A troupe.node-id.")
+          String node)
       throws CommandFailure {
     int changed = 0;
     for (String each : names(name)) {
@@ -192,8 +212,13 @@ public final class GroupCommand {
       mixinStandardHelpOptions = true,
       description = "Transfer leadership to another member. The leader must be among --at.")
   int transfer(
-      @Parameters(paramLabel = "NAME") String name,
-      @Option(names = "--node", paramLabel = "NODE", required = true) String node)
+      @Parameters(paramLabel = "NAME", description = "The group.") String name,
+      @Option(
+              names = "--node",
+              paramLabel = "NODE",
+              required = true,
+              description = "A troupe.node-id.")
+          String node)
       throws CommandFailure {
     put(api().bestViewOf(name), "leader?to=" + Request.encoded(node));
     long begunNanos = System.nanoTime();
@@ -219,7 +244,8 @@ public final class GroupCommand {
             + " last entry of the largest term; then add others, with empty data directories."
       })
   int recover(
-      @Parameters(paramLabel = "NAME", arity = "0..1") @Nullable String name,
+      @Parameters(paramLabel = "NAME", arity = "0..1", description = "The group. Default: all.")
+          @Nullable String name,
       @Option(
               names = "--yes",
               description = "Carry it out. Without this, only show what would happen.")

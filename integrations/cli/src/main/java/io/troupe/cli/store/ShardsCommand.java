@@ -37,7 +37,8 @@ public final class ShardsCommand {
       name = "drain",
       mixinStandardHelpOptions = true,
       description = "Move all shards of a node to others, while they work.")
-  int drain(@Parameters(paramLabel = "NODE") String node) throws CommandFailure {
+  int drain(@Parameters(paramLabel = "NODE", description = "Its troupe.node-id.") String node)
+      throws CommandFailure {
     try (Printer out = new Printer(spec)) {
       new Drain(connection.client(), node, out).run();
     }
@@ -48,7 +49,8 @@ public final class ShardsCommand {
       name = "admit",
       mixinStandardHelpOptions = true,
       description = "Let a node that was drained take its share of the shards again.")
-  int admit(@Parameters(paramLabel = "NODE") String node) throws CommandFailure {
+  int admit(@Parameters(paramLabel = "NODE", description = "Its troupe.node-id.") String node)
+      throws CommandFailure {
     connection.client().send(AdmitCommand.request(node));
     try (Printer out = new Printer(spec)) {
       out.line(node + " takes its share of the shards when it runs");

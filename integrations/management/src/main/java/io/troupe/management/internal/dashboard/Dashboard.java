@@ -76,8 +76,11 @@ public final class Dashboard {
   }
 
   public void addTo(Router router, Store store) {
+    // The dashboard. See docs/operate/monitoring.md.
     router.get("/troupe/", Access.OPEN, call -> now(files.get(DashboardFiles.PAGE)));
+    // The stream of updates that the dashboard reads.
     router.get("/troupe/dashboard/events", Access.OPEN, call -> now(events(store)));
+    // A script or a style of the dashboard.
     router.get(
         "/troupe/dashboard/{file}", Access.OPEN, call -> now(files.get(call.segment("file"))));
   }

@@ -4,6 +4,7 @@ import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.troupe.protocols.NodeId;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /** Registers the meters of one node, and removes them in the end. Thread-safe. */
@@ -53,7 +55,7 @@ final class Meters {
     keep(
         FunctionCounter.builder(metric.id(), count, LongAdder::doubleValue)
             .description(metric.description())
-            .tags(node.and(tags))
+            .tags(tagsOf(metric, Metric.Kind.COUNTER, tags))
             .register(registry));
     return count;
   }
@@ -63,7 +65,7 @@ final class Meters {
         Timer.builder(metric.id())
             .description(metric.description())
             .serviceLevelObjectives(BUCKETS)
-            .tags(node.and(tags))
+            .tags(tagsOf(metric, Metric.Kind.HISTOGRAM, tags))
             .register(registry));
   }
 
@@ -71,8 +73,18 @@ final class Meters {
     return keep(
         Gauge.builder(metric.id(), value)
             .description(metric.description())
-            .tags(node.and(tags))
+            .tags(tagsOf(metric, Metric.Kind.GAUGE, tags))
             .register(registry));
+  }
+
+  /** Returns all tags of a meter, which must have the kind and the labels that it declares. */
+  private Tags tagsOf(Metric metric, Metric.Kind kind, Tags tags) {
+    Set<String> keys = tags.stream().map(Tag::getKey).collect(Collectors.toSet());
+    if (kind != metric.kind() || !keys.equals(Set.copyOf(metric.labels()))) {
+      throw new IllegalArgumentException(
+          metric + " is not declared as a " + kind + " with " + keys);
+    }
+    return node.and(tags);
   }
 
   /** An event that was under way when the meters were closed may still ask for one. */

@@ -1,64 +1,162 @@
 package io.troupe.management.internal.metrics;
 
-/** The names of the meters in Micrometer's form, and their descriptions. */
+import java.util.List;
+
+/** The meters, with their names in Micrometer's form. The source of docs/reference/metrics.md. */
 public enum Metric {
-  PERSISTED("persisted.events", "Events and durable states that were stored"),
-  PERSIST("persist", "Time from a write's start until a majority has it on disk"),
-  PERSIST_FAILURES("persist.failures", "Writes that failed or were rejected"),
-  DELIVERED("delivered.messages", "Messages that were given to entities on this node"),
-  DELIVERY_WAIT("delivery.wait", "Time that the oldest message of a batch waited at the leader"),
-  HELD("held.messages", "Messages that wait on this node for their shard's leader"),
-  DROPPED("dropped.messages", "Messages that were dropped on their way to an entity"),
-  ASK("ask", "Time from an ask on this node to its answer"),
-  ASK_TIMEOUTS("ask.timeouts", "Asks that had no answer in time"),
-  REFUSED_ASKS("refused.asks", "Asks that were not sent because of an overload"),
-  ENTITIES("entities", "Entities in memory"),
-  ENTITIES_FAILING("entities.failing", "Entities led here whose last recovery has failed"),
-  SENDS("sends.waiting", "Durable sends that wait in the shards that are led here"),
-  TIMERS("timers.waiting", "Durable timers, due or not, in the shards that are led here"),
-  FAILING("deliveries.failing", "Sends and timers led here whose last attempt has failed"),
+  PERSISTED(
+      "persisted.events",
+      Kind.COUNTER,
+      "Events and changes of durable states that the plugins stored",
+      "type"),
+  PERSIST(
+      "persist",
+      Kind.HISTOGRAM,
+      "Time from a write's start until a majority has it on disk",
+      "type"),
+  PERSIST_FAILURES("persist.failures", Kind.COUNTER, "Writes that failed or were rejected", "type"),
+  DELIVERED(
+      "delivered.messages",
+      Kind.COUNTER,
+      "Messages that were given to entities on this node",
+      "type"),
+  DELIVERY_WAIT(
+      "delivery.wait",
+      Kind.HISTOGRAM,
+      "Time that the oldest message of a batch waited at the leader",
+      "type"),
+  HELD(
+      "held.messages",
+      Kind.GAUGE,
+      "Messages that wait on this node for their shard's leader",
+      "type"),
+  DROPPED(
+      "dropped.messages",
+      Kind.COUNTER,
+      "Messages to entities that this node dropped, and as (other) replies to asks. Not those that"
+          + " Artery or a mailbox drops",
+      "type"),
+  ASK("ask", Kind.HISTOGRAM, "Time from an EntityRef.ask on this node to its answer", "type"),
+  ASK_TIMEOUTS(
+      "ask.timeouts", Kind.COUNTER, "Asks that had no answer in time, or were interrupted", "type"),
+  REFUSED_ASKS(
+      "refused.asks", Kind.COUNTER, "Asks that were not sent because of an overload", "type"),
+  ENTITIES("entities", Kind.GAUGE, "Entities in memory", "type"),
+  ENTITIES_FAILING(
+      "entities.failing", Kind.GAUGE, "Entities led here whose last recovery has failed", "type"),
+  SENDS("sends.waiting", Kind.GAUGE, "Durable sends that wait in the shards that are led here"),
+  TIMERS(
+      "timers.waiting", Kind.GAUGE, "Durable timers, due or not, in the shards that are led here"),
+  FAILING(
+      "deliveries.failing",
+      Kind.GAUGE,
+      "Sends and timers led here whose last attempt has failed, or that are stashed"),
   OLDEST_DUE(
       "deliveries.oldest.due.seconds",
+      Kind.GAUGE,
       "Time that the oldest send or timer led here has been due, or 0"),
   PROJECTION_LAG(
-      "projection.lag.seconds", "Age of the oldest event after a projection's stored offset, or 0"),
-  PROJECTION_WAITING("projection.waiting", "Events after a projection's stored offset, at least"),
-  PROJECTION_OFFSET("projection.offset", "A projection's stored offset, rounded"),
-  PROJECTION_PAUSED("projection.paused", "1 if a projection is paused, else 0"),
-  PROJECTION_FAILING("projection.failing", "1 if a projection's last attempt has failed, else 0"),
-  VIEW_READY("view.ready", "1 if a view has all its rows in the shards that are led here, else 0"),
-  VIEW_LEFT("view.entities.left", "Entities led here whose rows a view still lacks, at least"),
-  VIEW_FAILING("view.failing", "1 if the rows of an entity led here cannot be made, else 0"),
-  ELECTIONS("elections", "Times that this node has become the leader of a shard"),
-  LAG("replica.lag.entries", "Committed entries that a peer lacks in the shards that are led here"),
-  SYNC("journal.sync", "Time to write and sync one batch of the journal"),
-  NODES("nodes", "Nodes that are members or hold shards"),
-  NODES_UNREACHABLE("nodes.unreachable", "Nodes that this one does not hear"),
-  SHARDS("shards", "Shards of the store"),
-  SHARDS_HELD("shards.held", "Shards that this node holds, or that are moving to it"),
-  SHARDS_LED("shards.led", "Shards that this node leads"),
-  SHARDS_MOVING("shards.moving", "Shards that are on their way to other nodes"),
-  SHARDS_DEGRADED("shards.degraded", "Shards that are served but lack a replica"),
-  SHARDS_UNAVAILABLE("shards.unavailable", "Shards that have no majority"),
-  MOVES("shard.moves", "Moves of shards that this node has seen end"),
-  DISK_FREE("disk.free.bytes", "Free space on the disk of the data directory"),
-  DISK_SIZE("disk.size.bytes", "Size of the disk of the data directory"),
-  DATA("data.bytes", "Size of the files in the data directory"),
+      "projection.lag.seconds",
+      Kind.GAUGE,
+      "Age of the oldest event after a projection's stored offset, or 0; NaN if it is not known",
+      "projection",
+      "key"),
+  PROJECTION_WAITING(
+      "projection.waiting",
+      Kind.GAUGE,
+      "Events after a projection's stored offset, at least",
+      "projection",
+      "key"),
+  PROJECTION_OFFSET(
+      "projection.offset",
+      Kind.GAUGE,
+      "A projection's stored offset, rounded",
+      "projection",
+      "key"),
+  PROJECTION_PAUSED(
+      "projection.paused", Kind.GAUGE, "1 if a projection is paused, else 0", "projection", "key"),
+  PROJECTION_FAILING(
+      "projection.failing",
+      Kind.GAUGE,
+      "1 if a projection's last attempt has failed, else 0",
+      "projection",
+      "key"),
+  VIEW_READY(
+      "view.ready",
+      Kind.GAUGE,
+      "1 if a view has all its rows in the shards that are led here, else 0",
+      "view"),
+  VIEW_LEFT(
+      "view.entities.left",
+      Kind.GAUGE,
+      "Entities led here whose rows a view still lacks, at least",
+      "view"),
+  VIEW_FAILING(
+      "view.failing",
+      Kind.GAUGE,
+      "1 if the rows of an entity led here cannot be made, else 0",
+      "view"),
+  ELECTIONS(
+      "elections",
+      Kind.COUNTER,
+      "Times that this node became a shard's leader, also by a hand-over"),
+  LAG(
+      "replica.lag.entries",
+      Kind.GAUGE,
+      "Committed entries that the peer has not acknowledged, in the shards that this node leads."
+          + " For a peer that has not answered a leader, those since its election",
+      "peer"),
+  SYNC("journal.sync", Kind.HISTOGRAM, "Time to write and sync a batch of the embedded journal"),
+  NODES("nodes", Kind.GAUGE, "Nodes that are members or hold shards"),
+  NODES_UNREACHABLE("nodes.unreachable", Kind.GAUGE, "Nodes that this one does not hear"),
+  SHARDS("shards", Kind.GAUGE, "Shards of the store"),
+  SHARDS_HELD("shards.held", Kind.GAUGE, "Shards that this node holds, or that are moving to it"),
+  SHARDS_LED("shards.led", Kind.GAUGE, "Shards that this node leads"),
+  SHARDS_MOVING("shards.moving", Kind.GAUGE, "Shards that are on their way to other nodes"),
+  SHARDS_DEGRADED(
+      "shards.degraded", Kind.GAUGE, "Served shards with a replica that is away, behind or faulty"),
+  SHARDS_UNAVAILABLE(
+      "shards.unavailable",
+      Kind.GAUGE,
+      "Shards that have no majority or stay without a leader, as this node sees it"),
+  MOVES("shard.moves", Kind.COUNTER, "Moves in the cluster that this node has seen end"),
+  DISK_FREE("disk.free.bytes", Kind.GAUGE, "Free space on the disk of the data directory"),
+  DISK_SIZE("disk.size.bytes", Kind.GAUGE, "Size of the disk of the data directory"),
+  DATA("data.bytes", Kind.GAUGE, "Size of the files in the data directory"),
   COMPACTION_DEBT(
-      "compaction.debt.bytes", "Bytes that due compactions of the shards have to write"),
-  PROBLEMS("health.problems", "Problems that this node's health names"),
-  READY("ready", "1 if this node is ready, else 0"),
-  BACKUP_AGE("backup.age.seconds", "Age of the last good backup; NaN if there was none");
+      "compaction.debt.bytes",
+      Kind.GAUGE,
+      "About how much LevelDB must write to catch up with the shards' writes. If it never returns"
+          + " to 0, writers are slowed down"),
+  PROBLEMS("health.problems", Kind.GAUGE, "Problems that this node's health names"),
+  READY("ready", Kind.GAUGE, "1 if this node is ready, else 0"),
+  BACKUP_AGE(
+      "backup.age.seconds",
+      Kind.GAUGE,
+      "Age of the cluster's last good backup; NaN if none is known");
 
   /** The tag that names the entity type. */
   public static final String TYPE = "type";
 
+  /** The type of a metric in Prometheus. */
+  public enum Kind {
+    COUNTER,
+    GAUGE,
+    HISTOGRAM
+  }
+
   private final String id;
+  private final Kind kind;
   private final String description;
 
-  Metric(String id, String description) {
+  @SuppressWarnings("ImmutableEnumChecker") // made by List.of
+  private final List<String> labels;
+
+  Metric(String id, Kind kind, String description, String... labels) {
     this.id = "troupe." + id;
+    this.kind = kind;
     this.description = description;
+    this.labels = List.of(labels);
   }
 
   /** Returns the meter's name. */
@@ -66,7 +164,16 @@ public enum Metric {
     return id;
   }
 
-  String description() {
+  public Kind kind() {
+    return kind;
+  }
+
+  /** Returns the keys of the meter's tags, beside {@code node}. */
+  public List<String> labels() {
+    return labels;
+  }
+
+  public String description() {
     return description;
   }
 }

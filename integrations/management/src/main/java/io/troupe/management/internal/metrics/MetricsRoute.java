@@ -18,6 +18,7 @@ public final class MetricsRoute {
   private MetricsRoute() {}
 
   public static void addTo(Router router, PrometheusMeterRegistry registry) {
+    // The metrics, for Prometheus. See docs/reference/metrics.md.
     router.get(
         "/metrics",
         Access.OPEN,

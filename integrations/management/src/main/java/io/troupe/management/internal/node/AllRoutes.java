@@ -28,7 +28,10 @@ import io.troupe.management.spi.Router;
 import io.troupe.sharding.spi.StoreMetrics;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Lists the routes of a node. */
+/**
+ * Lists the routes of a node. The comment above each call of the router is that route's text in
+ * docs/reference/routes.md.
+ */
 final class AllRoutes {
   private AllRoutes() {}
 

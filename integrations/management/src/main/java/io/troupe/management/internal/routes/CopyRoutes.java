@@ -41,8 +41,18 @@ public final class CopyRoutes {
   }
 
   public void addTo(Router router) {
+    // Takes `{journal?, snapshotStore?, stateStore?, types?[], splitTags?[],
+    // leaveSendsAndTimers?}`: the first three are plugin ids, and the last is `true` or `false`.
+    // Starts a job with the result of an export and `offsets{tag: offset}`, which are texts. See
+    // docs/migrate/export.md.
     router.post("/troupe/copy", this::copyTo);
+    // Takes `{journal?, snapshotStore?, stateStore?, readJournal?, types?[], splitTags?[], tags?[],
+    // ids?[], idList?, leaveUnlistedIds?, changes?}`, which are the options of `troupe copy`. An
+    // empty `tags` says that there are none. Starts a job with the result of an export.
     router.post("/troupe/copy-from", this::copyFrom);
+    // Collects more ids than one request holds, up to 128 MiB of memory. Takes `{ids[], idList?}`,
+    // and answers `{idList, ids}`: a name and a count. Send the name with each further part, and
+    // with the copy. A node keeps only its newest list, until a copy uses it.
     router.post("/troupe/copy-from/ids", this::addIds);
   }
 

@@ -41,10 +41,19 @@ public final class DataRoutes {
   }
 
   public void addTo(Router router) {
+    // Takes `{target, full?}`. Starts a job with the result `{id, full, time, shards, records,
+    // bytes}`.
     router.post("/troupe/backup", this::backup);
+    // Takes `{source, backup?, before?}`: `backup` is an id, and `before` a time such as
+    // `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
     router.post("/troupe/restore", this::restore);
+    // Takes `{target, type?, id?}`. Starts a job with the result `{ids, events, snapshots, states,
+    // refused{id: why}, sends, timers, keys, warnings[]}`.
     router.post("/troupe/export", this::export);
+    // Takes `{source}`. Starts a job with the result of an export.
     router.post("/troupe/import", this::importFile);
+    // Takes `{type, id, persistenceIds?[]}`. Starts a job with the result `{away[]}`: the nodes
+    // that erase when they return. See docs/operate/erasure.md.
     router.post("/troupe/erase", this::erase);
   }
 

@@ -31,7 +31,11 @@ public final class DeliveryRoutes {
   }
 
   public void addTo(Router router) {
+    // Takes `?limit=50`. Answers `{deliveries[], more, silentShards[]}`: the stuck sends and timers
+    // of the whole store.
     router.get("/troupe/deliveries", Access.DATA, this::stuck);
+    // Takes `{type, id, number}`. Answers `{persistenceId, number}`, once the send or timer is
+    // dropped; 409 if it does not wait.
     router.post("/troupe/deliveries/drop", this::drop);
   }
 

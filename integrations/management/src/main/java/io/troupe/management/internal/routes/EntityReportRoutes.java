@@ -93,7 +93,16 @@ public final class EntityReportRoutes {
   }
 
   public void addTo(Router router) {
+    // Takes `?type=T&limit=100`, and lists all types without `type`. Answers up to 10,000 entities
+    // that cannot recover: `{entities[{type, id, persistenceId, shard, node, step, sequenceNr,
+    // cause, failedAt}], total, full, silentNodes[]}`. `step` is `event`, `snapshot`, `state` or
+    // `completion`. With `full`, more than `total` may fail. `silentNodes` may lead shards, and
+    // have not answered.
     router.get("/troupe/entities/failing", Access.DATA, this::failing);
+    // Takes `?seconds=2&limit=10`. Answers the busiest entities and shards: `{perSecond, maxError,
+    // entities[{type, id, persistenceId, shard, node, perSecond}], shards[{shard, node,
+    // perSecond}], silentNodes[]}`. `persistenceId` is made of type and id. 429 if four counts are
+    // under way.
     router.get("/troupe/top", Access.DATA, this::top);
   }
 

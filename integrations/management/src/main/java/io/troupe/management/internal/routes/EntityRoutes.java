@@ -58,11 +58,22 @@ public final class EntityRoutes {
   }
 
   public void addTo(Router router) {
+    // Takes `?type=T&id=I`. Answers the [entity](#entities)'s place.
     router.get("/troupe/entity", Access.DATA, this::place);
+    // Takes `?type=T&id=I&from=1&limit=100`. Answers `{events[{sequenceNr, timestamp, tags[],
+    // payload}], next}`.
     router.get("/troupe/entity/events", Access.DATA, this::events);
+    // Takes `?type=T&id=I&from=N&limit=10`. Answers `{snapshots[{sequenceNr, timestamp, tags[],
+    // payload}], next}`, the newest first.
     router.get("/troupe/entity/snapshots", Access.DATA, this::snapshots);
+    // Takes `?type=T&id=I`. Answers `{revision, timestamp, tags[], payload}`; 404 if the entity has
+    // no durable state.
     router.get("/troupe/entity/state", Access.DATA, this::state);
+    // Takes `?type=T&id=I`. Answers `{sequenceNr, type, text, truncated, problem}`: the [present
+    // state](#the-present-state) of a running entity.
     router.get("/troupe/entity/present", Access.DATA, this::present);
+    // Takes `?type=T&id=I&from=F&limit=100`. Answers `{deliveries[], next}`: the entity's [sends
+    // and timers](#sends-and-timers).
     router.get("/troupe/entity/deliveries", Access.DATA, this::deliveries);
   }
 

@@ -31,9 +31,15 @@ public final class GroupRoutes {
   }
 
   public void addTo(Router router) {
+    // Answers the [groups](#groups) on this node.
     router.get("/troupe/groups", Access.OPEN, call -> list());
+    // Answers one group.
     router.get("/troupe/groups/{name}", Access.OPEN, call -> status(call.segment("name")));
+    // Takes `?voters=a,b,c`, `?renewed=c` or `?alone=a`, and answers the members as a text.
+    // `&even=yes` allows an even number. With `&from=a,b`, 409 unless the leader has these members;
+    // `?from=a,b` alone only checks that.
     router.put("/troupe/groups/{name}/members", call -> change(call.segment("name"), call));
+    // Takes `?to=NODE`. Answers 202: the leader, which must be the node asked, tries to hand over.
     router.put("/troupe/groups/{name}/leader", call -> transfer(call.segment("name"), call));
   }
 

@@ -28,10 +28,16 @@ public final class JobRoutes {
   }
 
   public void addTo(Router router) {
+    // Answers this node's [jobs](#jobs), the newest first.
     router.get("/troupe/jobs", Access.WATCH, this::list);
+    // Answers one job of this node.
     router.get("/troupe/jobs/{id}", Access.WATCH, this::show);
+    // Starts a job with the result `{groups[]}`.
     router.post("/troupe/nodes/{node}/replace", this::replace);
+    // Takes `{survivors[]}`. Starts a job with the result `{groups[]}`. Send it to each survivor.
     router.post("/troupe/recover", this::recover);
+    // Takes `{replicas}`. Starts a job that changes the number of replicas, with the result
+    // `{replicas}`. See docs/operate/growing.md.
     router.post("/troupe/replicas", this::setReplicas);
   }
 

@@ -43,7 +43,13 @@ public final class MendRoutes {
   }
 
   public void addTo(Router router) {
+    // Takes `{type, ids[], dropSnapshotsSince?, toEvent?, source?, before?, backup?, undo?}`.
+    // Starts a job with the result `{changes[{id, version, before, after, notes[]}], unchanged{},
+    // refused{}}`. After a minute the result is `{expired}`. See docs/operate/mending.md.
     router.postToRead("/troupe/mend/plan", this::plan);
+    // Takes the fields of `/troupe/mend/plan`, and `versions[]` with the `version` of each id.
+    // Starts a job with the result `{mended[], unchanged{}, refused{}}`, which is kept for a
+    // minute.
     router.post("/troupe/mend", this::mend);
   }
 

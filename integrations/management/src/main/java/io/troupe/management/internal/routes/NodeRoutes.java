@@ -35,16 +35,26 @@ public final class NodeRoutes {
   }
 
   public void addTo(Router router) {
+    // Answers a [status](#status).
     router.get("/troupe/status", Access.OPEN, call -> status());
+    // Answers `{node, healthy, problems[]}`.
     router.get("/troupe/health", Access.OPEN, call -> health());
+    // Whether this node is ready: `{node, yes, reasons[]}`, with 200 for yes and 503 for no.
     router.get("/troupe/ready", Access.OPEN, call -> store.readiness().thenApply(this::ofSelf));
+    // Whether this node is alive: `{node, yes, reasons[]}`, with 200 for yes and 503 for no.
     router.get("/troupe/alive", Access.OPEN, call -> store.liveness().thenApply(this::ofSelf));
-    // A yes reserves the stop, so a stranger could hold up every restart.
+    // Whether this node may stop: `{node, yes, reasons[]}`, with 200 for yes and 503 for no. A yes
+    // reserves the stop for 21 s, which holds up other restarts, so do not poll it. It works on a
+    // read-only node.
     router.get("/troupe/can-stop", Access.RESERVATION, call -> canStop(store.admin().self()));
+    // As `/troupe/can-stop`, for the node that is named.
     router.get("/troupe/nodes/{node}/can-stop", Access.RESERVATION, call -> canStop(node(call)));
+    // Answers a status, once the drain is decided. The node is empty when its `holds` is 0 and it
+    // has left `ringVoters`.
     router.post(
         "/troupe/nodes/{node}/drain",
         call -> store.admin().drain(node(call)).thenCompose(this::decided));
+    // Answers a status, once the admission is decided.
     router.post(
         "/troupe/nodes/{node}/admit",
         call -> store.admin().admit(node(call)).thenCompose(this::decided));

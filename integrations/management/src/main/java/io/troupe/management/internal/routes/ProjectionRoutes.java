@@ -38,14 +38,25 @@ public final class ProjectionRoutes {
   }
 
   public void addTo(Router router) {
+    // Answers `{projections[{name, key, state, offset, node, failure, lag{waiting, more, millis},
+    // next{persistenceId, sequenceNr, offset}}]}`, with each worker. `offset` is a text, and shows
+    // `(a text)` for a `String`. What is absent or not known is `null`. See
+    // docs/build/projections.md.
     router.get("/troupe/projections", Access.WATCH, this::list);
+    // Takes `{name, key?}`, and pauses all workers without `key`. Answers `{name, keys[]}`: the
+    // workers that were changed; 404 if there is none.
     router.post(
         "/troupe/projections/pause",
         call -> each(Body.of(call, "name", "key"), ProjectionSlot::pause));
+    // Takes and answers the same as `pause`.
     router.post(
         "/troupe/projections/resume",
         call -> each(Body.of(call, "name", "key"), ProjectionSlot::resume));
+    // Takes `{name, key?, offset?}`, and answers as `pause` does. Without `offset`, the workers
+    // begin again.
     router.post("/troupe/projections/reset", this::reset);
+    // Takes `{name, ranges}`. Answers `{name, keys[]}`: the new slice ranges; 409 if the projection
+    // has none.
     router.post("/troupe/projections/ranges", this::changeRanges);
   }
 

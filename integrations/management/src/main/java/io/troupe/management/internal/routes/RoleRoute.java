@@ -15,6 +15,7 @@ public final class RoleRoute {
   private RoleRoute() {}
 
   public static void addTo(Router router) {
+    // Answers `{name, role}` of the caller, both `null` without credentials; 401 for a wrong token.
     router.get(
         "/troupe/role",
         Access.OWN_ROLE,

@@ -63,8 +63,13 @@ public final class ViewRoutes {
   }
 
   public void addTo(Router router) {
+    // Answers `{views[{name, types[], rows, ready, done, total, failure}]}`. See
+    // docs/build/views.md.
     router.get("/troupe/views", Access.WATCH, this::list);
+    // Takes `?view=V&prefix=P&order=ascending&limit=20&after=C`. Answers `{rows[{key[],
+    // persistenceId, payload}], next}`, at most 250 rows; 503 while the view is being built.
     router.get("/troupe/views/rows", Access.DATA, this::rows);
+    // Takes `?type=T&limit=100&after=C`. Answers `{ids[], next}`: the entities of a type, in order.
     router.get("/troupe/entities", Access.DATA, this::entities);
   }
 
