@@ -63,7 +63,7 @@ final class Appends {
       long bytes = 0;
       try {
         for (Iterator<PersistentRepr> each = write.payload().iterator(); each.hasNext(); ) {
-          Event event = codec.encode(adapter.apply(each.next()));
+          Event event = codec.encode(adapter.apply(each.next()), run.currentMillis());
           events.add(event);
           bytes += event.getSerializedSize() + EVENT_OVERHEAD_BYTES;
         }

@@ -21,10 +21,15 @@ public final class EventCodec {
 
   /** Serializes an event; throws whatever its serializer throws, and if a tag is refused. */
   public Event encode(PersistentRepr event) {
+    return encode(event, System.currentTimeMillis());
+  }
+
+  /** Serializes an event, which gets the given time of day if it has no timestamp. */
+  Event encode(PersistentRepr event, long nowMillis) {
     Event.Builder encoded =
         Event.newBuilder()
             .setSequenceNr(event.sequenceNr())
-            .setTimestamp(event.timestamp() > 0 ? event.timestamp() : System.currentTimeMillis())
+            .setTimestamp(event.timestamp() > 0 ? event.timestamp() : nowMillis)
             .setManifest(event.manifest());
     Object payload = event.payload();
     if (payload instanceof Tagged tagged) {

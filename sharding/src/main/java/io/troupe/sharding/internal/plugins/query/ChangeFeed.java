@@ -10,7 +10,7 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +41,7 @@ final class ChangeFeed {
   private final Function<Integer, Set<Subscription>> subscribersOf;
   private final PromiseRounds promises;
   private final NodeRun run;
-  private final Set<Cursor> cursors = new HashSet<>();
+  private final Set<Cursor> cursors = new LinkedHashSet<>();
 
   /** At most one for each live query. */
   private final List<Waiter> waiters = new ArrayList<>();
