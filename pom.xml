@@ -691,6 +691,13 @@
         </plugins>
       </build>
     </profile>
+    <!-- The short tests that start no real node, for "mvn -Pquick test". -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <tests.excludedTags>ci,soak,nodes</tests.excludedTags>
+      </properties>
+    </profile>
     <!-- The longer tests that protect the data, and only those. CI runs them after the others. -->
     <profile>
       <id>ci</id>

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node of three loses data, or comes back late: the others go on and lose nothing. */
+@Tag("nodes")
 class LostDataTest {
   @TempDir Path directory;
 

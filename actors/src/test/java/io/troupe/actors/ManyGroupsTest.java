@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
 class ManyGroupsTest {
   private static final int GROUPS = 300;
   private static final Config VOTERS =

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The backup of a whole store, as docs/operate/backup.md describes it. */
+@Tag("nodes")
 class BackupTest {
 
   @Test

@@ -7,10 +7,12 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node without a node-id is named after its address, and so is its directory. */
+@Tag("nodes")
 class ChangedAddressTest {
 
   @TempDir Path directory;

@@ -8,10 +8,12 @@ import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster of docs/build/testkit.md. */
+@Tag("nodes")
 class ClusterExampleTest {
 
   private static final String SETTINGS =

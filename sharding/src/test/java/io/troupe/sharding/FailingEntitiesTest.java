@@ -66,6 +66,7 @@ import scala.Option;
 
 /** Which entities are listed as failing, for each kind of entity and each step of a recovery. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nodes")
 class FailingEntitiesTest {
 
   /** Names the bugs of the present release, each as a place in the code and a stored text. */

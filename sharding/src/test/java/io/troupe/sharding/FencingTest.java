@@ -22,10 +22,12 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An entity of an earlier term cannot take its persistence id back, whatever that id is. */
+@Tag("nodes")
 class FencingTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Thing");
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster is founded once, and as most of its founders want it. A founder logs its objection only
  * after ten seconds; {@code FounderTest} has the short forms of the tests that wait for that.
  */
+@Tag("nodes")
 class FoundingTest {
   @TempDir Path directory;
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shards follow the nodes of the cluster. The simulator's {@code PlacesTest} has a short form. */
+@Tag("nodes")
 class MovingShardsTest {
   private static final int ACCOUNTS = 20;
 

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** All nodes have stopped, and some return at new addresses. The seed nodes are 1, 2 and 3. */
+@Tag("nodes")
 class ReturningMajorityTest {
   private static final Duration LONGER_THAN_THE_WAIT = Duration.ofSeconds(8);
   private static final String SETTINGS =

@@ -14,8 +14,10 @@ import org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("nodes")
 class ScalaReplicatedShardingTest {
 
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Guest");

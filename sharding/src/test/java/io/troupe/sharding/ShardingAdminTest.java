@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The answers of one node to an operator. {@link LostDisksTest} has the changes that succeed. */
+@Tag("nodes")
 class ShardingAdminTest {
   private static final NodeId STRANGER = new NodeId("stranger");
 

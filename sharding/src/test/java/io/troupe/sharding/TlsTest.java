@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes whose Artery uses TLS, with the settings of the manual. */
+@Tag("nodes")
 class TlsTest {
   @TempDir static Path keys;
   @TempDir Path directory;

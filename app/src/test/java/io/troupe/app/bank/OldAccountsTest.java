@@ -18,9 +18,11 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Accounts that an earlier release has stored, with its book of ids and its outbox. */
+@Tag("nodes")
 class OldAccountsTest {
   private static final int JACKSON_CBOR = 33;
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The manual's steps for encrypted backups, on real nodes. */
+@Tag("nodes")
 class EncryptedBackupTest {
   @Test
   @Tag("ci")

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each way in which a request or long work can end has its exit code, and one line. */
+@Tag("nodes")
 class OutcomesTest {
   private static final String RUNNING =
       "{'id':'j1','state':'running','progress':{'step':'copying','done':1,'total':4}}";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands against the management port of a real application. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nodes")
 class RealNodeTest {
   private Path directory;
   private Path files;

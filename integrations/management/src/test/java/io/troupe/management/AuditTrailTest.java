@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with one token, on loopback. The digests are from {@code printf %s ID | sha256sum}. */
+@Tag("nodes")
 class AuditTrailTest {
   private static final String NODE = "audited";
   private static final String TOKEN = "the-token-of-this-test";

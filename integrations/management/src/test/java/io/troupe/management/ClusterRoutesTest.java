@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The routes on a cluster of three founding nodes. */
+@Tag("nodes")
 class ClusterRoutesTest {
   private TestCluster cluster;
 
@@ -87,6 +88,7 @@ class ClusterRoutesTest {
   }
 
   @Test
+  @Tag("ci")
   void any_node_shows_the_failed_asks_jobs_and_running_entities_of_the_others(@TempDir Path files) {
     List<ManagedNode> nodes = Stream.of(1, 2, 3).map(this::start).toList();
     EntityTypeKey<Notes.Add> notes = EntityTypeKey.create(Notes.Add.class, "Note");

@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Copies from and to other plugins, asked for over HTTP. */
+@Tag("nodes")
 class CopyRoutesTest {
   private static final String EMBEDDED = "troupe.persistence.leveldb";
 

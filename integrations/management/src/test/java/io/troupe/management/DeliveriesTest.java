@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Operators see and drop the sends and timers of a store. Each test leaves none waiting. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nodes")
 class DeliveriesTest {
   private static final String TOKEN = "the-token-of-this-test";
   private static final String DROP = "/troupe/deliveries/drop";

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application with one node that has only added the dependency, asked over HTTP. */
+@Tag("nodes")
 class RoutesTest {
   private static ManagedNode node;
   private static Path files;

@@ -48,11 +48,13 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Projections on a store in one ActorSystem. Each test has an item, and so a tag, of its own. */
+@Tag("nodes")
 class ReplicatedProjectionTest {
   private static ActorTestKit kit;
   private static ActorSystem<?> system;
@@ -482,6 +484,7 @@ class ReplicatedProjectionTest {
   }
 
   @Test
+  @Tag("ci")
   void an_entity_that_was_erased_is_counted_again_from_its_first_event() {
     Popularity.init(system);
     Cart.add(system, "erased", "gin", 5);
@@ -497,6 +500,7 @@ class ReplicatedProjectionTest {
   }
 
   @Test
+  @Tag("ci")
   void a_projection_that_is_of_no_use_any_more_can_be_erased() {
     Waiting.get(store.slot("gone", "all").reset(7L));
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Any file of a closed journal is altered, cut, blanked, deleted, or replaced by another, at places
  * drawn from the seed ({@code -Dtroupe.seed}): either every event is there, or the file is named.
  */
+@Tag("nodes")
 class DamageSamplingTest {
   private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
   private static final String SAMPLE = "the-sample";

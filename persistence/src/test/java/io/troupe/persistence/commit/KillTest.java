@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of each engine, at random moments, again and again on the same directories. A failure names the
  * seed ({@code -Dtroupe.seed}) and keeps the directory; the moments are the machine's.
  */
+@Tag("nodes")
 class KillTest {
   private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
 

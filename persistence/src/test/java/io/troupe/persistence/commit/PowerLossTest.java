@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * off; in which order two threads reach the disk is up to the machine. So a failure keeps its
  * directory, with the operations in it.
  */
+@Tag("nodes")
 class PowerLossTest {
   private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
 

@@ -10,11 +10,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import scala.jdk.javaapi.FutureConverters;
 
 /** The contract on LevelDB, and what holds for LevelDB alone. */
+@Tag("nodes")
 class ScrubTest extends ScrubContract {
   static List<TestedEngine> engines() {
     return List.of(TestedEngine.NATIVE, TestedEngine.JAVA);

@@ -22,6 +22,7 @@ class StateDatabaseTest extends StateDatabaseContract {
 
   /** Who waits for it may refuse all changes until then. */
   @Test
+  @Tag("ci")
   void a_small_change_becomes_durable_without_another() throws IOException {
     awaitSmallChange(TestedEngine.NATIVE);
   }

@@ -22,9 +22,11 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An actor gives a recovery up and is restarted, and then the rest of that replay comes. */
+@Tag("nodes")
 class AbandonedReplayTest extends OnJournal {
   private static final int EVENTS = 600;
 

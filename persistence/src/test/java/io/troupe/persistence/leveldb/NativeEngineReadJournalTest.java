@@ -3,7 +3,9 @@ package io.troupe.persistence.leveldb;
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.ReadJournalContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("nodes")
 class NativeEngineReadJournalTest extends ReadJournalContract {
   @Override
   protected Config config(Path files) {

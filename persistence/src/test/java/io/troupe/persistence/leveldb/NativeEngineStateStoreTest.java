@@ -24,9 +24,11 @@ import org.apache.pekko.persistence.state.exception.DeleteRevisionException;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract, and what this store promises beyond it. */
+@Tag("nodes")
 class NativeEngineStateStoreTest extends DurableStateContract {
   @Override
   protected Config config(Path files) {

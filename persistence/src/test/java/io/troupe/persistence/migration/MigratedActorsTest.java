@@ -26,6 +26,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The change that an application makes to leave Pekko's LevelDB plugin: it migrates the journal and
  * names another plugin. Its snapshots stay where they are.
  */
+@Tag("nodes")
 class MigratedActorsTest {
   @TempDir Path directory;
 

@@ -22,10 +22,12 @@ import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is not migrated: the error says why, and neither directory is touched. */
+@Tag("nodes")
 class MigrationRefusalTest {
   private static final ProgressListener UNSEEN = (done, total) -> {};
 

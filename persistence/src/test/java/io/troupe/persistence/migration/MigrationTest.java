@@ -32,12 +32,14 @@ import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Journals that Pekko's own LevelDB plugin wrote, brought over. */
+@Tag("nodes")
 class MigrationTest {
   private static final ProgressListener UNSEEN = (done, total) -> {};
 

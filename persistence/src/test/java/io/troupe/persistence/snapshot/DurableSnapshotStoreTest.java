@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The contract, and what this store promises beyond it. */
+@Tag("nodes")
 class DurableSnapshotStoreTest extends SnapshotStoreContract {
   @Override
   protected boolean deletesNothingAfterFailedSave() {

@@ -13,6 +13,7 @@ import io.troupe.persistence.database.Puts;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import scala.concurrent.Await;
 import scala.concurrent.duration.Duration;
 
+@Tag("nodes")
 class DeletedEventsPurgeTest {
   @TempDir Path journal;
 

@@ -24,12 +24,14 @@ import org.apache.pekko.persistence.journal.Tagged;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What is missing or altered in a journal's database is found when all of it is read. */
+@Tag("nodes")
 class VerificationTest {
   private static final String WRITER = "11111111-2222-3333-4444-555555555555";
   private static final ProgressListener UNSEEN = (done, total) -> {};

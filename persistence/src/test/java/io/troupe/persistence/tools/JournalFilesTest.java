@@ -28,10 +28,12 @@ import org.apache.pekko.persistence.JournalProtocol.WriteMessageSuccess;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator can do with a journal that no process uses. */
+@Tag("nodes")
 class JournalFilesTest {
   private static final String WRITER = "11111111-2222-3333-4444-555555555555";
   private static final String SETTING = "troupe.persistence.leveldb.journal.dir";

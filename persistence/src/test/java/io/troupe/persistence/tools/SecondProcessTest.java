@@ -35,6 +35,7 @@ import org.iq80.leveldb.Options;
 import org.iq80.leveldb.impl.Iq80DBFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that names the directory and what to do; and no file is changed.
  */
 @Timeout(60)
+@Tag("nodes")
 class SecondProcessTest {
   private static final ProgressListener UNSEEN = (done, total) -> {};
   private static final String SECTION = "troupe.persistence.leveldb.journal";

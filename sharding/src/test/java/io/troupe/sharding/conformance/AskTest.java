@@ -17,8 +17,10 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.pattern.StatusReply;
+import org.junit.jupiter.api.Tag;
 
 /** The methods of {@code EntityRef}. */
+@Tag("nodes")
 class AskTest extends Cases {
   record Echo(Object reply, ActorRef<Object> replyTo) implements Serializable {}
 

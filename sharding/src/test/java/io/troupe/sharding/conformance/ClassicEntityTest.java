@@ -17,8 +17,10 @@ import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.pattern.BackoffOpts;
 import org.apache.pekko.pattern.BackoffSupervisor;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 
 /** Timers, watch, stash and supervision of classic entities, and what their parent understands. */
+@Tag("nodes")
 class ClassicEntityTest extends Cases {
   /** A message is a text for the entity "a", or for "b" if it begins with that. */
   private static final ShardRegion.MessageExtractor EXTRACTOR =

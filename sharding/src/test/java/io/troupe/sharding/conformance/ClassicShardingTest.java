@@ -33,12 +33,14 @@ import org.apache.pekko.cluster.sharding.ShardRegion.ShardRegionStats;
 import org.apache.pekko.cluster.sharding.ShardRegion.StartEntityAck;
 import org.apache.pekko.japi.pf.PFBuilder;
 import org.apache.pekko.pattern.Patterns;
+import org.junit.jupiter.api.Tag;
 import scala.Option;
 import scala.PartialFunction;
 import scala.Tuple2;
 import scala.jdk.javaapi.DurationConverters;
 
 /** Classic sharding, with persistent actors. */
+@Tag("nodes")
 class ClassicShardingTest extends Cases {
   private static final Consumer<String> IGNORE = event -> {};
 

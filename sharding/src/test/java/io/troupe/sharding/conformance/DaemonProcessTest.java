@@ -20,9 +20,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess;
+import org.junit.jupiter.api.Tag;
 import scala.reflect.ClassTag;
 
 /** The workers of {@code ShardedDaemonProcess}. */
+@Tag("nodes")
 class DaemonProcessTest extends Cases {
   private static final Duration MARGIN = Duration.ofSeconds(3);
 

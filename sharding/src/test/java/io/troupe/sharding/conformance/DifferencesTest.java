@@ -33,6 +33,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.coordination.lease.LeaseSettings;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.pattern.Patterns;
+import org.junit.jupiter.api.Tag;
 import scala.collection.immutable.IndexedSeq;
 import scala.concurrent.Future;
 
@@ -40,6 +41,7 @@ import scala.concurrent.Future;
  * Shows each difference from Cluster Sharding. The keys that only a configuration can set are set
  * in conformance.conf.
  */
+@Tag("nodes")
 class DifferencesTest extends Cases {
   private static final String KEY = "pekko.cluster.sharding.";
 

@@ -9,9 +9,11 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.ShardingMessageExtractor;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.junit.jupiter.api.Tag;
 import scala.NotImplementedError;
 
 /** Message extractors that fail. */
+@Tag("nodes")
 class ExtractorTest extends Cases {
   private record Echo(String text, ActorRef<String> replyTo) implements Serializable {}
 

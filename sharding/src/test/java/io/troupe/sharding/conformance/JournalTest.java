@@ -9,8 +9,10 @@ import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Tag;
 
 /** Troupe's journal answers a persistent actor as Pekko's own in-memory journal does. */
+@Tag("nodes")
 class JournalTest extends Cases {
   private static final int HANDLERS_OF_COMMAND = 6;
 

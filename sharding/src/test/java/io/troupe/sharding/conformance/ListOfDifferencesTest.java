@@ -22,9 +22,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nothing that Pekko offers is ignored in silence, and the manual lists what differs. */
+@Tag("nodes")
 class ListOfDifferencesTest {
   private static final List<String> IGNORED =
       ShardingKeys.IGNORED.stream().map(ShardingKeys.Ignored::name).toList();

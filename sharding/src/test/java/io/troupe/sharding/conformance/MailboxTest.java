@@ -13,8 +13,10 @@ import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.dispatch.ControlMessage;
+import org.junit.jupiter.api.Tag;
 
 /** Mailboxes, stashes, dispatchers and dead letters of typed entities. */
+@Tag("nodes")
 class MailboxTest extends Cases {
   private static final String BLOCKING = "pekko.actor.default-blocking-io-dispatcher";
 

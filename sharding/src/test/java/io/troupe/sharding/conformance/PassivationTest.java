@@ -21,8 +21,10 @@ import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.Passivate;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.junit.jupiter.api.Tag;
 
 /** The ways in which typed entities are passivated, and remembered. */
+@Tag("nodes")
 class PassivationTest extends Cases {
   private static final String REMEMBER =
       "remember-entities = on, entity-restart-backoff = 100ms, shard-failure-backoff = 100ms\n";

@@ -23,11 +23,13 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Queries on a journal with an id of its own, whose adapter splits each event. Pekko's in-memory
  * journal has no queries, so Troupe is compared with Pekko's LevelDB journal.
  */
+@Tag("nodes")
 class QueryTest extends Cases {
   private static final String QUERY = "bank.query";
 

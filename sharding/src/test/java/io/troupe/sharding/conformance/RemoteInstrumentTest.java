@@ -17,8 +17,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.remote.artery.RemoteInstrument;
+import org.junit.jupiter.api.Tag;
 
 /** The metadata that Artery's instruments add to messages, as for tracing. */
+@Tag("nodes")
 class RemoteInstrumentTest extends Cases {
   /** Only the instrument carries the trace to another node. */
   static final class Traced implements Serializable {

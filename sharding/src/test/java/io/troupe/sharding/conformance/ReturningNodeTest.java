@@ -16,8 +16,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.Tag;
 
 /** Asks while one of three nodes comes back. */
+@Tag("nodes")
 class ReturningNodeTest extends Cases {
   private static final EntityTypeKey<Ping> TYPE = EntityTypeKey.create(Ping.class, "Echo");
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);

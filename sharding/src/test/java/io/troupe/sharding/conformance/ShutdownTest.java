@@ -16,8 +16,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy$;
 import org.apache.pekko.persistence.AbstractPersistentActor;
+import org.junit.jupiter.api.Tag;
 
 /** Typed entities whose node ends by its coordinated shutdown. */
+@Tag("nodes")
 class ShutdownTest extends Cases {
   /** Starts an entity that takes a time from its stop message until it stops, and ends its node. */
   private static List<Object> shutDown(Run run, String settings, Duration timeToStop) {

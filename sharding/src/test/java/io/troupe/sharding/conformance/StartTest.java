@@ -23,8 +23,10 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 import org.apache.pekko.pattern.Patterns;
+import org.junit.jupiter.api.Tag;
 
 /** Starts that are repeated, or that Troupe cannot honour, and the end of a classic region. */
+@Tag("nodes")
 class StartTest extends Cases {
   private static final class Writer extends AbstractActor {
     @Override

@@ -16,11 +16,13 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.persistence.JournalProtocol.ReplayedMessage;
+import org.junit.jupiter.api.Tag;
 
 /**
  * The journal's messages to an entity whose bounded mailbox is full. Troupe promises more here than
  * Cluster Sharding, where these messages become dead letters.
  */
+@Tag("nodes")
 class StoreMessagesTest extends Cases {
   private static final int CAPACITY = 3;
 

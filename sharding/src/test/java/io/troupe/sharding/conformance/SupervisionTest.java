@@ -23,6 +23,7 @@ import org.apache.pekko.persistence.typed.JournalPersistFailed;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.junit.jupiter.api.Tag;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
 import scala.concurrent.Future$;
@@ -30,6 +31,7 @@ import scala.runtime.BoxedUnit;
 import scala.util.Try;
 
 /** Typed entities that fail, by themselves or through their journal. */
+@Tag("nodes")
 class SupervisionTest extends Cases {
   /** Notes its messages with their number in this incarnation, and throws on "fail". */
   private static Behavior<Object> failing(Observations seen) {

@@ -17,8 +17,10 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.junit.jupiter.api.Tag;
 
 /** Messages and signals that reach a typed entity without passing its region. */
+@Tag("nodes")
 class TimerAndWatchTest extends Cases {
   private static final Duration SOON = Duration.ofMillis(100);
 

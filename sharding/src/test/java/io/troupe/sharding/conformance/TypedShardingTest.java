@@ -35,9 +35,11 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.Tag;
 import scala.jdk.javaapi.FutureConverters;
 
 /** The methods of the typed {@code ClusterSharding} and {@code Entity}. */
+@Tag("nodes")
 class TypedShardingTest extends Cases {
   private static final int LARGE = 300_000;
 

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients in three JVMs read, write and compare-and-set a hundred entities, also in those that are
  * paused and cut off.
  */
+@Tag("nodes")
 class EntityHistoryTest {
   /**
    * What was lost is tried again soon, while others do not know yet of it. A leader that is cut off

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Clients in three JVMs ask with keys and a timeout of ten seconds, while one node after another is
  * killed or paused. Each node also has plain asks under way when a fault begins.
  */
+@Tag("nodes")
 class KeyedAsksTest {
   private static final String SETTINGS = "history { keys = on, bursts = off }\n";
   private static final int FAULT_MILLIS_MIN = 1_000;

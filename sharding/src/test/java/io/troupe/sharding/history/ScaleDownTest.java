@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Two of five JVMs get SIGTERM, while clients on the other three make plain asks. */
+@Tag("nodes")
 class ScaleDownTest {
 
   private static final List<String> LEAVING = List.of("node-5", "node-4");

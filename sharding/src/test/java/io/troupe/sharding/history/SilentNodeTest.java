@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node is frozen or cut off, in turns. Prints how long its entities were silent. */
+@Tag("nodes")
 class SilentNodeTest {
   private static final String SETTINGS =
       "history { clients = 2, bursts = off, probes-on = node-3 }\n";

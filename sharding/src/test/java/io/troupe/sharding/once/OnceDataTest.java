@@ -48,6 +48,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Keys, sends and timers leave one cluster and go on in another. The old cluster has not started
  * the type of the vaults, so sends to them wait.
  */
+@Tag("nodes")
 class OnceDataTest {
   private static final EntityTypeKey<Command> VAULT = EntityTypeKey.create(Command.class, "Vault");
   private static final Consumer<Progress> UNSEEN = progress -> {};

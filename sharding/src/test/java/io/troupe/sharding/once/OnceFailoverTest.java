@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks whose node dies, and asks in a cluster that is not upgraded. */
+@Tag("nodes")
 class OnceFailoverTest {
 
   @Test

@@ -53,10 +53,12 @@ import org.apache.pekko.persistence.typed.state.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.state.scaladsl.Effect$;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys, sends and timers without a failover. Node 1 runs all entities; node 2 is a guest. */
+@Tag("nodes")
 class OnceTest {
   static final String SETTINGS =
       """

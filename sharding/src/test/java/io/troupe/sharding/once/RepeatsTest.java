@@ -42,12 +42,14 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A true repeat gets the first reply, and that reply is the same as without a key. */
+@Tag("nodes")
 class RepeatsTest {
   private static final EntityTypeKey<Ask> EVENTS = EntityTypeKey.create(Ask.class, "Events");
   private static final EntityTypeKey<Ask> STATE = EntityTypeKey.create(Ask.class, "State");

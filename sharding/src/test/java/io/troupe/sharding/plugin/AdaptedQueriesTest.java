@@ -18,10 +18,12 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Queries on a journal with an id of its own, whose adapter splits each event. */
+@Tag("nodes")
 class AdaptedQueriesTest {
   private static final String ID = "Account|a";
   private static final List<String> PARTS =

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What does not fit into one message between nodes. */
+@Tag("nodes")
 class LargeObjectsTest extends OnJournal {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

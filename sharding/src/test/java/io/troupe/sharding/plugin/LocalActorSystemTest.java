@@ -13,9 +13,11 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What unit tests of applications do: they set the plugins, and nothing else. */
+@Tag("nodes")
 class LocalActorSystemTest {
   @Test
   void an_actor_system_that_only_names_the_plugins_keeps_all_in_a_directory_that_goes_with_it()

@@ -3,7 +3,9 @@ package io.troupe.sharding.plugin;
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.SnapshotStoreContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("nodes")
 class OneNodeSnapshotStoreTest extends SnapshotStoreContract {
   @Override
   protected boolean deletesNothingAfterFailedSave() {

@@ -3,7 +3,9 @@ package io.troupe.sharding.plugin;
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.DurableStateContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("nodes")
 class OneNodeStateStoreTest extends DurableStateContract {
   @Override
   protected Config config(Path directory) {

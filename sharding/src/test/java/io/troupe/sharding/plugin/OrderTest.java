@@ -27,9 +27,11 @@ import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Requests for one persistence id take effect in the order in which they were made. */
+@Tag("nodes")
 class OrderTest extends OnJournal {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final byte[] LARGE = new byte[1 << 20];

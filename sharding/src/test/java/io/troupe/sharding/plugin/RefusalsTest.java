@@ -53,11 +53,13 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 
 /** The plugins refuse at once what they cannot keep, and the reason reaches the caller as it is. */
+@Tag("nodes")
 class RefusalsTest extends OnJournal {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final String LONGEST = "x".repeat(120 << 10);

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node whose write buffer is so small that it answers from LevelDB's tables. */
+@Tag("nodes")
 class StateTablesTest {
   private static final String WRITER = "writer";
   private static final String PAYLOAD = "x".repeat(4_000);

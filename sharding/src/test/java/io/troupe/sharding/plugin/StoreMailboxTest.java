@@ -52,6 +52,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import scala.Option;
 
 /** The store's messages reach persistent actors whose mailboxes drop, block or reorder. */
+@Tag("nodes")
 class StoreMailboxTest {
   private static final String REPLICATED = "troupe.sharding.journal";
   private static final int EVENTS = 2_000;

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * disk and is taken in again, while 5 MiB/s are written.
  */
 @EnabledIfSystemProperty(named = "troupe.large.mebibytes", matches = "\\d+")
+@Tag("nodes")
 class LargeStateTest {
   private static final List<String> NAMES = List.of("node-1", "node-2", "node-3");
   private static final Path LOGBACK = Path.of("..", "conf", "logback.xml").toAbsolutePath();

@@ -20,9 +20,11 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.duration.FiniteDuration;
 
+@Tag("nodes")
 class DurableEffectsTestKitTest {
   private static final EntityTypeKey<Object> TYPE = EntityTypeKey.create(Object.class, "Clerk");
   private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Views on nodes that declare different types, and across releases. */
+@Tag("nodes")
 class ViewChangesTest {
 
   private static final View<Integer> VIEW = View.of("words", Integer.class);

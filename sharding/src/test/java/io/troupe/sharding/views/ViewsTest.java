@@ -51,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Views and lists as an application uses them, on one node with several shards. */
+@Tag("nodes")
 class ViewsTest {
 
   static final String SETTINGS =

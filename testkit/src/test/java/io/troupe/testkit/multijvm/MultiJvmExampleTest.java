@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The example of docs/build/testkit.md: it compiles, it runs, and the page shows this very code.
  */
 @Timeout(120)
+@Tag("nodes")
 class MultiJvmExampleTest {
   private static final Path PAGE = Path.of("../docs/build/testkit.md");
   private static final Path SOURCE =

@@ -9,6 +9,7 @@ import io.troupe.compatibility.data.Scenario.Engine;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opens the data directories that the releases wrote, which are kept in {@code stored/}. */
+@Tag("nodes")
 class StoredDataTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;

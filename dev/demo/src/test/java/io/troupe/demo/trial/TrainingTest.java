@@ -3,11 +3,13 @@ package io.troupe.demo.trial;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher goes on silently if the training fails, so only this test would notice. */
+@Tag("nodes")
 class TrainingTest {
   @Test
   @Timeout(180)

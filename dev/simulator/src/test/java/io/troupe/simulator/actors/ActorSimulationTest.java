@@ -102,6 +102,7 @@ class ActorSimulationTest {
   }
 
   @Test
+  @Tag("ci")
   void connections_that_are_reset_depose_no_leader_that_lives() {
     List<FaultPlan.Timed> resets =
         IntStream.range(2, 10)

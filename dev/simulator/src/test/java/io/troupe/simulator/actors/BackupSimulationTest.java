@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 class BackupSimulationTest {
 
   @Test
+  @Tag("ci")
   void every_backup_is_one_moment_and_a_chain_equals_the_state() {
     Coverage coverage = BACKUPS.run(1).coverage();
 

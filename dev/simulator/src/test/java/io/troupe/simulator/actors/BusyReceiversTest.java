@@ -47,6 +47,7 @@ class BusyReceiversTest {
   }
 
   @Test
+  @Tag("ci")
   void a_receiver_that_stashes_gets_sends_as_quickly_as_plain_messages() {
     run(
         "",

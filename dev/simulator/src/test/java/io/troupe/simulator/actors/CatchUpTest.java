@@ -10,6 +10,7 @@ import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Target;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ class CatchUpTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
+  @Tag("ci")
   void a_follower_that_needs_a_snapshot_catches_up_while_the_group_is_written_to(int seed) {
     StringBuilder trace = new StringBuilder();
     FaultPlan calm = FaultPlan.calm();

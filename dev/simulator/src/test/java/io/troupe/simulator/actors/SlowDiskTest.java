@@ -13,6 +13,7 @@ import io.troupe.simulator.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class SlowDiskTest {
   private static final long HORIZON = 12_000 * MILLI;
 
   @Test
+  @Tag("ci")
   void a_leader_with_a_slow_disk_hands_over_once_and_its_group_is_as_fast_as_its_quorum() {
     long usual = run(List.of()).of(Sometimes.PROPOSAL_ACKNOWLEDGED);
     Coverage slow = run(List.of(Target.leaderOr(0)));

@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hundreds of groups at rest on three nodes. The node n1 leads them all. */
@@ -156,6 +157,7 @@ class WakingTest {
   }
 
   @Test
+  @Tag("ci")
   void a_write_that_ends_the_delay_does_not_go_to_the_frozen_leader() {
     new World(
             world -> {
@@ -173,6 +175,7 @@ class WakingTest {
   }
 
   @Test
+  @Tag("ci")
   void both_survivors_lead_half_of_the_groups_also_if_only_one_is_asked() {
     new World(
             world -> {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** L5: hash order, identity hashes and the like differ between JVMs; traces do not. */
@@ -14,6 +15,7 @@ class TwoJvmsTest {
   private static final long LAST_SEED = 5;
 
   @Test
+  @Tag("ci")
   void the_same_seeds_give_the_same_traces_byte_for_byte_in_another_jvm()
       throws IOException, InterruptedException {
     Process other =

@@ -57,6 +57,7 @@ import pekko.contrib.persistence.mongodb.OwnOffsets;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The source is the embedded plugins, known by their queries. Each test has ids of its own. */
+@Tag("nodes")
 class CopyFromPluginsTest {
   private static final String SNAPSHOTS = "troupe.sharding.snapshot-store";
   private static final String STATES = "troupe.sharding.durable-state";

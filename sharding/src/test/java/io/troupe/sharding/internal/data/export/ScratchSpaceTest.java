@@ -9,9 +9,11 @@ import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("nodes")
 class ScratchSpaceTest {
   @Test
   void an_import_uses_the_scratch_directory_and_names_its_key_if_it_cannot(@TempDir Path directory)

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A host waits for room in a mailbox that blocks its senders, on the only thread of its pool. */
+@Tag("nodes")
 class FullMailboxTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
 

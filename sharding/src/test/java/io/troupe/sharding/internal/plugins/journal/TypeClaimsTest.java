@@ -22,12 +22,14 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entities that start by the claim of their type, on one node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("nodes")
 class TypeClaimsTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Text");
 

@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -44,6 +45,7 @@ class CopiesTest {
   }
 
   @Test
+  @Tag("ci")
   void a_replica_that_is_restarted_again_and_again_has_the_state_of_one_that_never_was()
       throws IOException {
     long seed = new Random().nextLong();
@@ -125,6 +127,7 @@ class CopiesTest {
   }
 
   @Test
+  @Tag("ci")
   void a_state_whose_restoration_was_interrupted_counts_as_empty_and_is_restored_again()
       throws IOException {
     original.apply(WRITER.append("a", 1, 50_000, "red"));

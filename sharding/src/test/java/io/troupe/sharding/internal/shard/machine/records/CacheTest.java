@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class CacheTest {
   }
 
   @Test
+  @Tag("ci")
   void a_replica_with_a_large_cache_answers_and_stores_as_one_that_keeps_forgetting()
       throws IOException {
     long seed = new Random().nextLong();

@@ -44,6 +44,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import troupe.shaded.protobuf.ByteString;
@@ -320,6 +321,7 @@ class ShardViewsTest {
   }
 
   @Test
+  @Tag("ci")
   void an_erased_id_is_nowhere_in_a_view_that_is_built_or_dropped() {
     shard.applyAll(IntStream.range(0, 999).mapToObj(i -> event("t|" + i)).toList());
     shard.applyAll(List.of(event("t|secret"), event("t|z"), keep("t", "v")));
@@ -339,6 +341,7 @@ class ShardViewsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_view_is_listed_and_dropped_in_steps_and_leaves_no_key() throws IOException {
     shard.applyAll(IntStream.range(0, 1_500).mapToObj(i -> event("t|" + i)).toList());
     shard.applyAll(
