@@ -37,7 +37,8 @@ final class MutantLoader extends ClassLoader {
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     synchronized (getClassLoadingLock(name)) {
-      if (!name.startsWith(OURS)) {
+      // Generated code has no planted bug, and would be loaded and compiled again for each.
+      if (!name.startsWith(OURS) || name.contains(".proto.")) {
         return super.loadClass(name, resolve);
       }
       Class<?> loaded = findLoadedClass(name);

@@ -14,12 +14,20 @@ class RepeatedSeedsTest {
   private static final long SEED = 4;
 
   @Test
-  void a_seed_of_real_actors_gives_the_same_run_again() {
-    for (Simulation simulation : List.of(ActorSimulations.GROUP, ActorSimulations.ENTITIES)) {
-      assertThat(Outcome.Passed.of(simulation.run(5)))
-          .as(simulation.command(5))
-          .isEqualTo(Outcome.Passed.of(simulation.run(5)));
-    }
+  void a_seed_of_a_group_gives_the_same_run_again() {
+    requireSameRunAgain(ActorSimulations.GROUP);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_seed_of_entities_gives_the_same_run_again() {
+    requireSameRunAgain(ActorSimulations.ENTITIES);
+  }
+
+  private static void requireSameRunAgain(Simulation simulation) {
+    assertThat(Outcome.Passed.of(simulation.run(5)))
+        .as(simulation.command(5))
+        .isEqualTo(Outcome.Passed.of(simulation.run(5)));
   }
 
   @Test
