@@ -63,9 +63,14 @@
     </dependency>
 
     <dependency>
-      <!-- The cost of metrics. -->
+      <!-- Nodes record metrics, as in production; Release.classPath leaves it out. -->
       <groupId>io.troupe</groupId>
       <artifactId>troupe-management</artifactId>
+    </dependency>
+
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-rocksdb</artifactId>
     </dependency>
 
     <dependency>
@@ -110,6 +115,13 @@
       <groupId>com.alipay.sofa</groupId>
       <artifactId>jraft-core</artifactId>
       <version>${sofajraft.version}</version>
+      <exclusions>
+        <exclusion>
+          <!-- It runs on the later version of troupe-rocksdb, which SofaJRaftGroupTest checks. -->
+          <groupId>org.rocksdb</groupId>
+          <artifactId>rocksdbjni</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
 
     <dependency>

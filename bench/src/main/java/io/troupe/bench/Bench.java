@@ -1,20 +1,17 @@
 package io.troupe.bench;
 
 import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.engines.EnginesBenchmark;
 import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.BackupChainBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
-import io.troupe.bench.entity.OverloadBenchmark;
-import io.troupe.bench.entity.QueriesBenchmark;
 import io.troupe.bench.entity.SingletonBenchmark;
-import io.troupe.bench.entity.StoreBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.IdleBenchmark;
+import io.troupe.bench.events.LatencyBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
-import io.troupe.bench.events.StartBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
-import io.troupe.bench.group.FailoverBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.group.GroupsBenchmark;
 import io.troupe.bench.group.SingleBenchmark;
@@ -35,22 +32,19 @@ import picocli.CommandLine.Command;
       GroupBenchmark.class,
       GroupsBenchmark.class,
       SingleBenchmark.class,
-      FailoverBenchmark.class,
       JournalBenchmark.class,
       RegisterBenchmark.class,
       RingBenchmark.class,
       EntityBenchmark.class,
       SingletonBenchmark.class,
+      LatencyBenchmark.class,
       EventsBenchmark.class,
       FillBenchmark.class,
+      EnginesBenchmark.class,
       OnceBenchmark.class,
       KeysBenchmark.class,
       ViewsBenchmark.class,
       IdleBenchmark.class,
-      StoreBenchmark.class,
-      OverloadBenchmark.class,
-      QueriesBenchmark.class,
-      StartBenchmark.class,
       BackupBenchmark.class,
       BackupChainBenchmark.class,
       MoveBenchmark.class

@@ -1,6 +1,7 @@
 package io.troupe.bench.driver;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -54,6 +55,14 @@ public abstract class Benchmark implements Callable<Integer> {
 
   protected final void requireAmong(List<String> known, String option, List<String> names) {
     names.forEach(name -> require(known.contains(name), option, name, "is none of " + known));
+  }
+
+  protected final void requireWritable(String option, Path file) {
+    require(
+        !Files.isDirectory(file) && Files.isWritable(file.toAbsolutePath().resolveSibling("")),
+        option,
+        file,
+        "is no file in a directory that can be written to");
   }
 
   /** Refuses sizes that {@link Values} cannot have. */

@@ -38,15 +38,12 @@ public final class ClosedLoop {
   /**
    * The requests of a whole load.
    *
-   * @param latencies of the requests that succeeded, in nanoseconds
-   * @param nanos the time that they took together
+   * @param operations the number of requests that succeeded
    * @param failures the number of the other requests
+   * @param latencies in nanoseconds
+   * @param nanos the time that the load took
    */
-  public record Done(Histogram latencies, long nanos, long failures) {
-    public long operations() {
-      return latencies.getTotalCount();
-    }
-  }
+  public record Done(long operations, long failures, Histogram latencies, long nanos) {}
 
   /**
    * Some seconds of a load.
@@ -96,7 +93,11 @@ public final class ClosedLoop {
     ClosedLoop loop = new ClosedLoop(callers, condition).ask(request);
     loop.ended.join();
     loop.failures.stream().limit(1).forEach(why -> System.err.println("a request failed: " + why));
-    return new Done(loop.latencies.copy(), loop.elapsedNanos.get(), loop.failures.size());
+    return new Done(
+        loop.latencies.getTotalCount(),
+        loop.failures.size(),
+        loop.latencies.copy(),
+        loop.elapsedNanos.get());
   }
 
   /** Starts all callers. A caller whose request fails sends no more. */

@@ -40,10 +40,8 @@ public enum Figure {
   NOT_HANDED_OVER("not handed over", "%,.0f"),
   /** Groups led by the node that leads most. */
   MOST_LED("most led", "%,.0f"),
-  /** Events in the store in the middle of the measured time. */
-  STORED_EVENTS("events in the store", "%,.0f"),
-  /** Entities that have stored an event and have left memory. */
-  SLEEPING_ENTITIES("sleeping entities", "%,.0f"),
+  /** The CPU time of a contestant with its database, as a share of all cores. */
+  CPU_PERCENT("% CPU", "%.0f"),
   /** The measured time. */
   SECONDS("s", "%.1f"),
   /** The longest time in which no write at all was answered. */

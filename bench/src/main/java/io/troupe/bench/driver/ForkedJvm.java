@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
  * its standard output.
  */
 public final class ForkedJvm implements AutoCloseable {
+  public static final String JAVA =
+      Path.of(System.getProperty("java.home"), "bin", "java").toString();
   public static final String CLASS_PATH = System.getProperty("java.class.path");
 
   private static final String DIRECTORY = "bench.directory";
@@ -85,7 +87,7 @@ public final class ForkedJvm implements AutoCloseable {
     this.directory = Files.createDirectory(options.scratch().resolve(name));
     this.log = options.scratch().resolve(name + ".log");
     List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add(JAVA);
     command.addAll(ownFlags);
     command.addAll(options.flags());
     if (options.recordings().isPresent()) {

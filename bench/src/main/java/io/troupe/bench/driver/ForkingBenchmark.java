@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -96,14 +95,6 @@ public abstract class ForkingBenchmark extends Benchmark {
         "--dir",
         parentDirectory,
         "is not a directory that can be written to");
-    if (out.isPresent()) {
-      Path parent =
-          Objects.requireNonNullElse(out.get().toAbsolutePath().getParent(), Path.of("/"));
-      require(
-          Files.isWritable(parent),
-          "--out",
-          out.get(),
-          "is not in a directory that can be written to");
-    }
+    out.ifPresent(file -> requireWritable("--out", file));
   }
 }

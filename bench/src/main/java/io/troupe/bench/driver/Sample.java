@@ -34,6 +34,11 @@ public final class Sample {
     return sorted[Math.min(sorted.length * percent / 100, sorted.length - 1)];
   }
 
+  /** Returns the median and the range, with two decimals. */
+  public String medianAndRange() {
+    return String.format(Locale.ROOT, "%.2f", median()) + range(" (%.2f to %.2f)", 0, 100);
+  }
+
   /** Returns two percentiles in a format that takes two numbers. */
   public String range(String format, int fromPercent, int toPercent) {
     return String.format(Locale.ROOT, format, percentile(fromPercent), percentile(toPercent));

@@ -2,6 +2,8 @@ package io.troupe.bench.entity;
 
 import io.troupe.bench.driver.Benchmark;
 import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.driver.Release;
 import io.troupe.bench.driver.Sample;
 import io.troupe.bench.driver.Table;
 import io.troupe.bench.entity.EntityFailover.Kill;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -36,28 +39,23 @@ public final class EntityBenchmark extends Benchmark {
   private boolean isFreezing;
 
   @Option(
-      names = "--metrics",
-      description =
-          "Kill nothing: measure the rate of events in turns with and without metrics. Takes two"
-              + " and a half minutes.")
-  private boolean measuresMetrics;
+      names = "--build",
+      description = "Run nodes and client without metrics, on troupe or on the hash of a commit.")
+  private String build = "";
 
-  @Option(names = "--pairs", description = "With --metrics: pairs of turns of one second.")
-  private int pairs = 56;
-
-  @Option(names = "--warm-up", description = "With --metrics: seconds of load before them.")
-  private int warmUp = 14;
+  /** Runs this command alone: the others need classes that an earlier commit lacks. */
+  public static void main(String[] arguments) {
+    ForkedJvm.shareTheCommonPool();
+    System.exit(new CommandLine(new EntityBenchmark()).execute(arguments));
+  }
 
   @Override
   protected boolean run() throws Exception {
-    requireAtLeast(2, "--pairs", List.of(pairs));
-    Path scratch = scratch();
-    if (measuresMetrics) {
-      try (MetricsCost benchmark = new MetricsCost(scratch)) {
-        benchmark.run(Duration.ofSeconds(warmUp), pairs);
-      }
-      return true;
+    requireAtLeast(1, "--kills", List.of(kills));
+    if (!build.isEmpty()) {
+      return runOnBuild();
     }
+    Path scratch = scratch();
     Table table =
         new Table()
             .text("entities of")
@@ -70,6 +68,27 @@ public final class EntityBenchmark extends Benchmark {
       measure(ShardingContestant.PEKKO, rivalKills, scratch, table);
     }
     return isComplete;
+  }
+
+  private boolean runOnBuild() throws Exception {
+    require(
+        build.equals(Release.PRESENT) || Release.isCommit(build),
+        "--build",
+        build,
+        "is neither troupe nor the hash of a commit");
+    Process process =
+        new ProcessBuilder(
+                ForkedJvm.JAVA,
+                "-cp",
+                Release.classPath(build),
+                EntityBenchmark.class.getName(),
+                "--kills=" + kills,
+                "--rival-kills=" + rivalKills,
+                "--freeze=" + isFreezing)
+            .inheritIO()
+            .start();
+    Runtime.getRuntime().addShutdownHook(new Thread(process::destroy));
+    return process.waitFor() == 0;
   }
 
   /** Prints a row for each kill, and returns whether no acknowledged event is missing. */

@@ -13,7 +13,6 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.persistence.query.EventEnvelope;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -31,7 +30,6 @@ final class Accounts {
   private final String prefix;
   private final AtomicIntegerArray sent;
   private final AtomicIntegerArray acknowledged;
-  private final LongAdder events = new LongAdder();
 
   /** The node at which each entity was last seen. */
   private final byte[] homes;
@@ -63,7 +61,7 @@ final class Accounts {
         .thenApplyAsync(
             reply -> {
               acknowledged.addAndGet(entity, count);
-              events.add(count);
+
               return reply;
             },
             Runnable::run);
@@ -77,11 +75,6 @@ final class Accounts {
   /** Returns the node that ran an entity when {@link #start} asked it. */
   int home(int entity) {
     return homes[entity];
-  }
-
-  /** Returns how many events were acknowledged. */
-  long events() {
-    return events.sum();
   }
 
   /** Returns when the first entities are in memory. */
@@ -116,10 +109,9 @@ final class Accounts {
    *
    * @throws java.util.concurrent.CompletionException if one is missing, changed or surplus
    */
-  long readBack(String readJournal) {
+  long readBack() {
     CurrentEventsByPersistenceIdQuery journal =
-        PersistenceQuery.get(nodes.system(0))
-            .getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal);
+        nodes.readJournal(CurrentEventsByPersistenceIdQuery.class);
     LongAdder read = new LongAdder();
     forEach(
         IntStream.range(0, sent.length()).filter(entity -> sent.get(entity) > 0),

@@ -51,7 +51,11 @@ final class Application implements AutoCloseable {
   }
 
   private Nodes newNodes() {
-    return new Nodes(spec.ports().size(), node -> start(node, spec.ports().get(node), ""));
+    Nodes started =
+        new Nodes(
+            spec.ports().size(), node -> start(store, node, spec.ports().get(node), settings()));
+    started.systems().forEach(system -> shardings.add(store.sharding(system)));
+    return started;
   }
 
   void stopNodes() {
@@ -64,19 +68,11 @@ final class Application implements AutoCloseable {
     nodes = newNodes();
   }
 
-  /** Starts a further node, which the caller must stop. */
-  ActorSystem<Void> join() {
-    return start(
-        size(),
-        FreePorts.take(1).get(0),
-        "troupe { node-id = further, data-dir = \"%s\" }"
-            .formatted(spec.directory().resolve("further")));
-  }
-
-  private ActorSystem<Void> start(int node, int port, String ownSettings) {
-    ActorSystem<Void> system = Nodes.start(SYSTEM, port, settings() + ownSettings);
+  /** Starts a node with the entities. */
+  static ActorSystem<Void> start(Store store, int node, int port, String settings) {
+    ActorSystem<Void> system = Nodes.start(SYSTEM, port, settings);
     ClusterSharding sharding = store.sharding(system);
-    shardings.add(sharding);
+
     for (EntityTypeKey<Account.Command> type : List.of(Account.TYPE, Account.UNDER_LEASE)) {
       sharding.init(
           Entity.of(
@@ -85,13 +81,13 @@ final class Application implements AutoCloseable {
                   new Account(
                       PersistenceId.of(type.name(), context.getEntityId()),
                       node,
-                      store != Store.NOTHING
-                          && !context.getEntityId().startsWith(WITHOUT_SNAPSHOTS))));
+                      !context.getEntityId().startsWith(WITHOUT_SNAPSHOTS))));
     }
     return system;
   }
 
-  private String settings() {
+  /** Returns the settings of all nodes, in HOCON. */
+  String settings() {
     String place =
         database == null
             ? "troupe.data-dir = \"%s\", troupe.sharding.shards = %d"
@@ -119,22 +115,12 @@ final class Application implements AutoCloseable {
             store.settings());
   }
 
-  Store store() {
-    return store;
-  }
-
   String databaseUrl() {
     return Objects.requireNonNull(database).url();
   }
 
-  /** Runs a statement on the database. */
-  void execute(String sql) {
-    Objects.requireNonNull(database).execute(sql);
-  }
-
   <J extends ReadJournal> J readJournal(Class<J> kind) {
-    return PersistenceQuery.get(system(0))
-        .getReadJournalFor(kind, store.readJournal().orElseThrow());
+    return PersistenceQuery.get(system(0)).getReadJournalFor(kind, store.readJournal());
   }
 
   int size() {

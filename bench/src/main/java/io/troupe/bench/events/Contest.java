@@ -3,26 +3,22 @@ package io.troupe.bench.events;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.Release;
 import io.troupe.bench.driver.ResourceUse;
 import io.troupe.bench.driver.RunFailed;
-import io.troupe.bench.events.Phase.Entry;
-import io.troupe.bench.events.Phase.Stage;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Starts and warms up contestants, and has them take turns in one phase after the other. */
+/**
+ * Starts and warms up contestants, and has them take turns. After a failure, their JVMs end with
+ * this one.
+ */
 final class Contest {
   private static final double BURST_SECONDS = 1.5;
   private static final double MAX_WARM_UP_REST_SECONDS = 8;
@@ -33,9 +29,6 @@ final class Contest {
   /** The machine is idle below this share of its cores: waiting contestants send heartbeats. */
   private static final double IDLE_SHARE = 0.25;
 
-  /** The code is warm when a burst of each load causes less compiling than this, in the mean. */
-  private static final double WARM_PERCENT = 10;
-
   /**
    * Lets the compiler use the rests of the warm-up: it works on two cores, and does not drop a
    * method from its queue because nobody has called it for 50 ms.
@@ -43,101 +36,53 @@ final class Contest {
   private static final List<String> WARM_UP_FLAGS =
       List.of("-XX:CICompilerCount=3", "-XX:TieredCompileTaskTimeout=600000");
 
-  /** The length of a turn and of the longest warm-up, and the number of rounds. */
-  record Times(double seconds, double warmupSeconds, int rounds) {}
+  /** A contestant under a load. */
+  record Entry(Contestant contestant, Load load) {
+    @Override
+    public String toString() {
+      return contestant.title() + ", " + load;
+    }
+  }
 
-  private final Map<Phase, List<Contestant>> phases;
   private final int entities;
-  private final Times times;
+  private final int rounds;
   private final ForkedJvm.Options forks;
-  private final ContestReport report;
+  private final ContestReport report = new ContestReport();
   private final Map<Contestant, ForkedJvm> running = new LinkedHashMap<>();
   private final long startNanos = System.nanoTime();
-  private final int allTurns;
-  private int turnsDone;
+  private int roundsDone;
 
-  /**
-   * @param phases and who takes part in each
-   */
-  Contest(Map<Phase, List<Contestant>> phases, int entities, Times times, ForkedJvm.Options forks) {
-    this.phases = phases;
+  Contest(int entities, int rounds, ForkedJvm.Options forks) {
     this.entities = entities;
-    this.times = times;
+    this.rounds = rounds;
     this.forks = forks;
-    this.report = new ContestReport(phases);
-    this.allTurns =
-        phases.keySet().stream()
-            .mapToInt(phase -> entries(phase).size() * phase.turns(times.rounds()))
-            .sum();
   }
 
-  /** Returns the tables of the report. After a failure, the JVMs end with this one. */
-  String run() throws RunFailed, IOException {
-    for (Stage stage : Stage.values()) {
-      run(stage, phases.keySet().stream().filter(phase -> phase.stage() == stage).toList());
-    }
-    return report.toString();
-  }
-
-  private void run(Stage stage, List<Phase> ofStage) throws RunFailed, IOException {
-    if (stage != Stage.COLD) {
-      List<Entry> entries = ofStage.stream().flatMap(phase -> entries(phase).stream()).toList();
-      for (Contestant contestant : entries.stream().map(Entry::contestant).distinct().toList()) {
-        start(contestant, stage);
-        warmUp(
-            contestant,
-            entries.stream()
-                .filter(entry -> entry.contestant().equals(contestant))
-                .flatMap(entry -> entry.load().warmUp().stream())
-                .distinct()
-                .toList());
-      }
-    }
-    for (Phase phase : ofStage) {
-      List<Entry> order = new ArrayList<>(entries(phase));
-      for (int round = 0; round < phase.turns(times.rounds()); round++) {
-        for (Entry entry : order) {
-          turn(phase, entry);
-        }
-        Collections.reverse(order); // so that a slow drift of the machine favours none
-      }
-    }
-    readBackAndStop();
-  }
-
-  private List<Entry> entries(Phase phase) {
-    return phase.entries(Objects.requireNonNull(phases.get(phase)));
-  }
-
-  private void start(Contestant contestant, Stage stage) throws RunFailed, IOException {
-    String name = "%s-%s-%d-%d".formatted(contestant.option(), stage, entities, turnsDone);
+  /** Starts a contestant, and warms it up with these loads for about so many seconds at most. */
+  void start(Contestant contestant, List<Load> loads, double seconds)
+      throws RunFailed, IOException {
+    String name = contestant.option();
     ForkedJvm jvm =
         new ForkedJvm(
             forks,
-            name.toLowerCase(Locale.ROOT),
-            stage == Stage.COLD ? List.of() : WARM_UP_FLAGS,
-            contestant.isRelease() ? Release.classPath(contestant.option()) : withoutMetrics(),
+            name,
+            WARM_UP_FLAGS,
+            Release.classPath(name),
             ContestantMain.class,
-            List.of(contestant.option(), stage.name(), String.valueOf(entities)));
+            List.of(name, String.valueOf(entities)));
     running.put(contestant, jvm);
-    say("starting " + contestant.option() + ", pid " + jvm.pid());
+    say("starting " + name + ", pid " + jvm.pid());
     jvm.ask(ContestantMain.READY);
-  }
-
-  /** Returns this JVM's class path without the module that records metrics: a release has none. */
-  private static String withoutMetrics() {
-    return Stream.of(ForkedJvm.CLASS_PATH.split(File.pathSeparator, -1))
-        .filter(entry -> !entry.contains("troupe-management"))
-        .filter(entry -> !Files.isDirectory(Path.of(entry, "io/troupe/management")))
-        .collect(Collectors.joining(File.pathSeparator));
+    warmUp(contestant, loads, seconds);
   }
 
   /**
    * Under unbroken load the compiler gets too little of two cores, so bursts alternate with rests.
    */
-  private void warmUp(Contestant contestant, List<Load> loads) throws RunFailed, IOException {
-    long endNanos = System.nanoTime() + (long) (times.warmupSeconds() * 1e9);
-    boolean isWarm = loads.isEmpty() || times.warmupSeconds() == 0;
+  private void warmUp(Contestant contestant, List<Load> loads, double seconds)
+      throws RunFailed, IOException {
+    long endNanos = System.nanoTime() + (long) (seconds * 1e9);
+    boolean isWarm = seconds == 0;
     while (!isWarm) {
       double percent = 0;
       for (Load load : loads) {
@@ -147,32 +92,35 @@ final class Contest {
         percent += burst.get(Figure.COMPILING_PERCENT) / loads.size();
       }
       say("warming up %s: %.0f %% compiling".formatted(contestant.option(), percent));
-      isWarm = percent < WARM_PERCENT || System.nanoTime() - endNanos > 0;
+      isWarm = percent < ContestReport.WARM_PERCENT || System.nanoTime() - endNanos > 0;
     }
   }
 
-  private void turn(Phase phase, Entry entry) throws RunFailed, IOException {
-    boolean isCold = phase.stage() == Stage.COLD;
-    awaitIdleMachine();
-    if (isCold) {
-      start(entry.contestant(), Stage.COLD);
+  /** Gives each entry a turn of so many seconds in each round, and returns the turns. */
+  Map<Entry, List<MeasuredRun>> compare(List<Entry> entries, double seconds)
+      throws RunFailed, IOException {
+    Map<Entry, List<MeasuredRun>> turns = new LinkedHashMap<>();
+    entries.forEach(entry -> turns.put(entry, new ArrayList<>()));
+    for (int round = 0; round < rounds; round++) {
+      List<Entry> order = new ArrayList<>(entries);
+      if (roundsDone++ % 2 == 1) {
+        Collections.reverse(order); // so that a slow drift of the machine favours none
+      }
+      for (Entry entry : order) {
+        awaitIdleMachine();
+        MeasuredRun run =
+            measure(jvmOf(entry.contestant()), entry.load(), seconds, MAX_REST_SECONDS);
+        say(entry + ": " + ContestReport.summary(run));
+        Objects.requireNonNull(turns.get(entry)).add(run);
+      }
     }
-    ForkedJvm jvm = jvmOf(entry.contestant());
-    System.err.printf("%s%s, %s (pid %d) ... ", progress(), phase, entry, jvm.pid());
-    MeasuredRun run =
-        measure(
-            jvm, entry.load(), phase.secondsOfTurn(times.seconds()), isCold ? 0 : MAX_REST_SECONDS);
-    System.err.println(ContestReport.summary(run));
-    report.add(phase, entry, run);
-    turnsDone++;
-    if (isCold) {
-      readBackAndStop();
-    }
+    report.add(turns);
+    return turns;
   }
 
   private static MeasuredRun measure(ForkedJvm jvm, Load load, double seconds, double restSeconds)
       throws RunFailed, IOException {
-    return jvm.ask(load.name() + " " + seconds + " " + restSeconds);
+    return jvm.ask(load.kind() + " " + load.perSecond() + " " + seconds + " " + restSeconds);
   }
 
   /** The compilers and compactions of one contestant must not take the next one's cores. */
@@ -188,22 +136,19 @@ final class Contest {
     return Objects.requireNonNull(running.get(contestant));
   }
 
-  private void readBackAndStop() throws RunFailed, IOException {
+  /** Reads all events back, stops the contestants, and returns the report. */
+  String finish() throws RunFailed, IOException {
     for (Contestant contestant : running.keySet()) {
       say("reading back from " + contestant.option());
       report.addReadBack(contestant, jvmOf(contestant).ask(ContestantMain.READ_BACK));
       jvmOf(contestant).close();
     }
-    running.clear();
+    return report.toString();
   }
 
   private void say(String what) {
-    System.err.println(progress() + what);
-  }
 
-  private String progress() {
     Duration elapsed = Duration.ofNanos(System.nanoTime() - startNanos);
-    return "[%d:%02d, %d of %d turns] "
-        .formatted(elapsed.toMinutes(), elapsed.toSecondsPart(), turnsDone, allTurns);
+    System.err.printf("[%d:%02d] %s%n", elapsed.toMinutes(), elapsed.toSecondsPart(), what);
   }
 }

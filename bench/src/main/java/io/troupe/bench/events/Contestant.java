@@ -1,10 +1,11 @@
 package io.troupe.bench.events;
 
+import io.troupe.bench.driver.Release;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * One of those who take turns in {@link EventsBenchmark}.
+ * One of those who take turns in a {@link Contest}.
  *
  * @param option its name in {@code --stores}
  * @param title its name in the report
@@ -19,19 +20,7 @@ record Contestant(String option, String title, Deployment deployment) {
   static final Contestant PG1 =
       new Contestant("postgresql", "PG1", new Deployment(Store.POSTGRESQL, 1, 0));
 
-  /** The release that Troupe is compared with unless another is named. */
-  static final Contestant RELEASE = release("58752d80");
-
-  private static final List<Contestant> NAMED =
-      List.of(
-          TROUPE,
-          MANY_SHARDS,
-          PG3,
-          PG1,
-          new Contestant(
-              "nothing-3", "three nodes without a store", new Deployment(Store.NOTHING, 3, 0)),
-          new Contestant(
-              "nothing", "one node without a store", new Deployment(Store.NOTHING, 1, 0)));
+  private static final List<Contestant> NAMED = List.of(TROUPE, MANY_SHARDS, PG3, PG1);
 
   /** Returns the names that {@code --stores} takes beside commits. */
   static List<String> names() {
@@ -40,21 +29,8 @@ record Contestant(String option, String title, Deployment deployment) {
 
   /** Returns the contestant of a name or of a commit's hash. */
   static Optional<Contestant> of(String option) {
-    return isCommit(option)
-        ? Optional.of(release(option))
+    return Release.isCommit(option)
+        ? Optional.of(new Contestant(option, option, TROUPE.deployment))
         : NAMED.stream().filter(named -> named.option.equals(option)).findAny();
-  }
-
-  private static boolean isCommit(String option) {
-    return option.matches("[0-9a-f]{7,40}");
-  }
-
-  private static Contestant release(String commit) {
-    return new Contestant(commit, "`" + commit + "`", TROUPE.deployment);
-  }
-
-  /** Returns whether this is Troupe as it was at an earlier commit. */
-  boolean isRelease() {
-    return isCommit(option);
   }
 }

@@ -4,9 +4,12 @@ import io.troupe.bench.driver.Benchmark;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.Plot;
+import io.troupe.bench.driver.Release;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.driver.Sample;
 import io.troupe.bench.driver.Table;
+import io.troupe.bench.engines.EnginesBenchmark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -39,7 +43,10 @@ public final class FillBenchmark extends Benchmark {
   private static final int BAR_WIDTH = 30;
 
   @Option(names = "--gigabytes", description = "Size of all events.")
-  private int gigabytes = 2;
+  private double gigabytes = 2;
+
+  @Option(names = "--engine", description = "Of the shards' state: leveldb or rocksdb.")
+  private String engine = "leveldb";
 
   @Option(names = "--ids", description = "Sleeping entities, each with an event of 1,500 bytes.")
   private int ids = 0;
@@ -51,36 +58,33 @@ public final class FillBenchmark extends Benchmark {
   private List<FillMain.Task> tasks = List.of(FillMain.Task.values());
 
   @Option(names = "--plot", description = "The SVG file for the picture of the fill.")
-  private Path plot = Path.of(System.getProperty("bench.checkout", "."), "bench/target/fill.svg");
+  private Path plot = Release.CHECKOUT.resolve("bench/target/fill.svg");
 
   @Override
   protected boolean run() throws IOException {
-    requireAtLeast(1, "--gigabytes", List.of(gigabytes));
+    require(gigabytes > 0, "--gigabytes", gigabytes, "must be above 0");
+    requireAmong(EnginesBenchmark.ENGINES, "--engine", List.of(engine));
     requireAtLeast(FillMain.COPIED_SHARDS, "--shards", List.of(shards));
     require(
         ids >= 0 && ids <= gigabytes * 600_000L,
         "--ids",
         ids,
         "must be from 0 to 600,000 for each gigabyte");
-    require(
-        Files.isWritable(plot.toAbsolutePath().resolveSibling("")),
-        "--plot",
-        plot,
-        "is not in a directory that can be written to");
+    requireWritable("--plot", plot);
     try (ForkedJvm node =
         new ForkedJvm(
             new ForkedJvm.Options(FLAGS, scratch(), Optional.empty()),
             "fill",
-            List.of(),
+            List.of("-Dtroupe.sharding.state.engine=" + engine),
             ForkedJvm.CLASS_PATH,
             FillMain.class,
             List.of(
-                String.valueOf(gigabytes * 1_000_000_000L),
+                String.valueOf(Math.round(gigabytes * 1e9)),
                 String.valueOf(ids),
                 String.valueOf(shards)))) {
       List<MeasuredRun> samples = fill(node);
       System.out.println(byGigabyte(samples));
-      Files.writeString(plot, FillPlot.of(samples, gigabytes));
+      Files.writeString(plot, picture(samples));
       for (FillMain.Task task : EnumSet.copyOf(tasks)) {
         System.out.println("- " + node.ask(task.name()).settings());
       }
@@ -124,6 +128,7 @@ public final class FillBenchmark extends Benchmark {
             .column("longest silence, ms", "%,.0f")
             .column("slowest write, ms", "%,.0f")
             .column("slowest read, ms", "%,.0f")
+            .column("% compiling", "%.0f")
             .column("% CPU of others", "%.0f");
     Map<Long, List<MeasuredRun>> rows =
         samples.stream()
@@ -145,9 +150,28 @@ public final class FillBenchmark extends Benchmark {
               max(runs, Figure.SILENCE_MILLIS),
               max(runs, Figure.MAX_MILLIS),
               max(runs, Figure.READ_MILLIS),
+              Sample.of(runs, Figure.COMPILING_PERCENT).median(),
               Sample.of(runs, Figure.OTHERS_PERCENT).median());
         });
     return table;
+  }
+
+  private String picture(List<MeasuredRun> samples) {
+    Plot picture = new Plot(Plot.Axis.upTo(gigabytes));
+    panel(picture, "events a second", samples, Figure.RATE);
+    panel(picture, "slowest write, ms", samples, Figure.MAX_MILLIS);
+    panel(picture, "slowest read, ms", samples, Figure.READ_MILLIS);
+    panel(picture, "longest silence of the node, ms", samples, Figure.SILENCE_MILLIS);
+    return picture.finish("GB stored");
+  }
+
+  private void panel(Plot picture, String title, List<MeasuredRun> samples, Figure figure) {
+    SortedMap<Double, Double> points = new TreeMap<>();
+    samples.forEach(run -> points.merge(run.get(Figure.GIGABYTES), run.get(figure), Math::max));
+    picture.panel(
+        title,
+        Plot.Axis.upTo(Math.max(1, max(samples, figure))),
+        List.of(new Plot.Line(engine, points)));
   }
 
   private static double events(MeasuredRun run) {

@@ -1,11 +1,11 @@
 package io.troupe.bench.events;
 
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.ClosedLoop.Done;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.RunFailed;
 import io.troupe.persistence.Directories;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
@@ -21,7 +21,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
 
 /**
@@ -174,24 +173,23 @@ final class FillMain implements ForkedJvm.Program {
     return sentence;
   }
 
-  private String copy() {
+  private String copy() throws IOException {
     load.start();
-    ActorSystem<?> second = nodes.join();
-    try {
+    try (ForkedJvm second = JoiningMain.fork(nodes, directory)) {
       long began = System.nanoTime();
+      double gigabytes = 0;
       while (copiedShards() < COPIED_SHARDS) {
         require(secondsSince(began) < MAX_COPY_TIME.toSeconds(), "the shards were not copied");
         Waiting.pause(Duration.ofSeconds(1).toNanos());
+        gigabytes = second.ask("size").get(Figure.GIGABYTES);
       }
-      return "A second node had its first %d shards after %.0f s, and %.1f GB of state. %s"
-          .formatted(
-              COPIED_SHARDS,
-              secondsSince(began),
-              gigabytesIn(ReplicaHost.get(second).directory("shards").toFile()),
-              writers());
-    } finally {
+      String sentence =
+          "A node in another JVM had its first %d shards after %.0f s, and %.1f GB of state. %s"
+              .formatted(COPIED_SHARDS, secondsSince(began), gigabytes, writers());
       load.stop();
-      second.terminate();
+      return sentence;
+    } catch (RunFailed failed) {
+      throw new IOException(failed);
     }
   }
 
@@ -223,7 +221,7 @@ final class FillMain implements ForkedJvm.Program {
   }
 
   /** A file that is deleted meanwhile counts as empty. */
-  private static double gigabytesIn(File file) {
+  static double gigabytesIn(File file) {
     File[] children = file.listFiles();
     return children == null
         ? file.length() / 1e9

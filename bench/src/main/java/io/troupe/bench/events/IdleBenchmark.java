@@ -4,23 +4,19 @@ import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.ForkingBenchmark;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.Release;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.driver.Sample;
 import io.troupe.bench.driver.Table;
-import java.io.File;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures what a node costs that has no requests. */
-@Command(
-    name = "idle",
-    description = "CPU of a node without requests while another is away, beside an earlier commit.")
+@Command(name = "idle", description = "CPU of a node without requests while another is away.")
 public final class IdleBenchmark extends ForkingBenchmark {
   @Option(names = "--nodes", description = "All are founders, and share one JVM.")
   private int nodes = 9;
@@ -29,7 +25,7 @@ public final class IdleBenchmark extends ForkingBenchmark {
   private int shards = 509;
 
   @Option(names = "--stores", split = ",", description = "troupe, or the hash of a commit.")
-  private List<String> stores = List.of("troupe", "2c5f7b03");
+  private List<String> stores = List.of(Release.PRESENT);
 
   public IdleBenchmark() {
     super(/* seconds= */ 20, /* warmupSeconds= */ 60, /* rounds= */ 3);
@@ -45,15 +41,11 @@ public final class IdleBenchmark extends ForkingBenchmark {
         "is no prime");
     for (String store : stores) {
       require(
-          isPresentBuild(store) || Contestant.of(store).filter(Contestant::isRelease).isPresent(),
+          store.equals(Release.PRESENT) || Release.isCommit(store),
           "--stores",
           store,
           "is neither troupe nor the hash of a commit");
     }
-  }
-
-  private static boolean isPresentBuild(String store) {
-    return store.equals(Contestant.TROUPE.option());
   }
 
   @Override
@@ -89,7 +81,7 @@ public final class IdleBenchmark extends ForkingBenchmark {
   }
 
   private MeasuredRun measure(String store, ForkedJvm.Options forks) throws RunFailed, IOException {
-    String classPath = isPresentBuild(store) ? withoutManagement() : Release.classPath(store);
+    String classPath = Release.classPath(store);
     List<String> size = List.of(String.valueOf(nodes), String.valueOf(shards));
     try (ForkedJvm jvm = new ForkedJvm(forks, store, List.of(), classPath, IdleMain.class, size)) {
       jvm.ask(IdleMain.Step.STOP_A_NODE + " " + warmupSeconds);
@@ -97,12 +89,5 @@ public final class IdleBenchmark extends ForkingBenchmark {
       System.err.println(store + ": " + run + "; " + run.settings());
       return run;
     }
-  }
-
-  /** An earlier commit is built without that module, whose meters run wherever it is present. */
-  private static String withoutManagement() {
-    return Stream.of(ForkedJvm.CLASS_PATH.split(File.pathSeparator, -1))
-        .filter(entry -> !entry.matches(".*(troupe-|integrations.)management.*"))
-        .collect(Collectors.joining(File.pathSeparator));
   }
 }

@@ -2,12 +2,11 @@ package io.troupe.bench.events;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ReplicatedSharding;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 
 /** The place where entities keep their events, and its settings. */
-public enum Store {
+enum Store {
   TROUPE(
       "troupe.sharding.query",
       """
@@ -28,18 +27,6 @@ public enum Store {
         profile = "slick.jdbc.PostgresProfile$"
         db { driver = org.postgresql.Driver, queueSize = 100000 }
       }
-      """),
-
-  /** Forgets all events, and has no snapshots: the price of the entities alone. */
-  NOTHING(
-      "",
-      """
-      pekko.persistence.journal.plugin = forgetful
-      forgetful {
-        class = io.troupe.bench.entity.ForgetfulJournal
-        plugin-dispatcher = pekko.actor.default-dispatcher
-        write-response-global-order = off
-      }
       """);
 
   static final String UNDER_LEASE = "troupe.sharding.entities.under-lease";
@@ -56,9 +43,9 @@ public enum Store {
     return this == TROUPE ? ReplicatedSharding.get(system) : ClusterSharding.get(system);
   }
 
-  /** Returns the id of the read journal, if anything is stored. */
-  Optional<String> readJournal() {
-    return Optional.of(readJournal).filter(id -> !id.isEmpty());
+  /** Returns the id of the read journal. */
+  String readJournal() {
+    return readJournal;
   }
 
   /** Returns its settings as HOCON. */

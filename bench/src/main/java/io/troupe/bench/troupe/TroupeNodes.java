@@ -19,17 +19,8 @@ final class TroupeNodes {
     return new Nodes(ClusterSpec.NODES, node -> start(spec, node, settings));
   }
 
-  /** Starts one of the nodes in this JVM. */
-  static ActorSystem<Void> start(ClusterSpec spec, int node, String settings) {
-    return start(spec, "node-" + node, spec.ports().get(node), settings);
-  }
-
-  /** Starts a node that has no replicas. */
-  static ActorSystem<Void> startClient(ClusterSpec spec, String settings) {
-    return start(spec, "client", 0, settings);
-  }
-
-  private static ActorSystem<Void> start(ClusterSpec spec, String id, int port, String settings) {
+  private static ActorSystem<Void> start(ClusterSpec spec, int node, String settings) {
+    String id = "node-" + node;
     String own =
         """
         pekko {
@@ -45,7 +36,7 @@ final class TroupeNodes {
         troupe { node-id = %s, data-dir = "%s", gateway.contact-points = %s }
         """
             .formatted(id, spec.directory().resolve(id), spec.addresses(SYSTEM));
-    return Nodes.start(SYSTEM, port, own + settings);
+    return Nodes.start(SYSTEM, spec.ports().get(node), own + settings);
   }
 
   /** Returns the values of these keys, for the report. */

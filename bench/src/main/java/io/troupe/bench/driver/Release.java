@@ -1,26 +1,46 @@
-package io.troupe.bench.events;
+package io.troupe.bench.driver;
 
-import io.troupe.bench.driver.ForkedJvm;
-import io.troupe.bench.driver.RunFailed;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An earlier commit as a contestant. It is built from the git history when it is first needed. */
-final class Release {
-  static final Path CHECKOUT = Path.of(System.getProperty("bench.checkout", "."));
+public final class Release {
+  /** The name of the present build, beside the hashes of commits. */
+  public static final String PRESENT = "troupe";
+
+  public static final Path CHECKOUT = Path.of(System.getProperty("bench.checkout", "."));
   private static final Path BUILDS =
       Path.of(System.getProperty("bench.releases", CHECKOUT + "/bench/target/releases"));
   private static final String LIBRARIES = "target/bench.classpath";
 
   private Release() {}
 
-  /** Returns a class path on which today's benchmarks run against the release. */
-  static String classPath(String commit) throws RunFailed, IOException {
+  public static boolean isCommit(String name) {
+    return name.matches("[0-9a-f]{7,40}");
+  }
+
+  /**
+   * Returns a class path on which the benchmarks run against a commit, or else against the present
+   * build. Neither has the module that records metrics.
+   */
+  public static String classPath(String name) throws RunFailed, IOException {
+    if (isCommit(name)) {
+      return classPathOfCommit(name);
+    }
+    return split(ForkedJvm.CLASS_PATH)
+        .filter(entry -> !entry.toString().contains("troupe-management"))
+        .filter(entry -> !Files.isDirectory(entry.resolve("io/troupe/management")))
+        .map(Path::toString)
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static String classPathOfCommit(String commit) throws RunFailed, IOException {
     Path tree = BUILDS.toAbsolutePath().resolve(commit);
     Path libraries = tree.resolve("sharding").resolve(LIBRARIES);
     if (!Files.exists(libraries)) {
@@ -54,8 +74,7 @@ final class Release {
     return names.contains(entry.getFileName());
   }
 
-  /** Returns a directory with the sources of the release. */
-  static Path sources(String commit) throws RunFailed, IOException {
+  private static void build(String commit) throws RunFailed, IOException {
     Path tree = BUILDS.toAbsolutePath().resolve(commit);
     Path log = tree.resolveSibling(commit + ".log");
     String tar = tree.resolveSibling(commit + ".tar").toString();
@@ -63,12 +82,7 @@ final class Release {
     // The files get the time of the commit, so a build of them stays up to date.
     run(CHECKOUT, log, "git", "archive", "--output", tar, commit);
     run(tree, log, "tar", "xf", tar);
-    return tree;
-  }
 
-  private static void build(String commit) throws RunFailed, IOException {
-    Path tree = sources(commit);
-    Path log = tree.resolveSibling(commit + ".log");
     System.err.println("building commit " + commit + " once, in " + tree + " ...");
     // The modules find each other's test classes and shaded libraries only as jars.
     run(

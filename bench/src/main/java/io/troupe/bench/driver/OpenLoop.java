@@ -1,0 +1,80 @@
+package io.troupe.bench.driver;
+
+import io.troupe.bench.driver.ClosedLoop.Done;
+import io.troupe.testkit.multijvm.Waiting;
+import java.time.Duration;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.HdrHistogram.ConcurrentHistogram;
+import org.HdrHistogram.Histogram;
+
+/**
+ * Offers requests at a fixed mean rate, at random times, whether or not earlier ones are answered.
+ *
+ * <p>A latency counts from the time at which the request was due. So a pause of the system, or of
+ * the sending thread, counts for every request that it has delayed.
+ */
+public final class OpenLoop {
+  /** The latency that counts for a request that has failed, or was not sent. */
+  public static final Duration FAILED = Duration.ofSeconds(20);
+
+  /** A larger backlog ends the load, as it would fill the heap. */
+  static final int MAX_UNDER_WAY = 20_000;
+
+  private final LongSupplier clock;
+  private final LongConsumer pause;
+  private final Histogram latencies = new ConcurrentHistogram(FAILED.toNanos(), 3);
+  private final AtomicInteger underWay = new AtomicInteger();
+  private final LongAdder succeeded = new LongAdder();
+
+  /** Takes a clock and a way to wait, both in nanoseconds. */
+  OpenLoop(LongSupplier clock, LongConsumer pause) {
+    this.clock = clock;
+    this.pause = pause;
+  }
+
+  /** Offers requests from this thread, and returns when all have ended. Each needs a timeout. */
+  public static Done run(int perSecond, double seconds, Supplier<CompletionStage<?>> request) {
+    return new OpenLoop(System::nanoTime, Waiting::pause).offer(perSecond, seconds, request);
+  }
+
+  Done offer(int perSecond, double seconds, Supplier<CompletionStage<?>> request) {
+    SplittableRandom random = new SplittableRandom(perSecond); // the same times for all systems
+    long all = Math.max(1, Math.round(perSecond * seconds));
+    long startNanos = clock.getAsLong();
+    long dueNanos = startNanos;
+    for (long sent = 0; sent < all && underWay.get() < MAX_UNDER_WAY; sent++) {
+      dueNanos += Math.round(random.nextExponential() * 1e9 / perSecond);
+      pause.accept(Math.max(0, dueNanos - clock.getAsLong()));
+      send(request, dueNanos);
+    }
+    while (underWay.get() > 0) {
+      pause.accept(Duration.ofMillis(1).toNanos());
+    }
+    long failures = all - succeeded.sum();
+    if (failures > 0) {
+      latencies.recordValueWithCount(FAILED.toNanos(), failures);
+    }
+    return new Done(succeeded.sum(), failures, latencies.copy(), clock.getAsLong() - startNanos);
+  }
+
+  private void send(Supplier<CompletionStage<?>> request, long dueNanos) {
+    underWay.incrementAndGet();
+    request
+        .get()
+        .whenCompleteAsync(
+            (reply, failure) -> {
+              if (failure == null) {
+                latencies.recordValue(Math.min(clock.getAsLong() - dueNanos, FAILED.toNanos()));
+                succeeded.increment();
+              }
+              underWay.decrementAndGet();
+            },
+            Runnable::run);
+  }
+}
