@@ -46,6 +46,13 @@
       <groupId>com.j2html</groupId>
       <artifactId>j2html</artifactId>
     </dependency>
+
+    <!-- ArchitectureTest reads its classes, and runs none. -->
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

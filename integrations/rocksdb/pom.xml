@@ -17,7 +17,8 @@
 
   <properties>
     <rocksdb.version>10.10.1.1</rocksdb.version>
-    <javadoc.internalSources>**/internal/**</javadoc.internalSources>
+    <!-- It has no API. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>
 
   <dependencies>

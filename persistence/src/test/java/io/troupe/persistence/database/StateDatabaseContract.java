@@ -310,10 +310,10 @@ public abstract class StateDatabaseContract {
       for (int number = 0; number < entries; number++) {
         database.write(new Changes().put(key(number), new byte[valueBytes]));
       }
+      assertThat(bytesOnDisk()).isGreaterThan((long) entries * valueBytes / 2);
       for (int number = 1; number < entries - 1; number++) {
         database.write(new Changes().delete(key(number)));
       }
-      assertThat(bytesOnDisk()).isGreaterThan((long) entries * valueBytes / 2);
 
       database.compact(key(0), key(entries / 2));
       database.compact(key(entries / 2), key(entries));

@@ -71,6 +71,7 @@ final class NativeOptions implements AutoCloseable {
         .setAvoidFlushDuringShutdown(true)
         .setMaxBgErrorResumeCount(0) // the node opens the database again
         .setAllowFAllocate(false)
+        .setAvoidUnnecessaryBlockingIO(true) // a reader does not delete the tables that it held
         .setBytesPerSync(1 << 20) // the journal's fsyncs must not wait for a whole table
         .setEnableWriteThreadAdaptiveYield(false)
         .setMaxFileOpeningThreads(1)

@@ -126,8 +126,8 @@ public enum Metric {
   COMPACTION_DEBT(
       "compaction.debt.bytes",
       Kind.GAUGE,
-      "About how much LevelDB must write to catch up with the shards' writes. If it never returns"
-          + " to 0, writers are slowed down"),
+      "About how much the engine must write to catch up with the shards' writes. If it never"
+          + " returns to 0, writers are slowed down"),
   PROBLEMS("health.problems", Kind.GAUGE, "Problems that this node's health names"),
   READY("ready", Kind.GAUGE, "1 if this node is ready, else 0"),
   BACKUP_AGE(
