@@ -35,6 +35,14 @@ class DocumentationTest {
 
   private static final Pattern NAMED_PAGE = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
 
+  private static final Pattern LEVEL =
+      Pattern.compile(
+          "(?i)compatibility\\s+level|\\b(at|below|from|needs?|until)\\s+level\\s+[1-9]");
+
+  /** A short hash in running text, with a digit and a letter. */
+  private static final Pattern COMMIT =
+      Pattern.compile("\\b(?=[a-f]*\\d)(?=\\d*[a-f])[0-9a-f]{7,10}\\b");
+
   private static final Pattern QUESTION =
       Pattern.compile("/\\*\\*\\s+(\\* )?(What|How|Who|Whom|Whose|Why)\\b");
 
@@ -119,6 +127,33 @@ class DocumentationTest {
         .filteredOn(page -> page.startsWith(docs) && !docs.equals(page.getParent()))
         .isNotEmpty()
         .isSubsetOf(listed);
+  }
+
+  /** Returns the pages that describe only the present release. */
+  static Stream<Path> pagesForUsers() throws IOException {
+    List<Path> others =
+        Stream.of(
+                "docs/operate/upgrading.md",
+                "CHANGELOG.md",
+                "CONTRIBUTING.md",
+                "docs/internals",
+                "bench")
+            .map(ROOT::resolve)
+            .toList();
+    return pages().stream().filter(page -> others.stream().noneMatch(page::startsWith));
+  }
+
+  @ParameterizedTest
+  @MethodSource("pagesForUsers")
+  void a_page_for_users_names_no_compatibility_level_and_no_commit(Path page) {
+
+    assertThat(
+            Stream.concat(
+                    LEVEL.matcher(read(page)).results(),
+                    COMMIT.matcher(withoutCode(page)).results())
+                .map(MatchResult::group))
+        .as("%s: move these to docs/operate/upgrading.md", page)
+        .isEmpty();
   }
 
   /** Indentation and line breaks may differ. */
