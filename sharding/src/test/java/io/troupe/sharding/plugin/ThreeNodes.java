@@ -124,6 +124,8 @@ final class ThreeNodes implements AfterAllCallback {
             "-Xmx256m",
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
+            "-Dpekko.logger-startup-timeout=60s",
+            "-Dpekko.remote.artery.bind.bind-timeout=60s",
             "--add-opens=java.base/java.nio=ALL-UNNAMED")
         .withArguments(system, settings.toString(), upFile(node).toString());
   }
