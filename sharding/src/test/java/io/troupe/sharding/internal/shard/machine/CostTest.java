@@ -126,6 +126,19 @@ class CostTest {
     assertThat(page.getItems(0).getBytes().toStringUtf8().contains("y".repeat(LARGE))).isTrue();
   }
 
+  /** LevelDB reads a block of each level for a lookup, and a block may have a large object. */
+  @Test
+  void deleted_events_are_not_looked_up_one_by_one() {
+    write(WRITER.append("a", 1, 2_000, "red"));
+    write(deleteEvents("a", 1_999));
+    long before = shard.reads();
+
+    shard.freeSpace();
+
+    assertThat(shard.reads() - before).isLessThan(200);
+    assertThat(shard.events("a")).containsExactly(2_000L);
+  }
+
   @Test
   void writes_cost_as_before_after_a_clock_was_a_day_ahead() {
     Command.Builder ahead = WRITER.append("a", 1, 1, "red").toBuilder();

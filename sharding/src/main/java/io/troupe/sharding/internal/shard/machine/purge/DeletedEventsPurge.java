@@ -9,7 +9,6 @@ import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Removes deleted events from a replica's disk, in small steps between the commands, so that a
@@ -87,7 +86,7 @@ public final class DeletedEventsPurge {
       String id = events.persistenceIdOf(work.stream());
       long deletedTo = events.stream(id).getDeletedTo();
       long purgedTo = work.purgedTo();
-      while (purgedTo < deletedTo && removed.hasRoom()) {
+      if (purgedTo < deletedTo && removed.hasRoom()) {
         purgedTo = remove(id, work.stream(), purgedTo, deletedTo, removed);
       }
       if (purgedTo < deletedTo) {
@@ -114,29 +113,27 @@ public final class DeletedEventsPurge {
     return pending;
   }
 
-  /** Removes the event after a sequence number, and returns up to where the events are gone now. */
+  /**
+   * Removes the events after a sequence number while the step has room, and returns up to where the
+   * events are gone. Sequence numbers have gaps, which are large where a copied journal begins.
+   *
+   * <p>The events are read in one scan. A lookup of each would read a block of each level of
+   * LevelDB again, and a block with a large object is too large for LevelDB's cache.
+   */
   private long remove(String persistenceId, long stream, long after, long to, PurgeStep removed) {
-    byte[] key = keys.event(stream, after + 1);
-    Optional<EventRecord> found = overlay.get(key, EventRecord.parser());
-    if (found.isEmpty()) {
-      removed.addNone();
-      return Math.min(to, firstAfter(stream, after) - 1);
-    }
-    removed.add(EntityTypes.of(persistenceId), key, found.get());
-    return after + 1;
-  }
-
-  /** Sequence numbers have gaps, which are large where a copied journal begins. */
-  private long firstAfter(long stream, long after) {
-    long[] first = {Long.MAX_VALUE};
+    String entityType = EntityTypes.of(persistenceId);
+    byte[] prefix = keys.events(stream);
+    long[] last = {after};
     database.scan(
         keys.event(stream, after + 1),
         (key, value) -> {
-          if (ShardKeys.hasPrefix(key, keys.events(stream))) {
-            first[0] = ShardKeys.lastLong(key);
+          if (!ShardKeys.hasPrefix(key, prefix) || ShardKeys.lastLong(key) > to) {
+            return false;
           }
-          return false;
+          removed.add(entityType, key, Overlay.parse(value, EventRecord.parser()));
+          last[0] = ShardKeys.lastLong(key);
+          return last[0] < to && removed.hasRoom();
         });
-    return first[0];
+    return removed.hasRoom() ? to : last[0];
   }
 }

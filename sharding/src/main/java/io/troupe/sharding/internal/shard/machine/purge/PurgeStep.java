@@ -32,11 +32,6 @@ final class PurgeStep {
     return events < MAX_EVENTS && bytes < MAX_BYTES;
   }
 
-  /** Counts a look at the database that has found no event. */
-  void addNone() {
-    events++;
-  }
-
   /** Removes the event under a key. */
   void add(String entityType, byte[] key, EventRecord record) {
     List<byte[]> indexes = new ArrayList<>();
