@@ -8,11 +8,11 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import java.nio.ByteBuffer;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import troupe.shaded.protobuf.ByteString;
 
@@ -34,12 +34,21 @@ final class LargeWrites {
   private final Semaphore waitingBytes;
   private final ConcurrencyLimit limit;
 
+  /** The random id of this node's run, and a number, make the id of an upload. */
+  private final long run;
+
+  private final AtomicLong uploads = new AtomicLong();
+
   /**
    * @param send has a command of ordinary size carried out
    * @param waitingBytes bounds the large writes of all shards of this node
    */
   LargeWrites(
-      Function<Command, CompletionStage<Reply>> send, Semaphore waitingBytes, Executor executor) {
+      long run,
+      Function<Command, CompletionStage<Reply>> send,
+      Semaphore waitingBytes,
+      Executor executor) {
+    this.run = run;
     this.send = send;
     this.waitingBytes = waitingBytes;
     this.limit = new ConcurrencyLimit(MAX_UNDER_WAY, executor);
@@ -64,12 +73,9 @@ final class LargeWrites {
   }
 
   private CompletionStage<Reply> upload(ByteString encoded, int attempt) {
-    UUID random = UUID.randomUUID();
+
     byte[] id =
-        ByteBuffer.allocate(2 * Long.BYTES)
-            .putLong(random.getMostSignificantBits())
-            .putLong(random.getLeastSignificantBits())
-            .array();
+        ByteBuffer.allocate(2 * Long.BYTES).putLong(run).putLong(uploads.incrementAndGet()).array();
     return sendFrom(0, encoded, ByteString.copyFrom(id))
         .thenCompose(
             reply -> {

@@ -56,7 +56,8 @@ final class ShardWrites {
     this.retries = retries;
     this.shared = shared;
     this.requests = new RequestNumbers(shared.run());
-    this.largeWrites = new LargeWrites(this::sendPiece, shared.uploadBytes(), shared.executor());
+    this.largeWrites =
+        new LargeWrites(shared.run(), this::sendPiece, shared.uploadBytes(), shared.executor());
     this.heldWrites = new HeldWrites(group, shared::schedule);
   }
 
