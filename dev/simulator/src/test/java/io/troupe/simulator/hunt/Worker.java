@@ -7,6 +7,7 @@ import io.troupe.simulator.group.SimulationResult;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -38,7 +39,17 @@ final class Worker {
     Runtime.getRuntime().halt(0);
   }
 
+  /**
+   * Two JVMs that have done the same would draw the same identity hashes, and hide their effects.
+   */
+  private static void skipIdentityHashes() {
+    Stream.generate(Object::new)
+        .limit(new SplittableRandom().nextInt(1_000))
+        .forEach(System::identityHashCode);
+  }
+
   private static void answer(Supplier<SimulationResult> run) {
+    skipIdentityHashes();
     try {
       System.out.println("\n" + PASSED + Outcome.Passed.of(run.get()).toLine());
     } catch (Throwable failure) {
