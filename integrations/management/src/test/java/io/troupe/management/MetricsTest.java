@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The metrics and the dashboard's routes of one node. Each test has an entity type of its own. */
+@Tag("nodes")
 class MetricsTest {
   private static ManagedNode node;
 
