@@ -81,7 +81,11 @@ class FailingWritesTest {
   }
 
   private static void assertUnavailable(StateDatabase database) {
-    assertThatThrownBy(() -> Steps.write(database, 100_000))
+    assertThatThrownBy(
+            () -> {
+              Steps.write(database, 100_000);
+              database.isDurable(database.mark());
+            })
         .isInstanceOf(JournalException.Unavailable.class);
   }
 
