@@ -8,14 +8,17 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.japi.function.Function;
 
 public final class Node {
   public static void main(String[] args) {
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "seats");
     BoxOffice.startSeats(system);
+    Function<HttpRequest, CompletionStage<HttpResponse>> handler =
+        request -> answer(new BoxOffice(system), request);
     Http.get(system)
         .newServerAt("127.0.0.1", system.settings().config().getInt("seats.port"))
-        .bind(request -> answer(new BoxOffice(system), request));
+        .bind(handler);
   }
 
   static CompletionStage<HttpResponse> answer(BoxOffice office, HttpRequest request) {
