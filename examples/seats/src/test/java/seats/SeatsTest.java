@@ -20,10 +20,10 @@ class SeatsTest {
             .onStart(BoxOffice::startSeats)
             .start()) {
       BoxOffice office = new BoxOffice(cluster.system("node-1"));
-      HttpRequest hold = HttpRequest.PUT("/hold?key=k1&seat=A1&customer=anna&seconds=600");
-      HttpRequest shortHold = HttpRequest.PUT("/hold?key=k2&seat=A2&customer=anna&seconds=1");
-      HttpRequest lateHold = HttpRequest.PUT("/hold?key=k3&seat=A1&customer=ben&seconds=600");
-      HttpRequest buy = HttpRequest.PUT("/buy?key=k4&seat=A1&customer=anna");
+      HttpRequest hold = HttpRequest.PUT("/hold?key=k1&seat=B5&customer=anna&seconds=600");
+      HttpRequest shortHold = HttpRequest.PUT("/hold?key=k2&seat=B6&customer=anna&seconds=1");
+      HttpRequest lateHold = HttpRequest.PUT("/hold?key=k3&seat=B5&customer=ben&seconds=600");
+      HttpRequest buy = HttpRequest.PUT("/buy?key=k4&seat=B5&customer=anna");
       HttpRequest list = HttpRequest.GET("/seats?customer=anna");
       assertEquals("held for anna", send(office, hold));
       assertEquals("held for anna", send(office, shortHold));
@@ -33,7 +33,7 @@ class SeatsTest {
       assertEquals("held for anna", send(office, hold));
       assertEquals("the seat is taken", send(office, lateHold));
       assertEquals("sold to anna", send(office, buy));
-      Waiting.untilAsserted(() -> assertEquals("[A1 sold]", send(office, list)));
+      Waiting.untilAsserted(() -> assertEquals("[B5 sold]", send(office, list)));
     }
   }
 
