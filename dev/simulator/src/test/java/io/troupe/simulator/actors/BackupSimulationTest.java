@@ -26,4 +26,14 @@ class BackupSimulationTest {
 
     assertThat(coverage.of(BackupCase.CHAINS_OVERLAPPED.name())).isPositive();
   }
+
+  /**
+   * A paused node loses the lock, and completes its full backup after another node's increments.
+   */
+  @Test
+  @Tag("ci")
+  void a_restore_chooses_the_latest_moment_after_two_backups_ran_at_once() {
+    assertThat(BACKUP_CHAINS.run(335_415_575).coverage().of(BackupCase.FULL_BACKUP_CHECKED.name()))
+        .isPositive();
+  }
 }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Lets one backup of the cluster run at a time, through the ring group. The lock of a node that is
  * unreachable is taken over, and a node gives back a lock that it has from an earlier run. If two
  * backups run all the same, that is a waste and no danger: the target takes only one of them under
- * each number. Thread-safe.
+ * each number, and a restore compares their moments. Thread-safe.
  */
 final class BackupLock {
   private static final int MAX_ATTEMPTS = 10;

@@ -208,7 +208,8 @@ public final class Catalog {
       if (!ofStores.containsKey(id.store())) {
         Manifest manifest = manifest(id);
         if (isBefore(manifest, time)) {
-          ofStores.put(id.store(), lastOfOverlap(manifest, ids, time));
+          Manifest byNumbers = lastOfOverlap(manifest, ids, time);
+          ofStores.put(id.store(), lastByMoments(byNumbers, ids.headSet(id, true), time));
         }
       }
     }
@@ -238,6 +239,37 @@ public final class Catalog {
       }
     }
     return backup;
+  }
+
+  /**
+   * Returns a backup, unless any chain of its store has a later moment that is still before a time.
+   * A node that has lost the lock may complete its backup late, and then the numbers mislead.
+   */
+  private Manifest lastByMoments(Manifest backup, NavigableSet<BackupId> ids, Instant time)
+      throws IOException {
+    Manifest last = backup;
+    BackupId id = ids.last();
+    while (id != null && id.store() == backup.getStore()) {
+      Optional<Manifest> later = ifLater(id, last);
+      last = later.filter(it -> isBefore(it, time)).orElse(last);
+      id = ids.lower(later.isPresent() ? id : id.withNumber(0));
+    }
+    return last;
+  }
+
+  /**
+   * Returns a backup if it is readable, and later than another by the generations of the shards and
+   * by the clock. Each alone can go back: generations do so when nodes start from old disks.
+   */
+  Optional<Manifest> ifLater(BackupId id, Manifest other) throws IOException {
+    try {
+      return Optional.of(manifest(id))
+          .filter(it -> it.getMoment().getMillis() > other.getMoment().getMillis())
+          .filter(
+              it -> Manifests.generation(it.getMoment()) > Manifests.generation(other.getMoment()));
+    } catch (UnreadableBackupException e) {
+      return Optional.empty(); // damage in an old chain must not stop the restore of a new chain
+    }
   }
 
   /** Returns the increments of the chain before a backup's that were taken after that backup. */

@@ -94,7 +94,8 @@ public final class Retention {
   private boolean isAheadOf(BackupId last, int laterChain) throws IOException {
     try {
       Manifest end = catalog.manifest(new BackupId(last.store(), laterChain, 0));
-      while (Catalog.laterInChainBefore(end, ids).contains(last)) {
+      while (Catalog.laterInChainBefore(end, ids).contains(last)
+          || catalog.ifLater(last, end).isPresent()) {
         Manifest next = readWhole(BackupId.of(end).withNumber(end.getNumber() + 1));
         Catalog.requireParent(end, next);
         end = next;

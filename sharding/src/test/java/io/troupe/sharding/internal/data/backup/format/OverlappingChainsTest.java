@@ -10,6 +10,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.sharding.internal.data.restore.BackupChoice;
 import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.Moment;
+import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.ring.EndBackup;
 import io.troupe.sharding.internal.proto.ring.GoodBackup;
 import java.io.IOException;
@@ -122,6 +124,48 @@ class OverlappingChainsTest {
 
     backups.full(8);
     assertThat(Retention.apply(backups.target, STORE, Duration.ofHours(1), muchLater)).hasSize(2);
+  }
+
+  /** A node that was paused goes on with its full backup, after another has taken the lock over. */
+  @Test
+  void a_full_backup_that_ends_late_does_not_hide_the_later_increment_of_another_node()
+      throws IOException {
+    slow.abandon();
+    BackupWriter paused = BackupWriter.full(backups.target, STORE, backups.random);
+    Manifest later =
+        BackupWriter.increment(backups.target, ofHour5, backups.random).complete(cut(7, 7));
+    Manifest full = paused.complete(cut(6, 6));
+
+    assertThat(List.of(before(7), before(99))).containsExactly(full, later);
+    assertThat(Retention.apply(backups.target, STORE, Duration.ofHours(1), at(99).getMillis()))
+        .isEmpty();
+  }
+
+  @Test
+  void an_increment_that_ends_late_does_not_hide_the_later_full_backup_of_another_node()
+      throws IOException {
+    Manifest full = slow.complete(cut(7, 7));
+    BackupWriter.increment(backups.target, ofHour5, backups.random).complete(cut(6, 6));
+
+    assertThat(before(99)).isEqualTo(full);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void neither_a_slow_clock_nor_old_disks_hide_a_new_chain(boolean isClock) throws IOException {
+    slow.abandon();
+    BackupWriter.increment(backups.target, ofHour5, backups.random).complete(cut(7, 7));
+    Manifest full =
+        BackupWriter.full(backups.target, STORE, backups.random)
+            .complete(isClock ? cut(1, 8) : cut(8, 1));
+
+    assertThat(before(99)).isEqualTo(full);
+  }
+
+  private static Moment cut(int hours, long generation) {
+    return at(hours).toBuilder()
+        .setPosition(CutPosition.newBuilder().addGenerations(generation).build().toByteString())
+        .build();
   }
 
   /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
