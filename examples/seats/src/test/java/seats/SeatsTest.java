@@ -2,6 +2,7 @@ package seats;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ class SeatsTest {
             .settings("pekko.management.http.port = 0")
             .onStart(BoxOffice::startSeats)
             .start()) {
+      for (var system : cluster.systems()) {
+        Waiting.until("readiness", () -> ShardingAdmin.get(system).readiness().isYes());
+      }
       BoxOffice office = new BoxOffice(cluster.system("node-1"));
       HttpRequest hold = HttpRequest.PUT("/hold?key=k1&seat=B5&customer=anna&seconds=600");
       HttpRequest shortHold = HttpRequest.PUT("/hold?key=k2&seat=B6&customer=anna&seconds=1");
