@@ -88,7 +88,8 @@ final class Handle implements AutoCloseable {
 
   /**
    * RocksDB takes an altered length in the manifest for an unfinished write, and deletes the tables
-   * that are named behind it. Its manifest has the same frames as LevelDB's.
+   * that are named behind it. After other alterations its opening never ends. Its manifest has the
+   * same frames as LevelDB's.
    */
   private static void requireWholeManifest(Path files) throws IOException {
     Path manifest = Manifest.fileOf(files);

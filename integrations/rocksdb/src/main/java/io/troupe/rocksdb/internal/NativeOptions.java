@@ -57,9 +57,13 @@ final class NativeOptions implements AutoCloseable {
   /**
    * New events land between all old keys, so few large merges rewrite less than many small ones.
    */
-  private static final int NEW_TABLES_PER_MERGE = 8;
+  private static final int NEW_TABLES_PER_MERGE = 12;
 
-  private static final int BUFFERS_IN_FIRST_LEVEL = 16;
+  /**
+   * Each level is so many times the one above. A merge rewrites up to so many old bytes for a new
+   * one.
+   */
+  private static final int LEVEL_FACTOR = 4;
 
   private final Deque<RocksObject> owned = new ArrayDeque<>();
   private final Options options;
@@ -133,8 +137,11 @@ final class NativeOptions implements AutoCloseable {
         .setCompressionType(CompressionType.NO_COMPRESSION)
         .setMaxBackgroundJobs(3) // a flush, and two compactions if one falls behind
         .setLevel0FileNumCompactionTrigger(NEW_TABLES_PER_MERGE)
+        .setLevel0SlowdownWritesTrigger(2 * NEW_TABLES_PER_MERGE)
+        .setLevel0StopWritesTrigger(4 * NEW_TABLES_PER_MERGE)
+        .setMaxBytesForLevelMultiplier(LEVEL_FACTOR)
         .setTargetFileSizeBase(tableBytes)
-        .setMaxBytesForLevelBase(BUFFERS_IN_FIRST_LEVEL * tableBytes);
+        .setMaxBytesForLevelBase(NEW_TABLES_PER_MERGE * tableBytes);
   }
 
   Options get() {
