@@ -137,6 +137,34 @@
           </execution>
         </executions>
       </plugin>
+      <!-- A jar with the same bytes keeps its time. With a new time, all modules would compile again. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shaded-protobuf</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
+            <id>keep-time</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <copy todir="target/last" overwrite="true" preservelastmodified="true">
+                  <fileset file="target/${project.build.finalName}.jar">
+                    <different targetdir="target/last"/>
+                  </fileset>
+                </copy>
+                <copy file="target/last/${project.build.finalName}.jar" todir="target" overwrite="true" preservelastmodified="true"/>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>
