@@ -58,7 +58,13 @@ final class CommitLog implements AutoCloseable {
    * but bytes. A write that makes the file longer changes also what the file system notes of the
    * file, and each sync would write to the disk twice.
    */
-  private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(1 << 20);
+  private static final int RESERVED_BYTES = 1 << 20;
+
+  /**
+   * The zeros of one write. Linux may cache a write as one piece, and then goes through the whole
+   * piece for each small write and sync in it.
+   */
+  private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10);
 
   private final Path directory;
   private final HighWater highWater;
@@ -270,11 +276,10 @@ final class CommitLog implements AutoCloseable {
    * fit.
    */
   private void reserve() {
-    reserved = (end / ZEROS.capacity() + 1) * ZEROS.capacity();
-    ByteBuffer zeros = ZEROS.duplicate().limit((int) (reserved - end));
+    reserved = (end / RESERVED_BYTES + 1) * RESERVED_BYTES;
     try {
-      while (zeros.hasRemaining()) {
-        channel.write(zeros, end + zeros.position());
+      for (long at = end; at < reserved; ) {
+        at += channel.write(ZEROS.duplicate().position((int) (at % ZEROS.capacity())), at);
       }
     } catch (IOException e) {
       LOG.debug("Could not preallocate space for the commit log", e);
