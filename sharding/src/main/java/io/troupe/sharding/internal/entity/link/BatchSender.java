@@ -55,6 +55,10 @@ final class BatchSender {
     return unacknowledged.isFull();
   }
 
+  boolean isDirect() {
+    return path != null;
+  }
+
   /** Returns whether {@link #tick} has nothing to do. */
   boolean isIdle() {
     return unacknowledged.isEmpty();

@@ -21,8 +21,17 @@ import troupe.shaded.protobuf.ByteString;
 public final class Link {
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
 
-  /** Batches are acknowledged within this time. */
+  /** The time between two checks for acknowledgements that are owed or missing. */
   public static final Duration TICK = Duration.ofMillis(50);
+
+  /**
+   * A few small batches are acknowledged after so many ticks, well before their sender gives up its
+   * path. An acknowledgement through Artery costs more than the batches do.
+   */
+  static final int MAX_OWING_TICKS = BatchSender.MAX_SILENT_TICKS / 3;
+
+  /** So many messages in each tick leave on their senders' threads, and wake no other. */
+  static final int MAX_LONE_MESSAGES = 4;
 
   /** The bytes that a message adds to a batch, beside its own. */
   static final int FIELD_BYTES = 4;
@@ -58,7 +67,9 @@ public final class Link {
   private volatile PeerLink peer;
   private int waitingBytes;
   private long received;
-  private boolean owesAcknowledgement;
+  private long owedBytes;
+  private int owingTicks;
+  private int loneMessages;
   private boolean isFlushDue;
   private boolean isTickDue;
   private boolean isDropping;
@@ -99,11 +110,22 @@ public final class Link {
     }
     waiting.add(envelope);
     waitingBytes += bytes;
-    if (!isFlushDue) {
+    if (mayLeaveAtOnce()) {
+      loneMessages++;
+      sendWaiting();
+    } else if (!isFlushDue) {
       isFlushDue = true;
       setup.whenIdle().execute(this::flush);
     }
     return true;
+  }
+
+  /** The JDK would close a connection to which an interrupted thread writes. */
+  private boolean mayLeaveAtOnce() {
+    return !isFlushDue
+        && loneMessages < MAX_LONE_MESSAGES
+        && sender.isDirect()
+        && !Thread.currentThread().isInterrupted();
   }
 
   private synchronized void flush() {
@@ -143,6 +165,9 @@ public final class Link {
       return;
     }
     sender.onAcknowledged(batch.getAcknowledged());
+    if (batch.getNumber() > 0 && (received == 0 || batch.getNumber() <= received)) {
+      owingTicks = MAX_OWING_TICKS; // the sender is choosing its path
+    }
     if (batch.getNumber() > received) {
       received = batch.getNumber();
       boolean isTaken = inbox.offer(batch);
@@ -158,7 +183,7 @@ public final class Link {
       isDropping = !isTaken;
     }
     if (batch.getNumber() > 0) {
-      owesAcknowledgement = true;
+      owedBytes += batch.getSerializedSize();
       tickSoon();
     }
   }
@@ -177,14 +202,19 @@ public final class Link {
    */
   private synchronized void tick() {
     isTickDue = false;
-    if (owesAcknowledgement) {
-      owesAcknowledgement = false;
+    loneMessages = 0;
+    if (owedBytes > 0
+        && (++owingTicks >= MAX_OWING_TICKS
+            || owedBytes >= setup.batchBytes()
+            || peer.connection().isEmpty())) {
+      owedBytes = 0;
+      owingTicks = 0;
       RegionBatch bare = newBatch().build();
       artery.accept(new Batch(bare));
       peer.connection().ifPresent(direct -> direct.send(bare.toByteArray()));
     }
     sender.tick();
-    if (!sender.isIdle()) {
+    if (!sender.isIdle() || owedBytes > 0) {
       tickSoon();
     }
   }

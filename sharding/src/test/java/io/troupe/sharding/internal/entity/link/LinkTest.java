@@ -6,6 +6,7 @@ import io.troupe.actors.spi.PeerLink;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import java.io.UncheckedIOException;
+import java.sql.Connection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,6 +39,7 @@ class LinkTest {
   private int closedWires;
   private int sent;
   private int batchesOnArtery;
+  private int answersOnArtery;
 
   /** A connection to one end. What is on it may still arrive after it has ended. */
   private final class Wire implements PeerLink.Connection {
@@ -115,6 +117,7 @@ class LinkTest {
         new Peer(self),
         batch -> {
           batchesOnArtery += 1 - self;
+          answersOnArtery += self;
           if (!isArteryCut) {
             artery.add(() -> ends.get(1 - self).receive(((Batch) batch).content()));
           }
@@ -243,6 +246,44 @@ class LinkTest {
     got.removeIf(it -> it < 0);
     assertAllArrivedInOrder("without Artery");
     assertThat(closedWires).isZero();
+  }
+
+  @Test
+  void few_batches_share_an_acknowledgement_which_is_in_time_through_artery_alone() {
+    connect();
+    wireBack = new Wire(0);
+    wireBack.losesAll = true;
+    send();
+    settle();
+    answersOnArtery = 0;
+
+    for (int tick = 0; tick < 60; tick++) {
+      send();
+      passTick();
+    }
+
+    assertAllArrivedInOrder("over the connection");
+    assertThat(answersOnArtery).isBetween(9, 11);
+    assertThat(closedWires).isZero();
+  }
+
+  @Test
+  void only_the_first_messages_of_a_tick_leave_at_once_and_none_of_an_interrupted_thread() {
+    Wire direct = connect();
+    send();
+    settle();
+    send();
+    settle();
+
+    IntStream.range(0, 10).forEach(any -> send());
+    assertThat(direct.frames).hasSize(Link.MAX_LONE_MESSAGES);
+    settle();
+    Thread.currentThread().interrupt();
+    send();
+
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(direct.frames).isEmpty();
+    assertAllArrivedInOrder("alone and in batches");
   }
 
   @Test
