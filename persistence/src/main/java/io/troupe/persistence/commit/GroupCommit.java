@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.dispatch.Futures;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public final class GroupCommit {
   private int lastWrites;
   private long lastNanos;
   private LongConsumer onSync = nanos -> {};
-  private Executor wakes = Runnable::run;
+  private BiConsumer<Runnable, Runnable> wakes = (wake, commit) -> wake.run();
   private boolean isWakeDue;
   private volatile JournalException.@Nullable Unavailable failure;
   private boolean closing;
@@ -95,9 +95,13 @@ public final class GroupCommit {
   /**
    * Sets who wakes the writer thread. It may wait a moment for that, so that writes which come
    * together share a batch. Call it before {@link #start}.
+   *
+   * @param starter gets two tasks, and has one of them run. The first wakes the writer thread. The
+   *     second commits a batch in its place: it waits for the disk, so it must run later, on a
+   *     thread that has nothing else to do
    */
-  public void wakeBy(Executor executor) {
-    wakes = executor;
+  public void wakeBy(BiConsumer<Runnable, Runnable> starter) {
+    wakes = starter;
   }
 
   public void start() {
@@ -127,7 +131,7 @@ public final class GroupCommit {
       queuedWrites++;
       if (underWay == null && isWorthASync() && !isWakeDue) {
         isWakeDue = true;
-        wakes.execute(this::wake);
+        wakes.accept(this::wake, this::commitHere);
       }
       return batch.done.future();
     } finally {
@@ -143,6 +147,23 @@ public final class GroupCommit {
     } finally {
       lock.unlock();
     }
+  }
+
+  /** Commits one batch on the calling thread. Under load the writer thread gathers the batches. */
+  private void commitHere() {
+    Batch batch;
+    lock.lock();
+    try {
+      if (underWay != null || queue.isEmpty() || lastWrites >= MANY_WRITES) {
+        wake();
+        return;
+      }
+      isWakeDue = false;
+      batch = takeFirst();
+    } finally {
+      lock.unlock();
+    }
+    commit(batch);
   }
 
   /** Completes when all that was appended before is durable, and can be read. */
@@ -220,19 +241,37 @@ public final class GroupCommit {
 
   private void commitBatches() {
     for (Batch batch = next(); batch != null; batch = next()) {
-      Runnable recordEnd =
-          HAS_RECORDER ? CommitEvent.begin(name, batch.entries, batch.bytes) : () -> {};
-      long beganNanos = System.nanoTime();
-      try {
-        log.append(batch.changes, batch.entries, batch.logBytes);
-        recordEnd.run();
-        lastNanos = System.nanoTime() - beganNanos;
-        onSync.accept(lastNanos);
-        makeRoomFor(batch);
-        batch.done.success(true);
-      } catch (Throwable e) {
-        fail(batch, e);
+      commit(batch);
+    }
+  }
+
+  private void commit(Batch batch) {
+    Runnable recordEnd =
+        HAS_RECORDER ? CommitEvent.begin(name, batch.entries, batch.bytes) : () -> {};
+    long beganNanos = System.nanoTime();
+    try {
+      log.append(batch.changes, batch.entries, batch.logBytes);
+      recordEnd.run();
+      lastNanos = System.nanoTime() - beganNanos;
+      onSync.accept(lastNanos);
+      makeRoomFor(batch);
+      batch.done.success(true);
+    } catch (Throwable e) {
+      fail(batch, e);
+    } finally {
+      endBatch();
+    }
+  }
+
+  private void endBatch() {
+    lock.lock();
+    try {
+      underWay = null;
+      if (!queue.isEmpty() || closing) {
+        work.signal();
       }
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -250,18 +289,22 @@ public final class GroupCommit {
   private @Nullable Batch next() {
     lock.lock();
     try {
-      underWay = null;
-      while (queue.isEmpty() && !closing) {
+      while (underWay != null || (queue.isEmpty() && !closing)) {
         work.awaitUninterruptibly();
       }
       awaitAsManyAsBefore();
-      underWay = queue.pollFirst();
-      lastWrites = underWay == null ? 0 : underWay.changes.size();
-      queuedWrites -= lastWrites;
-      return underWay;
+      return queue.isEmpty() ? null : takeFirst();
     } finally {
       lock.unlock();
     }
+  }
+
+  private Batch takeFirst() {
+    Batch first = queue.removeFirst();
+    underWay = first;
+    lastWrites = first.changes.size();
+    queuedWrites -= lastWrites;
+    return first;
   }
 
   /**

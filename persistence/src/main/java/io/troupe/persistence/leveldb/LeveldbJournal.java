@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
@@ -124,11 +125,13 @@ public final class LeveldbJournal extends AsyncWriteJournal {
    * already, the last two arguments have no effect.
    *
    * @param onSync is told how many nanoseconds it took to write and sync each batch. It runs on the
-   *     journal's thread, and must neither block nor throw
-   * @param wakes runs what wakes the journal's thread, at once or when more writes have gathered
+   *     thread that writes, and must neither block nor throw
+   * @param wakes gets what wakes the journal's thread, and what writes a batch in its place. It
+   *     runs the first at once, or either of them later
    */
   @InternalApi
-  public static Opened open(Config config, String path, LongConsumer onSync, Executor wakes)
+  public static Opened open(
+      Config config, String path, LongConsumer onSync, BiConsumer<Runnable, Runnable> wakes)
       throws IOException {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes))

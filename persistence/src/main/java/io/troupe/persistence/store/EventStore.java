@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.persistence.AtomicWrite;
@@ -60,11 +60,12 @@ public final class EventStore implements Leases.Shared {
    * @throws JournalException.Damaged if something is missing or altered
    */
   public static EventStore open(JournalSettings settings) throws IOException {
-    return open(settings, nanos -> {}, Runnable::run);
+    return open(settings, nanos -> {}, (wake, commit) -> wake.run());
   }
 
   /** Does the same; see {@link GroupCommit#onSync} and {@link GroupCommit#wakeBy}. */
-  public static EventStore open(JournalSettings settings, LongConsumer onSync, Executor wakes)
+  public static EventStore open(
+      JournalSettings settings, LongConsumer onSync, BiConsumer<Runnable, Runnable> wakes)
       throws IOException {
     JournalFromFormat3.run(settings);
     StoreDirectory directory = StoreDirectory.open(settings);

@@ -16,7 +16,7 @@ import io.troupe.actors.internal.group.replica.NodeResources;
 import io.troupe.actors.internal.group.replica.ReplicaActor;
 import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
-import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -45,9 +45,7 @@ final class GroupActors {
   /** Creates the actor that the supervisor starts for a group, and starts again after a failure. */
   interface Factory {
     Behavior<ReplicaCommand> behavior(
-        LeadershipUsers users,
-        ActorRef<GatewayCommand> gateway,
-        ActorRef<SupervisorCommand> supervisor);
+        LeadershipUsers users, Gateway gateway, ActorRef<SupervisorCommand> supervisor);
   }
 
   private final Surroundings surroundings;

@@ -8,6 +8,7 @@ import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.transport.GatewayActor;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.GatewaySetup;
+import io.troupe.actors.internal.transport.GatewayTurns;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -33,7 +34,8 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     GatewaySetup setup(Consumer<String> onDuplicate);
   }
 
-  private final ActorRef<GatewayCommand> gateway;
+  private final GatewayTurns gateway = new GatewayTurns();
+  private final ActorRef<Object> gatewayActor;
   private final ActorRef<SupervisorCommand> supervisor;
   private boolean isDuplicate;
 
@@ -41,10 +43,8 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     super(context);
     ActorRef<NodeCommand> self = context.getSelf();
     GatewaySetup setup = plan.setup(address -> self.tell(new NodeCommand.DuplicateFound(address)));
-    this.gateway =
-        context
-            .spawn(GatewayActor.create(setup), "gateway", TroupeDispatcher.SELECTOR)
-            .unsafeUpcast();
+    this.gatewayActor =
+        context.spawn(GatewayActor.create(setup, gateway), "gateway", TroupeDispatcher.SELECTOR);
     this.supervisor =
         context.spawn(
             SupervisorActor.create(setup.self(), setup.surroundings()::nanoTime),
@@ -109,7 +109,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private Behavior<NodeCommand> onFound(NodeCommand.Found found) {
-    gateway.tell(new GatewayCommand.Found(found.address()));
+    gatewayActor.tell(new GatewayCommand.Found(found.address()));
     return this;
   }
 

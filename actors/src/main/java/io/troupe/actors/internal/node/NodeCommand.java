@@ -3,7 +3,7 @@ package io.troupe.actors.internal.node;
 import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.group.replica.ReplicaDeletion;
-import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.wire.Addressee;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,8 +17,7 @@ sealed interface NodeCommand {
 
   /** Creates those actors, given those that they talk to. */
   interface Plan {
-    List<SupervisorActor.Child> children(
-        ActorRef<GatewayCommand> gateway, ActorRef<SupervisorCommand> supervisor);
+    List<SupervisorActor.Child> children(Gateway gateway, ActorRef<SupervisorCommand> supervisor);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.paxos;
 
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.Recipient;
 import io.troupe.actors.internal.wire.Item;
@@ -20,10 +21,10 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 public final class RoleMail implements Recipient {
   private final NodeId self;
-  private final ActorRef<GatewayCommand> gateway;
+  private final Gateway gateway;
   private final Map<PaxosRole, ActorRef<Object>> roles = new ConcurrentHashMap<>();
 
-  public RoleMail(NodeId self, ActorRef<GatewayCommand> gateway) {
+  public RoleMail(NodeId self, Gateway gateway) {
     this.self = self;
     this.gateway = gateway;
   }

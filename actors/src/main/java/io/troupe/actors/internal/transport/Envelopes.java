@@ -19,18 +19,14 @@ final class Envelopes {
   private final GatewaySetup setup;
   private final Peers peers;
   private final Recipients recipients;
-  private final Runnable flushLater;
-  private boolean isFlushDue;
+  private final GatewayTurns turns;
   private long lastRound;
 
-  /**
-   * @param flushLater has {@link #flush} called at the end of the node's cycle
-   */
-  Envelopes(GatewaySetup setup, Peers peers, Recipients recipients, Runnable flushLater) {
+  Envelopes(GatewaySetup setup, Peers peers, Recipients recipients, GatewayTurns turns) {
     this.setup = setup;
     this.peers = peers;
     this.recipients = recipients;
-    this.flushLater = flushLater;
+    this.turns = turns;
   }
 
   /** Sends an item with the next flush. A request to a lost node is rejected, and stays here. */
@@ -40,7 +36,6 @@ final class Envelopes {
       deliver(to, rejection(request, Reason.NOT_LEADER, "node " + to + " cannot be reached"));
     } else if (peer != null) {
       peer.add(item);
-      flushSoon();
     }
   }
 
@@ -62,18 +57,9 @@ final class Envelopes {
           };
       peers.get(node).ifPresent(peer -> peer.rounds().ask(lastRound, onAnswer));
     }
-    flushSoon();
-  }
-
-  private void flushSoon() {
-    if (!isFlushDue) {
-      isFlushDue = true;
-      flushLater.run();
-    }
   }
 
   void flush() {
-    isFlushDue = false;
     peers.all().forEach(Peer::flush);
   }
 
@@ -88,17 +74,30 @@ final class Envelopes {
   }
 
   void receive(Envelope envelope) {
-    sender(envelope)
-        .ifPresent(
-            peer -> {
-              peer.heard();
-              onBeat(peer, envelope);
-              envelope.items().forEach(item -> deliver(envelope.from(), item));
-              peer.rounds().receive(envelope.round());
-              if (peer.rounds().hasSomethingToSend()) {
-                flushSoon();
-              }
-            });
+    sender(envelope).ifPresent(peer -> receive(peer, envelope, /* answersAtOnce= */ false));
+  }
+
+  /**
+   * Takes an envelope on the thread that has read it; returns false for an unknown sender. A
+   * question that comes alone is answered at once, unless an envelope is about to leave anyway.
+   */
+  boolean receiveDirect(Envelope envelope) {
+    Optional<Peer> sender = sender(envelope);
+    sender.ifPresent(
+        peer -> receive(peer, envelope, envelope.items().isEmpty() && !turns.isFlushDue()));
+    return sender.isPresent();
+  }
+
+  private void receive(Peer peer, Envelope envelope, boolean answersAtOnce) {
+    peer.heard();
+    onBeat(peer, envelope);
+    envelope.items().forEach(item -> deliver(envelope.from(), item));
+    peer.rounds().receive(envelope.round());
+    if (answersAtOnce) {
+      peer.flush();
+    } else if (peer.rounds().hasSomethingToSend()) {
+      turns.flushSoon();
+    }
   }
 
   /**
@@ -127,6 +126,7 @@ final class Envelopes {
     if (!recipients.deliver(from, item) && item instanceof ClientRequest request) {
       String why = request.addressee() + " does not run on this node";
       send(from, rejection(request, Reason.STOPPING, why));
+      turns.flushSoon();
     }
   }
 

@@ -21,8 +21,8 @@ public sealed interface GatewayCommand extends DeadLetterSuppression {
   /**
    * Ask nodes under which number they support this one. All who ask in one cycle share a question.
    *
-   * @param onAnswers is called once if {@code enough} nodes answer, on the gateway's thread. It
-   *     gets no answers if the nodes cannot be asked
+   * @param onAnswers is called once if {@code enough} nodes answer, and must not block. It gets no
+   *     answers if the nodes cannot be asked
    */
   record AskSupport(List<NodeId> nodes, int enough, Consumer<Map<NodeId, Long>> onAnswers)
       implements GatewayCommand {}
@@ -32,9 +32,6 @@ public sealed interface GatewayCommand extends DeadLetterSuppression {
 
   /** Deliver what comes for {@code addressee} to nobody from now on. */
   record Forget(Addressee addressee) implements GatewayCommand {}
-
-  /** Send what was collected. */
-  record Flush() implements GatewayCommand {}
 
   /** Check whether this node and others support each other. */
   record CheckSupport() implements GatewayCommand {}

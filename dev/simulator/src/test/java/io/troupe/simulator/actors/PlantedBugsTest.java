@@ -125,7 +125,7 @@ class PlantedBugsTest {
   @Test
   void a_late_deletion_that_deletes_newer_data_is_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("ShardWrites", "write", "isAtLevel2");
-    requireFound(bug, "violationOfPlugins", 9, 30, "I3[23]");
+    requireFound(bug, "violationOfPlugins", 11, 30, "I3[23]");
   }
 
   @Test
@@ -187,7 +187,7 @@ class PlantedBugsTest {
   static Stream<Arguments> inHealth() {
     return Stream.of(
         // A node whose disk was lost says that it counts.
-        arguments(new OmittedCall("ReplicaReports", "condition", "logOf"), 4),
+        arguments(new OmittedCall("ReplicaReports", "condition", "logOf"), 6),
         // Two operators do not see each other.
         arguments(new OmittedCall("Quorum", "troubles", "isReserved"), 3));
   }
@@ -236,7 +236,7 @@ class PlantedBugsTest {
   static Stream<Arguments> inBackups() {
     return Stream.of(
         // No write is held; a deletion does not reach the increment.
-        arguments(new OmittedCall("Holds", "defers", "isWrite"), 2),
+        arguments(new OmittedCall("Holds", "defers", "isWrite"), 4),
         arguments(new OmittedCall("Snapshots", "delete", "snapshotsChanged"), 1));
   }
 

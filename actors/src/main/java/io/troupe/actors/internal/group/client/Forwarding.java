@@ -4,6 +4,7 @@ import io.troupe.actors.Codec;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.group.GroupContext;
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.CarriedOutcome;
 import io.troupe.actors.internal.wire.ClientRequest;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Forwarding {
   private final GroupId group;
   private final Codec<Object> queries;
-  private final ActorRef<GatewayCommand> gateway;
+  private final Gateway gateway;
   private final int maxBytes;
   private final long timeoutNanos;
 
@@ -44,8 +44,7 @@ public final class Forwarding {
   /**
    * @param firstId far from all ids of earlier runs of this node, whose answers may be late
    */
-  public Forwarding(
-      GroupContext context, Codec<Object> queries, ActorRef<GatewayCommand> gateway, long firstId) {
+  public Forwarding(GroupContext context, Codec<Object> queries, Gateway gateway, long firstId) {
     this.group = context.group();
     this.queries = queries;
     this.gateway = gateway;

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.group.client;
 
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.Recipient;
 import io.troupe.actors.internal.wire.Addressee;
@@ -14,11 +15,10 @@ import io.troupe.protocols.raft.RaftInput;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** Passes what other nodes send to a group on to its actor on this node. */
-public record GroupRecipient(ActorRef<ReplicaCommand> replica, ActorRef<GatewayCommand> gateway)
+public record GroupRecipient(ActorRef<ReplicaCommand> replica, Gateway gateway)
     implements Recipient {
   /** Has the gateway send the messages for {@code group} to {@code replica}. */
-  public static void register(
-      GroupId group, ActorRef<ReplicaCommand> replica, ActorRef<GatewayCommand> gateway) {
+  public static void register(GroupId group, ActorRef<ReplicaCommand> replica, Gateway gateway) {
     gateway.tell(
         new GatewayCommand.Register(Addressee.group(group), new GroupRecipient(replica, gateway)));
   }

@@ -5,6 +5,7 @@ import io.troupe.actors.Leadership;
 import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.internal.wire.CarriedOutcome;
@@ -42,7 +43,7 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
       Codec<Object> queries,
       Deadlines deadlines,
       Consumer<Leadership> onLeadership,
-      ActorRef<GatewayCommand> gateway) {}
+      Gateway gateway) {}
 
   private final Setup setup;
   private final GroupContext context;

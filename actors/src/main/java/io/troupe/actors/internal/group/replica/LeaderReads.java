@@ -85,6 +85,11 @@ final class LeaderReads {
     return !queued.reads.isEmpty() || !queued.confirms.isEmpty();
   }
 
+  /** Returns whether nothing is queued, and no round is under way. */
+  boolean isIdle() {
+    return !hasQueued() && asked.isEmpty();
+  }
+
   /** Asks the protocol for all that is queued, unless that is only reads for a busy machine. */
   void ask() {
     if (hasQueued() && (!queued.confirms.isEmpty() || machine.keepsUp())) {

@@ -41,8 +41,13 @@ record LeaderRole(
 
   @Override
   public void onConfirmLeader(ClientCommand.ConfirmLeader confirm) {
+    boolean isAlone = reads.isIdle() && !writes.hasQueued();
     reads.add(confirm);
-    timer.flushSoon();
+    if (isAlone && confirm.byQuorum()) {
+      onFlush(); // the gateway gathers the questions of a cycle
+    } else {
+      timer.flushSoon();
+    }
   }
 
   @Override
@@ -86,7 +91,9 @@ record LeaderRole(
     membersChange.tick(now - timeout);
     writes.refuseQueued(now - timeout / 2, LeaderRole::refuseLate);
     reads.refuseQueued(now - timeout / 2, LeaderRole::refuseLate);
-    timer.flushSoon();
+    if (writes.hasQueued() || !reads.isIdle()) {
+      timer.flushSoon();
+    }
     handOver.offerIfDue();
   }
 

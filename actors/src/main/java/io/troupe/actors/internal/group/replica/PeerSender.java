@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.group.replica;
 
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.protocols.GroupId;
@@ -11,16 +12,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.apache.pekko.actor.typed.ActorRef;
 
 /** Sends the protocol's messages to the other replicas. Belongs to the replica actor. */
 final class PeerSender {
   private final GroupId group;
   private final RaftReplica raft;
-  private final ActorRef<GatewayCommand> gateway;
+  private final Gateway gateway;
   private final Map<NodeId, Integer> percentages = new HashMap<>();
 
-  PeerSender(GroupId group, RaftReplica raft, ActorRef<GatewayCommand> gateway) {
+  PeerSender(GroupId group, RaftReplica raft, Gateway gateway) {
     this.group = group;
     this.raft = raft;
     this.gateway = gateway;

@@ -19,7 +19,7 @@ import io.troupe.actors.internal.group.machine.MachineReply;
 import io.troupe.actors.internal.group.machine.ReplicaMachine;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.actors.internal.group.snapshot.SnapshotReply;
-import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
@@ -78,7 +78,7 @@ final class Replica {
     this.brokenMark = setup.brokenMark();
     this.data = data;
     this.users = setup.neighbors().users();
-    ActorRef<GatewayCommand> gateway = setup.neighbors().gateway();
+    Gateway gateway = setup.neighbors().gateway();
     Codec<Object> queries = setup.group().queries();
     Consumer<RaftInput> step = this::step;
 

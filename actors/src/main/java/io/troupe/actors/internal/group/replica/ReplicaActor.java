@@ -16,7 +16,7 @@ import io.troupe.actors.internal.group.machine.ReplicaMachine;
 import io.troupe.actors.internal.group.snapshot.ReplicaSnapshots;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.actors.internal.group.snapshot.SnapshotReply;
-import io.troupe.actors.internal.transport.GatewayCommand;
+import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftReplica;
@@ -65,9 +65,7 @@ public final class ReplicaActor {
 
   /** The parties on this node that a replica reports to. */
   public record Neighbors(
-      LeadershipUsers users,
-      ActorRef<GatewayCommand> gateway,
-      ActorRef<SupervisorCommand> supervisor) {}
+      LeadershipUsers users, Gateway gateway, ActorRef<SupervisorCommand> supervisor) {}
 
   private final ActorContext<ReplicaCommand> actor;
   private final StashBuffer<ReplicaCommand> stash;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.channel.ChannelPromise;
 import troupe.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 
 /**
@@ -26,10 +27,7 @@ final class OutgoingChannel extends NioSocketChannel {
     this.isEncrypted = isEncrypted;
   }
 
-  /**
-   * Sends a frame behind those that were sent before, and releases it. Does not block. Netty's own
-   * thread must not call this: its writes would overtake those of others.
-   */
+  /** Sends a frame behind those that were sent before, and releases it. Does not block. */
   void send(ByteBuf frame) {
     synchronized (lock) {
       if (!isEncrypted && waitingFrames == 0 && frame.readableBytes() <= SMALL_BYTES) {
@@ -37,10 +35,20 @@ final class OutgoingChannel extends NioSocketChannel {
       }
       if (frame.isReadable()) {
         waitingFrames++;
-        writeAndFlush(frame, newPromise().addListener(written -> onWritten()));
+        writeBehindOthers(frame);
       } else {
         frame.release();
       }
+    }
+  }
+
+  /** On its own thread Netty would write at once, before the frames that others have given it. */
+  private void writeBehindOthers(ByteBuf frame) {
+    ChannelPromise promise = newPromise().addListener(written -> onWritten());
+    if (eventLoop().inEventLoop()) {
+      eventLoop().execute(() -> writeAndFlush(frame, promise));
+    } else {
+      writeAndFlush(frame, promise);
     }
   }
 

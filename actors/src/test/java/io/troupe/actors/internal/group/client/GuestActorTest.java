@@ -46,7 +46,7 @@ class GuestActorTest {
                   queries(),
                   new Deadlines(new ManualScheduler(), clock::nanoTime),
                   leadership -> {},
-                  gateway.getRef())));
+                  gateway.getRef()::tell)));
 
   private final PeerStates peers = new PeerStates();
   private final Recipient recipient =

@@ -56,7 +56,7 @@ class RegisterRolesTest {
               new GroupId("seats"),
               SELF,
               new SystemClock(),
-              new RoleMail(SELF, gateway.getRef()),
+              new RoleMail(SELF, gateway.getRef()::tell),
               supervisor.getRef()),
           QuorumSystem.majority(List.of(SELF, PEER)),
           RegisterSettings.defaults());

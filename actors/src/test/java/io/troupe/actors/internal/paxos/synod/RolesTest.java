@@ -55,7 +55,7 @@ class RolesTest {
               ID,
               SELF,
               new SystemClock(),
-              new RoleMail(SELF, gateway.getRef()),
+              new RoleMail(SELF, gateway.getRef()::tell),
               supervisor.getRef()),
           SYNOD,
           ProposerSettings.defaults(),

@@ -56,6 +56,17 @@ class OutgoingChannelTest {
   }
 
   @Test
+  void a_frame_of_the_thread_of_netty_does_not_overtake_one_that_waits() throws IOException {
+    byte[] sent = bytes(100_100);
+    loop.execute(() -> channel.send(Unpooled.wrappedBuffer(sent, 100_000, 100)));
+
+    channel.send(Unpooled.wrappedBuffer(sent, 0, 100_000));
+    nettyGoesOn.complete(true);
+
+    assertThat(peer.getInputStream().readNBytes(sent.length)).isEqualTo(sent);
+  }
+
+  @Test
   void what_the_socket_has_no_room_for_follows_in_order() throws IOException {
     assertThatAllArrives(bytes(16 << 20), 10_007);
   }

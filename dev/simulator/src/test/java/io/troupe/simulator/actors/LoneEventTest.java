@@ -1,0 +1,129 @@
+package io.troupe.simulator.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shards;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.dispatch.Envelope;
+import org.apache.pekko.dispatch.MailboxType;
+import org.apache.pekko.dispatch.MessageQueue;
+import org.apache.pekko.dispatch.ProducesMessageQueue;
+import org.apache.pekko.dispatch.UnboundedDequeBasedMailbox;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import scala.Option;
+
+/**
+ * Counts what one event costs on three nodes. The simulator has no cycles and no direct
+ * connections, so its gateways get messages that real ones do not; and its journal is another.
+ */
+class LoneEventTest {
+  private static final ThreadLocal<List<String>> SEEN = ThreadLocal.withInitial(ArrayList::new);
+
+  /** The simulated network, and what Pekko does by itself. */
+  private static final String NOT_OF_TROUPE = "link-.*|eventstream .*|.* Desequenced";
+
+  private static final String SETTINGS =
+      """
+      troupe.sharding.shards = 2
+      troupe.sharding.state.compare-interval = 1h
+      pekko.actor {
+        default-mailbox.mailbox-type = "%1$s"
+        typed.default-mailbox.mailbox-type = "%1$s"
+        mailbox.unbounded-deque-based.mailbox-type = "%1$s"
+      }
+      """
+          .formatted(NotingMailbox.class.getName());
+
+  /** Notes the receiver and the class of each message. */
+  public static final class NotingMailbox
+      implements MailboxType, ProducesMessageQueue<UnboundedDequeBasedMailbox.MessageQueue> {
+    public NotingMailbox(ActorSystem.Settings settings, Config config) {}
+
+    @Override
+    public MessageQueue create(Option<ActorRef> owner, Option<ActorSystem> system) {
+      return new UnboundedDequeBasedMailbox.MessageQueue() {
+        @Override
+        public void enqueue(ActorRef receiver, Envelope envelope) {
+          SEEN.get()
+              .add(
+                  receiver.path().name().replaceAll("-?[0-9]+", "")
+                      + " "
+                      + envelope.message().getClass().getSimpleName());
+          super.enqueue(receiver, envelope);
+        }
+      };
+    }
+  }
+
+  private final Counters counters = new Counters();
+
+  @AfterEach
+  void forget() {
+    SEEN.remove();
+  }
+
+  @Test
+  void one_event_takes_these_messages_and_no_others() {
+    new StoreWorld(3, "shard-0", SETTINGS, counters::entity, this::count).run();
+  }
+
+  /**
+   * Timers and heartbeats fall into some of the turns, so the least count of each kind is taken.
+   */
+  private void count(StoreWorld world) {
+    world.pass(Duration.ofSeconds(20));
+    assertThat(counters.countAll(world, 0)).isTrue();
+    Shards shards = StoreNode.get(world.life(0).system()).shards().placedNow().orElseThrow();
+    int leader = world.nodes().indexOf(shards.of("Test|c0").leader().orElseThrow());
+    Map<String, Long> least = new TreeMap<>(storeOne(world, leader));
+    for (int turn = 0; turn < 20; turn++) {
+      Map<String, Long> counts = storeOne(world, leader);
+      least.keySet().retainAll(counts.keySet());
+      least.replaceAll((kind, count) -> Math.min(count, counts.getOrDefault(kind, 0L)));
+    }
+
+    assertThat(counters.counts()).containsEntry("c0", 22L);
+    assertThat(least.entrySet())
+        .map(Object::toString)
+        .containsExactly(
+            "c String=1",
+            "gateway Envelope=8",
+            "gateway Flush=6",
+            "group-shard:replica ConfirmLeader=1",
+            "group-shard:replica Flush=1",
+            "group-shard:replica Persisted=3",
+            "group-shard:replica Raft=4",
+            "group-shard:replica Supported=1",
+            "group-shard:replica Write=1",
+            "log Append=3",
+            "log WriteMessageSuccess=3",
+            "log WriteMessagesSuccessful$=3",
+            "machine Apply=3",
+            "shard AdaptMessage=1",
+            "shard Deliver=1",
+            "simulated-journal WriteMessages=3",
+            "troupe-region-Test ShardingEnvelope=1",
+            "troupe.sharding.journal WriteMessages=1");
+  }
+
+  private static Map<String, Long> storeOne(StoreWorld world, int node) {
+    SEEN.get().clear();
+    world.life(node).part().tell(new ShardingEnvelope<>("c0", "count"));
+    world.runAll();
+    world.pass(Duration.ofMillis(37));
+    return SEEN.get().stream()
+        .filter(kind -> !kind.matches(NOT_OF_TROUPE))
+        .collect(Collectors.groupingBy(kind -> kind, Collectors.counting()));
+  }
+}
