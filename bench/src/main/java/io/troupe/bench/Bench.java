@@ -5,6 +5,7 @@ import io.troupe.bench.engines.EnginesBenchmark;
 import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.BackupChainBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
+import io.troupe.bench.entity.LoneBenchmark;
 import io.troupe.bench.entity.SingletonBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Command;
       KeysBenchmark.class,
       ViewsBenchmark.class,
       IdleBenchmark.class,
+      LoneBenchmark.class,
       BackupBenchmark.class,
       BackupChainBenchmark.class,
       MoveBenchmark.class

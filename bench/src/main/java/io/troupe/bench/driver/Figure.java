@@ -14,6 +14,14 @@ public enum Figure {
   MAX_MILLIS("max ms", "%.1f"),
   /** CPU time of the whole process, three nodes and the load, for each event. */
   CPU_MICROS("us CPU each", "%.1f"),
+  /** Messages that were put into any mailbox, for each event. */
+  MESSAGES("actor messages", "%.1f"),
+  /** Times that a thread of the process left its core, for each event. */
+  SWITCHES("switches of threads", "%.1f"),
+  /** The switches in which the thread had to wait. */
+  WAITS("of these, waits", "%.1f"),
+  /** Writes to any socket, for each event. */
+  SOCKET_WRITES("socket writes", "%.1f"),
   /** Allocated on the Java heap by the whole process, for each event. */
   HEAP_BYTES("heap B each", "%,.0f"),
   /** Alive at the end of the measured time. */
