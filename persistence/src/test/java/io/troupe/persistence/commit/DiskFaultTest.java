@@ -89,6 +89,12 @@ class DiskFaultTest {
         && !(operation instanceof DiskOp.Delete || operation instanceof DiskOp.Create);
   }
 
+  /** A reservation counts once, or most faults would fall into its further pieces. */
+  private static boolean isCountedWrite(DiskOp operation) {
+    return operation instanceof DiskOp.Write write
+        && !Arrays.equals(write.bytes(), new byte[64 << 10]);
+  }
+
   private static boolean isLog(Path name) {
     return name.getParent() != null && name.getParent().endsWith("log");
   }
@@ -228,7 +234,7 @@ class DiskFaultTest {
       Outcome outcome =
           run(
               (operation, name) ->
-                  operation instanceof DiskOp.Write
+                  isCountedWrite(operation)
                           && isLog(operation, name)
                           && writes.incrementAndGet() > room
                       ? Optional.of(new IOException("No space left on device"))
@@ -257,7 +263,7 @@ class DiskFaultTest {
       Outcome outcome =
           run(
               (operation, name) -> {
-                if (!(operation instanceof DiskOp.Write) || !isLog(operation, name)) {
+                if (!isCountedWrite(operation) || !isLog(operation, name)) {
                   return Optional.empty();
                 }
                 int write = writes.incrementAndGet();
