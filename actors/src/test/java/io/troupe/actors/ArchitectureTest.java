@@ -50,7 +50,8 @@ class ArchitectureTest {
                         && !used.getName()
                             .startsWith("io.troupe.persistence.leveldb.LeveldbJournal")
                         // What the surroundings of a node open for the states of groups.
-                        && !used.getName().equals("io.troupe.persistence.database.StateDatabase")))
+                        && !used.getName()
+                            .matches("io.troupe.persistence.database.State(Database|Options)")))
         .check(ACTORS);
   }
 
