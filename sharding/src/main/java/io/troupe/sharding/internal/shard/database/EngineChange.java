@@ -72,12 +72,14 @@ public final class EngineChange {
           "The shards' state in {} has changed its engine to {}", database.directory(), configured);
     } catch (IOException | RuntimeException | LinkageError failed) {
       Throwable reason = failed;
+      String fix = "Nothing is lost. Remove the cause, and restart this node";
       if (failed instanceof JournalException.Damaged found) {
         JournalException.Damaged plain = JournalDamage.withoutFix(found);
         database.damageRecord().note(plain);
         reason = plain;
+        fix = "Wait for the repair, and restart this node if it still has its old engine then";
       }
-      obstacle = reason.getMessage() + ". Nothing is lost. Remove the cause, and restart this node";
+      obstacle = reason.getMessage() + ". " + fix;
       if (!database.isClosed()) {
         LOG.error(
             "The change of the shards' state to {} has failed: {}", configured, obstacle, reason);
