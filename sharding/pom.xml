@@ -82,6 +82,12 @@
     </dependency>
 
     <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-rocksdb</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
       <!-- Only types with durable effects need it, and their application has it. -->
@@ -189,6 +195,23 @@
       <properties>
         <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
       </properties>
+    </profile>
+    <!-- Tests that name no engine run on RocksDB; the processes that they start inherit it. -->
+    <profile>
+      <id>rocksdb</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <environmentVariables>
+                <TROUPE_TEST_ENGINE>rocksdb</TROUPE_TEST_ENGINE>
+              </environmentVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
   </profiles>
 </project>

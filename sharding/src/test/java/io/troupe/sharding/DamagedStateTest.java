@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Bits are flipped in the tables of the shards' database. */
 class DamagedStateTest {
@@ -33,20 +34,26 @@ class DamagedStateTest {
 
   @TempDir Path directory;
 
+  /** Tests with these engines run on RocksDB in the Maven profile rocksdb. */
+  static List<TestEngine> usualAndJava() {
+    return List.of(TestEngine.USUAL, TestEngine.JAVA);
+  }
+
   @Test
   void a_leader_that_reads_damage_gives_way_is_named_on_all_nodes_and_is_filled_again()
       throws IOException {
-    damageLeader(true);
+    damageLeader(TestEngine.USUAL);
   }
 
-  @Test
+  @ParameterizedTest
+  @EnumSource(names = {"JAVA", "ROCKSDB"})
   @Tag("ci")
-  void it_does_so_on_the_java_engine() throws IOException {
-    damageLeader(false);
+  void it_does_so_on_the_other_engines(TestEngine engine) throws IOException {
+    damageLeader(engine);
   }
 
-  private void damageLeader(boolean useNative) throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, NO_SCAN)) {
+  private void damageLeader(TestEngine engine) throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, engine, NO_SCAN)) {
       accounts.depositUntilCompacted();
       String leader = leaderOf(accounts.shards("node-1").get(0));
       NodeId name = accounts.store(leader).run().self();
@@ -66,11 +73,11 @@ class DamagedStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @MethodSource("usualAndJava")
   @Tag("ci")
-  void damage_that_nobody_reads_is_found_on_two_nodes_at_once_and_both_are_filled(boolean useNative)
+  void damage_that_nobody_reads_is_found_on_two_nodes_at_once_and_both_are_filled(TestEngine engine)
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
       accounts.depositUntilCompacted();
 
       flipBits(accounts.stateOf("node-1"));
@@ -88,11 +95,11 @@ class DamagedStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @MethodSource("usualAndJava")
   @Tag("ci")
-  void a_damaged_state_stays_in_place_until_the_others_are_back(boolean useNative)
+  void a_damaged_state_stays_in_place_until_the_others_are_back(TestEngine engine)
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
       accounts.depositUntilCompacted();
       Path state = accounts.stateOf("node-1");
       NODES.forEach(accounts.cluster::stop);
@@ -117,7 +124,7 @@ class DamagedStateTest {
   @Test
   @Tag("ci")
   void a_node_that_ends_while_its_state_is_set_aside_goes_on_with_that() throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.USUAL, SCAN)) {
       accounts.depositUntilCompacted();
       Path first = accounts.stateOf("node-1");
       Path second = accounts.stateOf("node-2");
@@ -138,7 +145,7 @@ class DamagedStateTest {
   @Tag("ci")
   void when_all_nodes_are_damaged_each_keeps_its_state_until_one_can_fill_the_others()
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, true, NO_SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.USUAL, NO_SCAN)) {
       accounts.depositUntilCompacted();
       List<Path> states = stopAll(accounts);
       byte[] good = Files.readAllBytes(states.get(2).resolve("db/CURRENT"));
@@ -161,11 +168,11 @@ class DamagedStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @EnumSource
   @Tag("ci")
   void two_nodes_with_damage_in_different_shards_fill_each_other_and_a_stale_third(
-      boolean useNative) throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+      TestEngine engine) throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
       accounts.assertServed("node-1");
       List<Path> states = NODES.stream().map(accounts::stateOf).toList();
       long stale =
@@ -190,11 +197,11 @@ class DamagedStateTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @MethodSource("usualAndJava")
   @Tag("ci")
-  void the_last_node_serves_the_shards_that_its_damage_does_not_touch(boolean useNative)
+  void the_last_node_serves_the_shards_that_its_damage_does_not_touch(TestEngine engine)
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
       accounts.depositUntilCompacted(NODES, 10 * StoredAccounts.ACCOUNTS);
       NodeId survivor = accounts.store("node-1").run().self();
       Path state = stopAll(accounts).get(0);
@@ -217,11 +224,12 @@ class DamagedStateTest {
     }
   }
 
+  /** RocksDB cannot read a table without its footer. */
   @Test
   @Tag("ci")
   void the_last_node_serves_all_shards_although_the_footer_of_a_table_is_damaged()
       throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, true, SCAN)) {
+    try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.NATIVE, SCAN)) {
       accounts.depositUntilCompacted();
       NodeId survivor = accounts.store("node-1").run().self();
       for (Path table : tables(stopAll(accounts).get(0))) {
@@ -269,7 +277,7 @@ class DamagedStateTest {
   @Tag("ci")
   void the_only_copy_stays_in_place_and_is_named() throws IOException {
     try (StoredAccounts accounts =
-        new StoredAccounts(directory, true, SCAN + ", troupe.sharding.replicas = 1")) {
+        new StoredAccounts(directory, TestEngine.USUAL, SCAN + ", troupe.sharding.replicas = 1")) {
       accounts.depositUntilCompacted();
 
       flipBits(accounts.stateOf("node-1"));
@@ -290,7 +298,8 @@ class DamagedStateTest {
   void a_replica_that_differs_from_the_others_with_sound_files_is_filled_again()
       throws IOException {
     try (StoredAccounts accounts =
-        new StoredAccounts(directory, true, "troupe.sharding.state.compare-interval = 3s")) {
+        new StoredAccounts(
+            directory, TestEngine.USUAL, "troupe.sharding.state.compare-interval = 3s")) {
       accounts.depositUntilCompacted();
       String id = "Account|a7";
       String leader = leaderOf(get(accounts.store("node-1").shards().open()).of(id));
@@ -314,7 +323,7 @@ class DamagedStateTest {
   }
 
   private static void deleteKeysWith(String id, Path state) throws IOException {
-    try (StateDatabase database = StateDatabase.open(state, true, 64 << 10)) {
+    try (StateDatabase database = StateDatabase.open(state, TestEngine.USUAL.options(64 << 10))) {
       StateDatabase.Changes changes = new StateDatabase.Changes();
       database.scan(
           new byte[0],

@@ -46,7 +46,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ErasureTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Diary");
@@ -216,10 +217,13 @@ class ErasureTest {
     assertThat(get(states(system).getObject("Diary|" + SECRET)).value()).isEmpty();
   }
 
-  @Test
+  /** A node that comes back with another engine first copies what the others have erased. */
+  @ParameterizedTest
+  @CsvSource({"NATIVE, NATIVE", "ROCKSDB, NATIVE"})
   @Tag("ci")
-  void no_file_has_an_erased_entity_and_a_node_that_was_away_follows() {
-    try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS)) {
+  void no_file_has_an_erased_entity_and_a_node_that_was_away_follows(
+      TestEngine engine, TestEngine later) {
+    try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS + engine.settings())) {
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
@@ -237,7 +241,7 @@ class ErasureTest {
       assertThat(filesWithSecret("node-2")).isEmpty();
       assertQueriesFindOnlyOthers(system);
 
-      init(cluster.start("node-3"));
+      init(cluster.start("node-3", later.settings()));
       Waiting.until(
           "the third node has erased it",
           SCRUB,
@@ -335,13 +339,11 @@ class ErasureTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @EnumSource
   @Tag("soak")
-  void nor_has_a_node_that_held_its_shard_earlier_or_got_it_under_load(boolean useNative) {
-    String engine =
-        ", troupe.sharding.state.native = %s, troupe.persistence.leveldb.journal.native = %1$s";
-    try (TestCluster cluster =
-        Clusters.start(directory, 3, SETTINGS + engine.formatted(useNative))) {
+  void nor_has_a_node_that_held_its_shard_earlier_or_got_it_under_load(TestEngine engine) {
+
+    try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS + engine.settings())) {
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);

@@ -9,29 +9,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * For a while, LevelDB can make no file on any node: its directory is not there. The simulator's
+ * For a while, the engine can make no file on any node: its directory is not there. The simulator's
  * {@code FailingStatesTest} has the short form.
  */
 @Tag("ci")
 class FailingDiskTest {
   @TempDir Path directory;
 
-  @Test
-  void all_shards_serve_again_after_the_disks_of_all_nodes_have_failed() throws IOException {
-    failAndGoOn(true);
-  }
-
-  @Test
-  void they_do_so_on_the_java_engine() throws IOException {
-    failAndGoOn(false);
-  }
-
-  private void failAndGoOn(boolean useNative) throws IOException {
-    try (StoredAccounts accounts = new StoredAccounts(directory, useNative, "")) {
+  @ParameterizedTest
+  @EnumSource
+  void all_shards_serve_again_after_the_disks_of_all_nodes_have_failed(TestEngine engine)
+      throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, engine, "")) {
       accounts.assertServed("node-1");
 
       for (String node : NODES) {

@@ -47,6 +47,8 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** A backup is restored into nodes on which the application runs already. */
@@ -91,9 +93,24 @@ class RestoreTest {
   @Test
   void the_application_waits_for_its_restore_and_goes_on_with_fewer_shards_beside_the_old_cluster()
       throws IOException {
+    restoreBeside(TestEngine.USUAL, TestEngine.USUAL);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"ROCKSDB, NATIVE", "NATIVE, ROCKSDB"})
+  @Tag("ci")
+  void it_does_so_on_another_engine(TestEngine from, TestEngine into) throws IOException {
+    restoreBeside(from, into);
+  }
+
+  private void restoreBeside(TestEngine from, TestEngine into) throws IOException {
     try (TestCluster old =
-            Clusters.start(directory.resolve("old"), 1, REMEMBER + "troupe.sharding.shards = 5");
-        TestCluster fresh = Clusters.start(directory.resolve("new"), 1, REMEMBER + AWAIT)) {
+            Clusters.start(
+                directory.resolve("old"),
+                1,
+                REMEMBER + "troupe.sharding.shards = 5" + from.settings());
+        TestCluster fresh =
+            Clusters.start(directory.resolve("new"), 1, REMEMBER + AWAIT + into.settings())) {
       Accounts.init(old.system("node-1"));
       NAMES.forEach(name -> Accounts.deposit(old.system("node-1"), name, 5));
       done(admin(old, "node-1").backup(target, true, progress -> {}));

@@ -21,7 +21,9 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-/** Three nodes with accounts in all shards, and logs so short that only the state has them. */
+/**
+ * Up to three nodes with accounts in all shards, and logs so short that only the state has them.
+ */
 final class StoredAccounts implements AutoCloseable {
   static final List<String> NODES = List.of("node-1", "node-2", "node-3");
   static final int ACCOUNTS = 30;
@@ -33,20 +35,24 @@ final class StoredAccounts implements AutoCloseable {
   private final AtomicLongArray balances = new AtomicLongArray(ACCOUNTS);
   private final List<String> losses = new CopyOnWriteArrayList<>();
 
-  StoredAccounts(Path directory, boolean useNative, String settings) {
+  StoredAccounts(Path directory, TestEngine engine, String settings) {
+    this(directory, NODES.size(), engine, settings);
+  }
+
+  StoredAccounts(Path directory, int size, TestEngine engine, String settings) {
 
     this.cluster =
         Clusters.withAccounts(
             directory,
-            NODES.size(),
+            size,
             """
             troupe.sharding {
-              state { native = %s, write-buffer-size = 64 KiB }
+              state.write-buffer-size = 64 KiB
               raft { snapshot-after-bytes = 2 KiB, retained-bytes = 0 }
             }
             %s
             """
-                .formatted(useNative, settings));
+                .formatted(engine.settings() + settings));
   }
 
   StoreNode store(String node) {

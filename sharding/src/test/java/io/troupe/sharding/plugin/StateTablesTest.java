@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.JournalDriver.Replayed;
-import io.troupe.persistence.database.Manifest;
+import io.troupe.sharding.StateTables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node whose write buffer is so small that it answers from LevelDB's tables. */
+/** One node whose write buffer is so small that it answers from its tables. */
 @Tag("nodes")
 class StateTablesTest {
   private static final String WRITER = "writer";
@@ -114,11 +114,9 @@ class StateTablesTest {
 
   /** Flips a bit wherever a finished table has the text; returns how often that is. */
   private int damage(String text) throws IOException {
-    Path files = directory.resolve("node-1/shards/db");
-    var tables = Manifest.tablesIn(files);
-    tables.keySet().retainAll(Manifest.read(Manifest.fileOf(files)).tables().keySet());
+
     int flips = 0;
-    for (Path table : tables.values()) {
+    for (Path table : StateTables.finishedIn(directory.resolve("node-1/shards"))) {
       String content = Files.readString(table, ISO_8859_1);
       try (FileChannel file = FileChannel.open(table, StandardOpenOption.WRITE)) {
         for (int at = content.indexOf(text); at >= 0; at = content.indexOf(text, at + 1)) {

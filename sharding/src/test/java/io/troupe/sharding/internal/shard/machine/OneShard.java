@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.FreeSpace;
@@ -59,7 +60,7 @@ public final class OneShard implements AutoCloseable {
     this.cacheBytes = cacheBytes;
     this.directory = directory;
     this.number = number;
-    this.database = StateDatabase.open(directory, true, WRITE_BUFFER_BYTES);
+    this.database = StateDatabase.open(directory, TestEngine.USUAL.options(WRITE_BUFFER_BYTES));
     this.durability = Durability.atOpening(database, number);
     this.machine = newMachine();
   }
@@ -200,7 +201,7 @@ public final class OneShard implements AutoCloseable {
   /** Starts anew with what LevelDB had in files. */
   void reopen() throws IOException {
     database.close();
-    database = StateDatabase.open(directory, true, WRITE_BUFFER_BYTES);
+    database = StateDatabase.open(directory, TestEngine.USUAL.options(WRITE_BUFFER_BYTES));
     durability = Durability.atOpening(database, number);
     machine = newMachine();
   }

@@ -11,6 +11,7 @@ import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.common.ScratchSpace;
@@ -100,7 +101,10 @@ final class MachineStore implements Destination, AutoCloseable {
   MachineStore(Path directory, int shards, boolean useNative, long founded) throws IOException {
     this.keys = KeySpace.of(shards);
     this.founded = founded;
-    this.database = StateDatabase.open(directory.resolve("store-" + founded), useNative, 1 << 20);
+    this.database =
+        StateDatabase.open(
+            directory.resolve("store-" + founded),
+            (useNative ? TestEngine.USUAL : TestEngine.JAVA).options(1 << 20));
     for (int shard = 0; shard < shards; shard++) {
       links.add(new ReplicaLink(new LargeItems(64 << 20), new OffsetClock(() -> 0), () -> 0));
       machines.add(newMachine(shard));
