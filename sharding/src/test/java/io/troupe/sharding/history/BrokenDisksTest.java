@@ -2,6 +2,7 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.history.Probes.Silence;
 import io.troupe.testkit.multijvm.Disruption;
 import io.troupe.testkit.multijvm.Disruption.Kind;
@@ -15,14 +16,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Syncs fail or hang on all nodes at once. Prints how long entities were silent after that. */
 class BrokenDisksTest {
   private static final String SETTINGS =
       """
       history { clients = 2, bursts = off, probes-on = node-3 }
-      troupe.sharding.state { native = %s, write-buffer-size = 64 KiB }
+      troupe.sharding.state.write-buffer-size = 64 KiB
       troupe.sharding.raft.snapshot-after-bytes = 4 KiB
       """;
 
@@ -38,12 +39,12 @@ class BrokenDisksTest {
   private Path directory = Path.of("");
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @EnumSource
   @Tag("soak")
-  void every_entity_answers_again_and_no_node_is_restarted(boolean useNative) throws IOException {
+  void every_entity_answers_again_and_no_node_is_restarted(TestEngine engine) throws IOException {
     List<Long> endsNanos = new ArrayList<>();
     try (HistoryNodes nodes =
-        new HistoryNodes(HistoryNodes.FOUNDERS, directory, 1, SETTINGS.formatted(useNative))) {
+        new HistoryNodes(HistoryNodes.FOUNDERS, directory, 1, SETTINGS + engine.settings())) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitAnswersOf(nodes.jvms());

@@ -1,7 +1,7 @@
 package io.troupe.sharding.history;
 
 import io.troupe.persistence.JournalException;
-import io.troupe.persistence.database.Manifest;
+import io.troupe.sharding.StateTables;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 
@@ -24,11 +23,8 @@ import java.util.Random;
 record FlippedBit(Path table, long position, long tableBytes, FileTime flippedAt) {
   /** Flips any bit of any table in use. Empty if there is none, or it was just replaced. */
   static Optional<FlippedBit> in(Path dataDirectory, Random random) {
-    Path database = dataDirectory.resolve("shards/db");
     try {
-      Map<Long, Path> tables = Manifest.tablesIn(database);
-      tables.keySet().retainAll(Manifest.read(Manifest.fileOf(database)).tables().keySet());
-      List<Path> live = List.copyOf(tables.values());
+      List<Path> live = StateTables.finishedIn(dataDirectory.resolve("shards"));
       return live.isEmpty()
           ? Optional.empty()
           : Optional.of(flip(live.get(random.nextInt(live.size())), random));

@@ -17,9 +17,12 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -44,11 +47,26 @@ final class HistoryNodes implements AutoCloseable {
    * @param settings lines of HOCON for every node
    */
   HistoryNodes(List<String> names, Path directory, long seed, String settings) {
+    this(names, directory, seed, node -> settings, node -> Map.of());
+  }
+
+  /** Does the same with settings and variables of the environment for each node. */
+  HistoryNodes(
+      List<String> names,
+      Path directory,
+      long seed,
+      UnaryOperator<String> settings,
+      Function<String, Map<String, String>> environment) {
     this.directory = directory;
     this.network = ProxiedNetwork.between(names);
     this.jvms =
         JvmGroup.of(
-            network.endpoints().stream().map(endpoint -> spec(endpoint, seed, settings)).toList());
+            network.endpoints().stream()
+                .map(
+                    endpoint ->
+                        spec(endpoint, seed, settings.apply(endpoint.node()))
+                            .withEnvironment(environment.apply(endpoint.node())))
+                .toList());
   }
 
   private JvmSpec spec(Endpoint endpoint, long seed, String settings) {

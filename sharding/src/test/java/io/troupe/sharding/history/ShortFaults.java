@@ -29,13 +29,17 @@ final class ShortFaults {
   private final HistoryNodes nodes;
   private final Adversary adversary;
   private final Notebooks notebooks;
+  private final FileFaults files;
   private final Path directory;
   private final Random random;
   private final RandomDisruptions disruptions;
   private final Map<String, Integer> counts = new TreeMap<>();
   private @Nullable FlippedBit lastFlip;
+  private int faults;
 
-  ShortFaults(HistoryNodes nodes, Notebooks notebooks, Path directory, long seed) {
+  ShortFaults(
+      HistoryNodes nodes, Notebooks notebooks, FileFaults files, Path directory, long seed) {
+    this.files = files;
     this.nodes = nodes;
     this.adversary = new Adversary(nodes);
     this.notebooks = notebooks;
@@ -47,8 +51,14 @@ final class ShortFaults {
   /** Does one fault, and waits until clients write again. */
   void next() {
     int choice = random.nextInt(100);
-    if (choice < 12) {
-      flipBit();
+    int number = faults++;
+    FileFaults.Fault[] ofFiles = FileFaults.Fault.values();
+    if (number < ofFiles.length) { // even a short run has each fault of RocksDB's files
+      breakFiles(ofFiles[number]);
+    } else if (number == ofFiles.length) {
+      flipBit(files.node());
+    } else if (choice < 12) {
+      flipBit(anyNode().name());
     } else if (choice < 18) {
       suffer(nodes.jvms().stream().map(jvm -> Disruption.disk(Kind.FULL_DISK, jvm)).toList());
     } else if (choice < 24) {
@@ -57,6 +67,8 @@ final class ShortFaults {
       healLinkByLink();
     } else if (choice < 50) {
       sufferPair();
+    } else if (choice < 58) {
+      breakFiles(ofFiles[random.nextInt(ofFiles.length)]);
     } else {
       Disruption drawn = disruptions.next();
       // Starting a JVM takes as long as several other faults, so every other kill is drawn again.
@@ -86,10 +98,29 @@ final class ShortFaults {
     nodes.awaitHealthy();
   }
 
-  /** Damage on several nodes at once may lose data, so the one before must be mended. */
-  private void flipBit() {
+  /** Half of these faults end with a kill, so that the node starts on what they have left. */
+  private void breakFiles(FileFaults.Fault fault) {
     awaitMended();
-    Path victim = directory.resolve(anyNode().name());
+    List<JvmProcess> victim =
+        nodes.jvms().stream().filter(jvm -> jvm.name().equals(files.node())).toList();
+    Disruption kill = Disruption.kill(random.nextBoolean() ? victim : List.of());
+    counts.merge(fault.name(), 1, Integer::sum);
+    files.during(
+        fault,
+        () -> {
+          nodes.remember(files.node() + " has met " + fault + "; then " + kill);
+          pause();
+          kill.begin();
+        });
+    kill.end();
+    nodes.remember("mended");
+    notebooks.awaitWrites(nodes.jvms());
+  }
+
+  /** Damage on several nodes at once may lose data, so the one before must be mended. */
+  private void flipBit(String node) {
+    awaitMended();
+    Path victim = directory.resolve(node);
     lastFlip =
         Waiting.until("a table in " + victim, MEND_TIMEOUT, () -> FlippedBit.in(victim, random));
     nodes.remember("flipped " + lastFlip);

@@ -2,6 +2,8 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.history.Projector.Projected;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;
@@ -9,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
@@ -18,8 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Entities in three JVMs write, snapshot, delete and are projected, under kills, pauses, cuts, disk
- * errors and flipped bits. Only killed processes are started again; one that ends by itself fails
- * the test.
+ * errors and flipped bits. Each node has another engine. Only killed processes are started again;
+ * one that ends by itself fails the test.
  */
 @Tag("soak")
 class StoreSoakTest {
@@ -30,10 +33,12 @@ class StoreSoakTest {
   private static final String SETTINGS =
       """
       history { clients = 4, bursts = off, projection = on }
-      troupe.persistence.leveldb.journal.native = %1$s
-      troupe.sharding.state { native = %1$s, write-buffer-size = 128 KiB, scan-interval = 10s }
+      troupe.sharding.state { write-buffer-size = 128 KiB, scan-interval = 10s }
       troupe.sharding.raft { snapshot-after-bytes = 16 KiB, retained-bytes = 16 KiB }
       """;
+
+  private static final Map<String, TestEngine> ENGINES =
+      Map.of("node-1", TestEngine.NATIVE, "node-2", TestEngine.JAVA, "node-3", TestEngine.ROCKSDB);
 
   private static final Duration PROJECTION_TIMEOUT = Duration.ofMinutes(3);
 
@@ -45,25 +50,26 @@ class StoreSoakTest {
   private Path directory = Path.of("");
 
   @Test
-  void nothing_is_lost_or_wrong_on_the_native_engine() {
-    soak(true);
-  }
-
-  @Test
-  void nothing_is_lost_or_wrong_on_the_java_engine() {
-    soak(false);
-  }
-
-  private void soak(boolean useNative) {
+  void nothing_is_lost_or_wrong_with_one_node_of_each_engine() throws IOException {
+    FileFaults files = new FileFaults(directory, "node-3");
     String run = "-Dtroupe.seed=%d -Dtroupe.faults=%d".formatted(seed, faults);
     System.out.println(run + "; logs and faults.txt are in " + directory);
     try (HistoryNodes nodes =
-        new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, SETTINGS.formatted(useNative))) {
+        new HistoryNodes(
+            HistoryNodes.FOUNDERS,
+            directory,
+            seed,
+            node -> SETTINGS + ENGINES.get(node).settings(),
+            node -> node.equals(files.node()) ? files.environment() : Map.of())) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitWrites(nodes.jvms());
-      suffer(new ShortFaults(nodes, notebooks, directory, seed));
+      suffer(new ShortFaults(nodes, notebooks, files, directory, seed));
       nodes.end();
+      for (String node : HistoryNodes.FOUNDERS) {
+        assertThat(StateDatabase.engineOf(directory.resolve(node).resolve("shards")))
+            .isEqualTo(ENGINES.get(node).configuredName());
+      }
 
       List<Note> notes = notebooks.all();
       new Findings(notes, List.of()).assertLinearizable(directory);

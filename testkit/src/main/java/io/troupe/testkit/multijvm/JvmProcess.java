@@ -61,6 +61,7 @@ public final class JvmProcess {
         new ProcessBuilder(spec.command())
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(spec.log().toFile()));
+    builder.environment().putAll(spec.environment());
     try {
       process = builder.start();
     } catch (IOException e) {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
@@ -21,6 +22,7 @@ import java.util.jar.Manifest;
  * @param options of the JVM, such as {@code -Xmx256m}
  * @param classPath must have this package on it
  * @param log where output and errors go; every start appends
+ * @param environment variables that it has beside those of this JVM
  */
 public record JvmSpec(
     String name,
@@ -28,11 +30,23 @@ public record JvmSpec(
     List<String> arguments,
     List<String> options,
     String classPath,
-    Path log) {
-
+    Path log,
+    Map<String, String> environment) {
   public JvmSpec {
     arguments = List.copyOf(arguments);
     options = List.copyOf(options);
+    environment = Map.copyOf(environment);
+  }
+
+  /** Describes a JVM with the environment of this one. */
+  public JvmSpec(
+      String name,
+      String mainClass,
+      List<String> arguments,
+      List<String> options,
+      String classPath,
+      Path log) {
+    this(name, mainClass, arguments, options, classPath, log, Map.of());
   }
 
   /** Describes a JVM without arguments and options. */
@@ -48,12 +62,19 @@ public record JvmSpec(
 
   /** Returns the same JVM with other arguments. */
   public JvmSpec withArguments(String... replacements) {
-    return new JvmSpec(name, mainClass, List.of(replacements), options, classPath, log);
+    return new JvmSpec(
+        name, mainClass, List.of(replacements), options, classPath, log, environment);
   }
 
   /** Returns the same JVM with other options. */
   public JvmSpec withOptions(String... replacements) {
-    return new JvmSpec(name, mainClass, arguments, List.of(replacements), classPath, log);
+    return new JvmSpec(
+        name, mainClass, arguments, List.of(replacements), classPath, log, environment);
+  }
+
+  /** Returns the same JVM with other additions to its environment. */
+  public JvmSpec withEnvironment(Map<String, String> replacements) {
+    return new JvmSpec(name, mainClass, arguments, options, classPath, log, replacements);
   }
 
   /**
@@ -77,7 +98,7 @@ public record JvmSpec(
     }
     List<String> more = new ArrayList<>(options);
     more.add("-javaagent:" + agent + "=" + packages + "=" + diskControl());
-    return new JvmSpec(name, mainClass, arguments, more, classPath, log);
+    return new JvmSpec(name, mainClass, arguments, more, classPath, log, environment);
   }
 
   /** Returns the file whose siblings say what is wrong with the disk. */
@@ -93,7 +114,13 @@ public record JvmSpec(
   public JvmSpec withClassPath(List<Path> entries) {
     List<String> texts = entries.stream().map(Path::toString).toList();
     return new JvmSpec(
-        name, mainClass, arguments, options, String.join(File.pathSeparator, texts), log);
+        name,
+        mainClass,
+        arguments,
+        options,
+        String.join(File.pathSeparator, texts),
+        log,
+        environment);
   }
 
   List<String> command() {
