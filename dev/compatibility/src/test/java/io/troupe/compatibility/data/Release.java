@@ -67,7 +67,11 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
   }
 
   void unpack(Scenario scenario, Engine engine, Path target) throws IOException {
-    try (FileSystem zip = FileSystems.newFileSystem(archive(scenario, engine))) {
+    unpack(archive(scenario, engine), target);
+  }
+
+  static void unpack(Path archive, Path target) throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(archive)) {
       copy(zip.getPath("/"), target);
     }
   }
@@ -125,7 +129,11 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
 
   /** Returns the build directory in which the release writes the class path of its launcher. */
   private Path launcherIn(Path tree) {
-    return tree.resolve(level < 2 ? "app/target" : level == 2 ? "demo/target" : "dev/demo/target");
+    return tree.resolve(launcherModule()).resolve("target");
+  }
+
+  private String launcherModule() {
+    return level < 2 ? "app" : level == 2 ? "demo" : "dev/demo";
   }
 
   private synchronized Path build() throws Exception {
@@ -137,7 +145,20 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
       System.out.println("Building release " + commit + ", which takes minutes; see " + log);
       run(Path.of("../.."), log, List.of("git", "archive", "--output", tar, commit));
       run(tree, log, List.of("tar", "xf", tar));
-      run(tree, log, List.of("mvn", "-B", "-ntp", "-DskipTests", "package"));
+      // As the launcher of each release builds it: without its tests, which nothing here needs.
+      run(
+          tree,
+          log,
+          List.of(
+              "mvn",
+              "-B",
+              "-ntp",
+              "-Dmaven.test.skip=true",
+              "-Dspotless.check.skip=true",
+              "-pl",
+              launcherModule(),
+              "-am",
+              "package"));
     }
     return tree;
   }
