@@ -1,5 +1,6 @@
 package io.troupe.testkit.cluster;
 
+import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
