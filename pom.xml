@@ -13,7 +13,7 @@
   <name>Troupe</name>
   <description>Strongly consistent, replicated actors for Apache Pekko</description>
 
-  <!-- Whoever releases sets the properties release.*; CONTRIBUTING.md says how. -->
+  <!-- Whoever releases sets the properties release.*; docs/internals/releasing.md says how. -->
   <url>${release.url}</url>
   <scm child.scm.url.inherit.append.path="false" child.scm.connection.inherit.append.path="false">
     <url>${release.scm.url}</url>
@@ -418,6 +418,21 @@
           <version>3.1.4</version>
         </plugin>
         <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <version>3.11.2</version>
+          <configuration>
+            <doclint>all,-missing</doclint>
+            <notimestamp>true</notimestamp>
+            <quiet>true</quiet>
+            <!-- On the class path: Java cannot derive a module name for each of Pekko's jars. -->
+            <legacyMode>true</legacyMode>
+            <!-- Links to other modules would be made of the home page, which need not have them. -->
+            <detectOfflineLinks>false</detectOfflineLinks>
+            <sourceFileExcludes>${javadoc.internalSources}</sourceFileExcludes>
+          </configuration>
+        </plugin>
+        <plugin>
           <!-- Writes a POM that needs no parent, and has values where this one has properties. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
@@ -734,7 +749,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- What is published: with sources, Javadoc, complete POMs and a bill of materials; see CONTRIBUTING.md. -->
+    <!-- What is published: with sources, Javadoc, complete POMs and a bill of materials; see dev/release/stage. -->
     <profile>
       <id>release</id>
       <modules>
@@ -756,22 +771,32 @@
                   <rules>
                     <requireProperty>
                       <property>release.url</property>
+                      <regex>https?://\S+</regex>
+                      <regexMessage>-Drelease.url must begin with https:// or http://.</regexMessage>
                       <message>Set -Drelease.url to the project's home page.</message>
                     </requireProperty>
                     <requireProperty>
                       <property>release.scm.url</property>
+                      <regex>https?://\S+</regex>
+                      <regexMessage>-Drelease.scm.url must begin with https:// or http://.</regexMessage>
                       <message>Set -Drelease.scm.url to the page that shows its source.</message>
                     </requireProperty>
                     <requireProperty>
                       <property>release.scm.connection</property>
+                      <regex>scm:git:\S+</regex>
+                      <regexMessage>-Drelease.scm.connection must be scm:git: and the URL to clone.</regexMessage>
                       <message>Set -Drelease.scm.connection to scm:git: and the URL to clone.</message>
                     </requireProperty>
                     <requireProperty>
                       <property>release.developer.name</property>
+                      <regex>\S.*</regex>
+                      <regexMessage>-Drelease.developer.name must not be empty.</regexMessage>
                       <message>Set -Drelease.developer.name to who answers for the release.</message>
                     </requireProperty>
                     <requireProperty>
                       <property>release.developer.email</property>
+                      <regex>\S+@\S+</regex>
+                      <regexMessage>-Drelease.developer.email must be an e-mail address.</regexMessage>
                       <message>Set -Drelease.developer.email to their address.</message>
                     </requireProperty>
                   </rules>
@@ -782,6 +807,37 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <!-- The name that Java derives from the jar's file name, which programs may already require. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.0</version>
+            <executions>
+              <execution>
+                <id>module-name</id>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>module.name</name>
+                  <value>${project.artifactId}</value>
+                  <regex>-</regex>
+                  <replacement>.</replacement>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <configuration>
+              <archive>
+                <manifestEntries>
+                  <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+                </manifestEntries>
+              </archive>
+            </configuration>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
@@ -799,15 +855,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
-            <version>3.11.2</version>
-            <configuration>
-              <doclint>all,-missing</doclint>
-              <notimestamp>true</notimestamp>
-              <quiet>true</quiet>
-              <!-- Links to other modules would be made of the home page, which need not have them. -->
-              <detectOfflineLinks>false</detectOfflineLinks>
-              <sourceFileExcludes>${javadoc.internalSources}</sourceFileExcludes>
-            </configuration>
             <executions>
               <execution>
                 <id>javadoc</id>
