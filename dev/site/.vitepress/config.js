@@ -1,0 +1,59 @@
+import path from 'node:path'
+import { slug } from 'github-slugger'
+import { defineConfig } from 'vitepress'
+import { base, here, pageOf, pages, read, site } from '../layout.js'
+import { likeGitHub } from '../markdown.js'
+import { writeSources } from '../sources.js'
+
+/** The index of the manual: a group for each heading, with the pages that begin the rows of its table. */
+const sidebar = read('docs/README.md')
+  .split(/^## /m)
+  .slice(1)
+  .map((section, index) => ({
+    text: section.split('\n')[0],
+    collapsed: index > 0,
+    items: [...section.matchAll(/^\| \[(.+?)]\((.+?\.md)\)/gm)].map(([, text, file]) => ({
+      text,
+      link: pageOf(path.join('/docs', file))
+    }))
+  }))
+  .filter((group) => group.items.length > 0)
+
+/** Pages beside the index only point to where a page has moved. */
+const hasMoved = (page) => path.dirname(page) === 'docs' && page !== 'docs/index.md'
+
+export default defineConfig({
+  title: 'Troupe',
+  description: 'Strongly consistent, replicated actors for Apache Pekko',
+  head: [['link', { rel: 'icon', href: 'data:,' }]],
+  base,
+  srcDir: pages,
+  srcExclude: ['public/**'],
+  outDir: site,
+  cacheDir: `${here}/target/cache`,
+  ignoreDeadLinks: true, // check.js finds them, and also knows anchors, sources and the Javadoc
+  buildEnd: writeSources,
+  vite: { build: { chunkSizeWarningLimit: 2000 } }, // the search index, which is loaded on demand
+  markdown: {
+    anchor: { slugify: (heading) => slug(heading) },
+    attrs: { disable: true },
+    languageAlias: { hocon: 'hcl', sbt: 'scala' },
+    config: likeGitHub
+  },
+  themeConfig: {
+    nav: [
+      { text: 'Manual', link: '/docs/', activeMatch: '^/docs/' },
+      { text: 'Javadoc', link: '/api/' },
+      { text: 'Changes', link: '/CHANGELOG' }
+    ],
+    sidebar,
+    outline: [2, 3],
+    search: {
+      provider: 'local',
+      options: {
+        miniSearch: { searchOptions: { combineWith: 'AND' } },
+        _render: (text, env, md) => (hasMoved(env.relativePath) ? '' : md.render(text, env))
+      }
+    }
+  }
+})
