@@ -39,6 +39,7 @@ public final class Database implements AutoCloseable {
   private final Opener opener;
   private final LiveManifest manifest;
   private final WritePace pace;
+  private final ReplacedTables replaced;
   private final ReentrantReadWriteLock use = new ReentrantReadWriteLock();
   private final Set<Frozen> frozen = ConcurrentHashMap.newKeySet();
   private final RecentEntries recent = new RecentEntries();
@@ -66,6 +67,7 @@ public final class Database implements AutoCloseable {
     this.opener = opener;
     this.db = opener.open();
     this.manifest = new LiveManifest(path);
+    this.replaced = new ReplacedTables(path, manifest);
     this.pace = new WritePace(db.writeBufferBytes(), manifest::levels, System::nanoTime);
   }
 
@@ -194,7 +196,9 @@ public final class Database implements AutoCloseable {
     }
     return using(
         open -> {
-          Frozen now = new Frozen(reading(open::entries));
+          // LevelDB deletes several write buffers' worth of tables at once in any case.
+          long much = manifest.levels().compactedBytes() + open.writeBufferBytes();
+          Frozen now = new Frozen(reading(open::entries), much);
           frozen.add(now);
           return now;
         });
@@ -223,7 +227,11 @@ public final class Database implements AutoCloseable {
     private final Leveldb.Entries iterator;
     private final Cursor entries;
 
-    private Frozen(Leveldb.Entries iterator) {
+    /** When compactions have written so many bytes in all, this may keep many replaced tables. */
+    private final long muchCompactedBytes;
+
+    private Frozen(Leveldb.Entries iterator, long muchCompactedBytes) {
+      this.muchCompactedBytes = muchCompactedBytes;
       this.iterator = iterator;
       this.entries = new Cursor(List.of(new Cursor.Stored(iterator)), Database.this);
     }
@@ -244,6 +252,9 @@ public final class Database implements AutoCloseable {
     public void close() {
       use.readLock().lock();
       try {
+        if (frozen.contains(this) && manifest.levels().compactedBytes() > muchCompactedBytes) {
+          replaced.keepOpen();
+        }
         release();
       } finally {
         use.readLock().unlock();
@@ -355,6 +366,7 @@ public final class Database implements AutoCloseable {
     use.writeLock().lock();
     try {
       frozen.forEach(Frozen::release);
+      replaced.closeAll();
       recent.close();
       closeEngine();
     } finally {
@@ -368,6 +380,11 @@ public final class Database implements AutoCloseable {
     if (open != null) {
       open.close();
     }
+  }
+
+  /** Returns when no table that LevelDB has deleted is kept open for {@link ReplacedTables}. */
+  void closeReplacedTables() {
+    replaced.closeAll();
   }
 
   /** Returns whether anything is frozen now. */

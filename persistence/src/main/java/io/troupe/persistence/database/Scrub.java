@@ -92,6 +92,7 @@ public final class Scrub {
       } while (hasDeletion(ranges, lastWrite));
       reopen();
     }
+    database.closeReplacedTables();
     Directories.sync(database.path());
   }
 
