@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Bits are flipped in the tables of the shards' database. */
+@Tag("nodes")
 class DamagedStateTest {
   private static final String NO_SCAN = "troupe.sharding.state.scan-rate = 0";
   private static final String SCAN = "troupe.sharding.state.scan-interval = 1s";

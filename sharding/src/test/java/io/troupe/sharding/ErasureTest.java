@@ -49,6 +49,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("nodes")
 class ErasureTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Diary");
   private static final String SETTINGS = "pekko.cluster.sharding.remember-entities = on";

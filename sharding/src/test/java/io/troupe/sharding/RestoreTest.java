@@ -52,6 +52,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** A backup is restored into nodes on which the application runs already. */
+@Tag("nodes")
 class RestoreTest {
   private static final String REMEMBER = "pekko.cluster.sharding.remember-entities = on\n";
   private static final String AWAIT =

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Syncs fail or hang on all nodes at once. Prints how long entities were silent after that. */
+@Tag("nodes")
 class BrokenDisksTest {
   private static final String SETTINGS =
       """

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Directories of shards on RocksDB: a golden one, and what the latest release makes of them. */
+@Tag("nodes")
 class RocksdbDataTest {
   /** Has {@link #entries} in two tables; the later table deletes and replaces some of the first. */
   private static final Path GOLDEN = Path.of("src/test/resources/stored/state-format-3.zip");
