@@ -6,7 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Breaks the system calls of one node on the files of its shards. RocksDB makes those calls in
@@ -14,6 +16,9 @@ import java.util.Map;
  */
 final class FileFaults {
   private static final Path SOURCE = Path.of("src/test/c/file_faults.c");
+
+  /** RocksDB writes nothing until the clients have filled its buffer. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** The names are those in the library's source. */
   enum Fault {
@@ -60,7 +65,8 @@ final class FileFaults {
       Path met = control.resolve("met");
       Files.deleteIfExists(met);
       Path sign = Files.createFile(control.resolve(fault.name()));
-      Waiting.until(node + " meets " + fault, () -> Files.exists(met));
+      Waiting.until(
+          node + " meets " + fault, TIMEOUT, () -> Optional.of(met).filter(Files::exists));
       action.run();
       Files.delete(sign);
     } catch (IOException e) {
