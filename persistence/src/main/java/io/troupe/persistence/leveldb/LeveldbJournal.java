@@ -130,12 +130,19 @@ public final class LeveldbJournal extends AsyncWriteJournal {
    *     runs the first at once, or either of them later
    */
   @InternalApi
-  public static Opened open(
+  public static Opened openForNode(
       Config config, String path, LongConsumer onSync, BiConsumer<Runnable, Runnable> wakes)
       throws IOException {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes))
         ::release;
+  }
+
+  /** Like {@link #openForNode}, but only the journal's own thread writes. */
+  @InternalApi
+  public static Opened open(Config config, String path, LongConsumer onSync, Executor wakes)
+      throws IOException {
+    return openForNode(config, path, onSync, (wake, commit) -> wakes.execute(wake));
   }
 
   /**

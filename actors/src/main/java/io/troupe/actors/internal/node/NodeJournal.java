@@ -130,7 +130,7 @@ final class NodeJournal implements AutoCloseable {
       new JournalPluginRecord(directory).requireEmbedded();
       identity.check();
       embedded =
-          LeveldbJournal.open(
+          LeveldbJournal.openForNode(
               journal.withFallback(settings.config()),
               OWN_JOURNAL,
               nanos -> onSync.accept(nanos),
