@@ -14,6 +14,7 @@ import org.iq80.leveldb.DBIterator;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
+import org.iq80.leveldb.WriteOptions;
 import org.jspecify.annotations.Nullable;
 
 /** LevelDB itself, through JNI. */
@@ -36,19 +37,19 @@ final class NativeLeveldb implements Leveldb {
             .compressionType(options.compresses() ? CompressionType.SNAPPY : CompressionType.NONE)
             .writeBufferSize(options.writeBufferBytes());
     return new NativeLeveldb(
-        JniDBFactory.factory.open(directory.toFile(), own),
+        NativeCall.OPEN.run(() -> JniDBFactory.factory.open(directory.toFile(), own)),
         options.writeBufferBytes(),
         options.verifyChecksums());
   }
 
   @Override
   public byte @Nullable [] get(byte[] key) {
-    return db.get(key, readOptions());
+    return NativeCall.READ.run(() -> db.get(key, readOptions()));
   }
 
   @Override
   public Entries entries() {
-    DBIterator iterator = db.iterator(readOptions().fillCache(false));
+    DBIterator iterator = NativeCall.READ.run(() -> db.iterator(readOptions().fillCache(false)));
     return new Entries() {
       @Override
       public void seek(byte[] key) {
@@ -83,7 +84,7 @@ final class NativeLeveldb implements Leveldb {
               batch.delete(key);
             }
           });
-      db.write(batch);
+      NativeCall.WRITE.run(() -> db.write(batch, new WriteOptions()));
     } finally {
       release(batch);
     }
