@@ -1,6 +1,7 @@
 package io.troupe.persistence.commit;
 
 import org.junit.jupiter.api.Tag;
+
 @Tag("nodes")
 class NativeEngineDamageTest extends DamageContract {
   @Override

@@ -1,6 +1,7 @@
 package io.troupe.persistence.leveldb;
 
 import org.junit.jupiter.api.Tag;
+
 @Tag("nodes")
 class JavaEngineContractTest extends LeveldbJournalContract {
   @Override
