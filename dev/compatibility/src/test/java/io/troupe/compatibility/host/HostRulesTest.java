@@ -35,6 +35,7 @@ class HostRulesTest {
           "sharding",
           "integrations/management",
           "integrations/projection",
+          "integrations/rocksdb",
           "integrations/s3");
   private static final JavaClasses TROUPE =
       new ClassFileImporter()
@@ -183,6 +184,7 @@ class HostRulesTest {
             "PayloadView",
             "Requester",
             "StateComparison",
+            "StateText",
             "Tls");
   }
 
