@@ -29,6 +29,8 @@ record FailingList(JsonNode json) {
               .formatted(json.path("full").asBoolean() ? "at least " : "", total));
     } else if (json.path("silentNodes").isEmpty()) {
       out.line("no entity is known to fail");
+      out.line(
+          "After a deployment or a failover, an entity is listed only once it gets a message.");
     }
     for (int i = 0; i < shown; i++) {
       JsonNode it = entities.get(i);
