@@ -44,8 +44,7 @@ final class StateRebuild {
       double scale = (double) fileBytes / Math.max(1, copied.bytes);
       Tally found =
           new Tally(bytes -> progress.at(fileBytes + (long) (bytes * scale), 2 * fileBytes));
-      read(rebuilt, prefixes, found);
-      if (!found.matches(copied)) {
+      if (!isIntact(rebuilt, prefixes, found) || !found.matches(copied)) {
         throw new IOException(
             rebuilt + " does not have the entries that were written to it; check the disk");
       }
@@ -86,6 +85,21 @@ final class StateRebuild {
       throws IOException {
     for (byte[] prefix : prefixes) {
       StateEngines.of(files).read(files, prefix, consumer);
+    }
+  }
+
+  /** Reads the new files. Their damage is not thrown, as it would count against the old files. */
+  private static boolean isIntact(Path rebuilt, List<byte[]> prefixes, Tally found)
+      throws IOException {
+    try {
+      for (byte[] prefix : prefixes) {
+        if (!StateEngines.of(rebuilt).read(rebuilt, prefix, found)) {
+          return false;
+        }
+      }
+      return true;
+    } catch (JournalException.Damaged damaged) {
+      return false;
     }
   }
 
