@@ -111,6 +111,7 @@ public final class BackupChainBenchmark extends Benchmark {
                       "pekko.actor.provider", "local",
                       "troupe.node-id", "node-1",
                       "troupe.data-dir", directory.resolve("data").toString(),
+                      "troupe.management.server", "off",
                       "troupe.sharding.await-restore", "on",
                       "troupe.sharding.backup.max-rate", "0",
                       "troupe.sharding.backup.key-file", keys.map(Path::toString).orElse(""))));
