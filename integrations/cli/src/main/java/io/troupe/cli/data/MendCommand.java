@@ -103,7 +103,9 @@ public final class MendCommand implements Callable<Integer> {
       }
       if (!isPlan && batches.planned() > 0) {
         confirmation.require(
-            "%d entities get the states that are shown.".formatted(batches.planned()));
+            batches.planned() == 1
+                ? "The entity gets the state that is shown."
+                : "%d entities get the states that are shown.".formatted(batches.planned()));
         batches.mendPlanned();
       }
       batches.end(isPlan);

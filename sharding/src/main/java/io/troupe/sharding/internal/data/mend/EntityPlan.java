@@ -39,9 +39,6 @@ final class EntityPlan {
   record Planned(MendEntity.Builder change, State before, State after, String note)
       implements Outcome {}
 
-  private static final String STILL_READ =
-      "no longer count for its state; queries and projections still get them";
-
   private final TrialStates trials;
   private final StoredEntity stored;
   private final MendStatus status;
@@ -213,9 +210,15 @@ final class EntityPlan {
   }
 
   private String eventsAfter(long number) {
-    return number >= stored.newest()
-        ? "it has no later event"
-        : "the events %d to %d %s".formatted(number + 1, stored.newest(), STILL_READ);
+    long first = number + 1;
+    if (first > stored.newest()) {
+      return "it has no later event";
+    }
+    return first == stored.newest()
+        ? "event %d no longer counts for its state; queries and projections still get it"
+            .formatted(first)
+        : "the events %d to %d no longer count for its state; queries and projections still get them"
+            .formatted(first, stored.newest());
   }
 
   private CompletionStage<Outcome> undo(Snapshot present) {
