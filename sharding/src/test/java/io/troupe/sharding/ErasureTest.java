@@ -7,6 +7,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -343,7 +344,6 @@ class ErasureTest {
   @EnumSource
   @Tag("soak")
   void nor_has_a_node_that_held_its_shard_earlier_or_got_it_under_load(TestEngine engine) {
-
     try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS + engine.settings())) {
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
@@ -351,9 +351,11 @@ class ErasureTest {
       fill(system);
       init(cluster.start("node-4"));
       until(
-          "a fourth member",
+          "four members that the first one reaches",
           () -> get(admin.status()).placement().members(),
-          all -> all.size() == 4);
+          all ->
+              all.size() == 4
+                  && all.stream().allMatch(it -> ReplicaHost.get(system).isReachable(it.node())));
       done(admin.drain(new NodeId("node-3")));
 
       CompletableFuture<AdminResult<List<NodeId>>> erased =

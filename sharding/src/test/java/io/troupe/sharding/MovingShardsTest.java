@@ -120,7 +120,7 @@ class MovingShardsTest {
               () -> {
                 cluster.nodes().stream()
                     .filter(node -> !left.contains(node))
-                    .forEach(cluster::stop);
+                    .forEach(cluster::kill);
                 return true;
               });
       Health repaired = awaitHealth(store, health -> health.degraded().isEmpty());
