@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.Troupe;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.UnreachableMembers;
@@ -21,7 +22,10 @@ import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Extension;
+import org.apache.pekko.actor.typed.ExtensionId;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
@@ -181,6 +185,33 @@ class PekkoClusterTest {
 
     awaitOneCluster();
     assertThat(deposit("node-1")).isEqualTo(2);
+  }
+
+  /** Another library, whose start outlasts Pekko's {@code seed-node-timeout}. */
+  public static final class SlowExtension extends ExtensionId<Extension> {
+    public static SlowExtension getInstance() {
+      return new SlowExtension();
+    }
+
+    @Override
+    public Extension createExtension(ActorSystem<?> system) {
+      TestProbe.create(system).expectNoMessage(LONGER_THAN_TIMEOUTS);
+      return new Extension() {};
+    }
+  }
+
+  @Test
+  void a_restarted_first_seed_node_forms_no_cluster_while_other_libraries_start() {
+    settings = "pekko.cluster.downing-provider-class = \"\"\n";
+    found();
+    NODES.forEach(cluster::kill);
+
+    settings +=
+        "pekko.actor.typed.library-extensions = [\"%s\", \"%s\"]"
+            .formatted(SlowExtension.class.getName(), Troupe.Id.class.getName());
+    start("node-1");
+
+    assertThat(upMembers("node-1")).isEmpty();
   }
 
   @Test
