@@ -277,12 +277,21 @@ class DifferencesTest extends Cases {
     return refusals.stream().map(Optional::isPresent).toList();
   }
 
-  /** All nodes start a proxy, and all but the last then start the type. */
   @Case(differs = "startProxy", soak = true)
-  Object a_proxy_is_not_enough_on_a_node_that_holds_shards(Run run) {
+  Object a_proxy_is_not_enough_on_a_node_whose_shards_no_other_can_lead(Run run) {
+    return answersThroughProxy(run, 1);
+  }
+
+  @Case(soak = true)
+  Object a_node_with_a_proxy_leaves_its_shards_to_other_replicas(Run run) {
+    return answersThroughProxy(run, 3);
+  }
+
+  /** All nodes start a proxy, and all but the last then start the type. */
+  private static Object answersThroughProxy(Run run, int replicas) {
     return run.onOwnNodes(
         3,
-        node -> "pekko.cluster.min-nr-of-members = 1",
+        node -> "pekko.cluster.min-nr-of-members = 1, troupe.sharding.replicas = " + replicas,
         own -> {
           String type = own.typeName();
           List<ActorRef> proxies =
@@ -292,7 +301,7 @@ class DifferencesTest extends Cases {
           for (var system : own.systems().subList(0, 2)) {
             own.classic(system).start(type, Counter.props(type, event -> {}), Counter.EXTRACTOR);
           }
-          Duration timeout = own.isTroupe() ? Duration.ofSeconds(3) : TIMEOUT;
+          Duration timeout = own.isTroupe() && replicas == 1 ? Duration.ofSeconds(3) : TIMEOUT;
           List<CompletionStage<Object>> asked =
               IntStream.range(0, 40)
                   .mapToObj(id -> new Counter.Envelope("c" + id, "get"))

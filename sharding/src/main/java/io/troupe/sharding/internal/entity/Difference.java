@@ -50,8 +50,9 @@ public enum Difference {
           + " every such node. Add the role to pekko.cluster.roles, or let the node hold no shards:"
           + " it then has no troupe.node-id and is not one of troupe.sharding.founding-nodes"),
   PROXY(
-      "is not enough on this node, which holds shards: unless it also starts the type, messages to"
-          + " the entities of the shards that it leads are held and then dropped"),
+      "is not enough on this node, which holds shards: unless it also starts the type, other nodes"
+          + " must lead its shards. If none can, messages to their entities are held and then"
+          + " dropped"),
   PEKKO_REFERENCE(
       "of Pekko's own ClusterSharding reaches Troupe's entities, but its asks are missing from the"
           + " metrics, are not refused in an overload, and wait for their timeout when a node dies:"
