@@ -109,6 +109,7 @@ final class HistoryNodes implements AutoCloseable {
     pekko {
       loglevel = WARNING
       logger-startup-timeout = 60s
+      remote.artery.bind.bind-timeout = 60s
       actor {
         provider = cluster
         serializers.history = "%s"
