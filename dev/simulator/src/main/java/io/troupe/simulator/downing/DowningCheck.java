@@ -12,7 +12,8 @@ import java.util.function.Predicate;
 
 /**
  * Checks E1 to E3 by what is true in a {@link DowningWorld}, not by what its members believe. A
- * majority exists if some node hears a quorum of nodes whose replicas count.
+ * majority exists if some node with replicas hears a quorum of nodes whose replicas count. A node
+ * without replicas leads no group, and passes on no messages between replicas.
  */
 final class DowningCheck {
   /** No member can know of a change until the reports from before it have expired. */
@@ -81,14 +82,14 @@ final class DowningCheck {
         round - lastDue.getOrDefault(node, -LAG) <= LAG || hasMovedLately() || world.hasEnded(node),
         "E2",
         node + " is downed, but no majority has been without it for down-after");
-    requireMajorityWithout(node);
+    requireMajorityWithout(node, "another member downs it");
     if (world.hostsSingleton(node)) {
       roundsDowned.put(node, 0);
     }
   }
 
   /** Called before a member downs itself. */
-  void onDownItself(NodeId node, boolean isInQuarantine) {
+  void onDownItself(NodeId node, String why, boolean isInQuarantine) {
     boolean isCutOff = roundsCutOff.getOrDefault(node, 0) >= DOWN_AFTER - 1 || hasMovedLately();
     require(
         isInQuarantine || (world.hostsSingleton(node) && (isCutOff || !world.hasTroupe(node))),
@@ -97,17 +98,17 @@ final class DowningCheck {
     if (world.hostsSingleton(node)) {
       onChange();
     } else {
-      requireMajorityWithout(node);
+      requireMajorityWithout(node, why);
     }
   }
 
-  private void requireMajorityWithout(NodeId node) {
+  private void requireMajorityWithout(NodeId node, String why) {
     require(
         round - lastChange <= LAG
             || !hasMajority(any -> true, /* mustCount= */ true)
             || hasMajority(other -> !other.equals(node), /* mustCount= */ true),
         "E1",
-        "the end of " + node + " takes the majority");
+        "the end of " + node + " takes the majority: " + why);
   }
 
   /** A move changes what a majority is, also for the rounds before it. */
@@ -128,7 +129,9 @@ final class DowningCheck {
 
   private boolean hasMajority(Predicate<NodeId> among, boolean mustCount) {
     Predicate<NodeId> counted = among.and(node -> !mustCount || world.counts(node));
-    return world.nodes().stream().filter(among).anyMatch(node -> hearsQuorum(node, counted));
+    return world.nodes().stream()
+        .filter(among)
+        .anyMatch(node -> hearsQuorum(node, counted) && world.hasReplicas(node));
   }
 
   private boolean hearsQuorum(NodeId node, Predicate<NodeId> among) {

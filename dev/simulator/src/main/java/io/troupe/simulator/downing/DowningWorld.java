@@ -231,7 +231,7 @@ final class DowningWorld {
 
   private void downItself(Life self, String why) {
     boolean isInQuarantine = self.members.stream().anyMatch(other -> isQuarantine(self, other));
-    check.onDownItself(self.node, isInQuarantine);
+    check.onDownItself(self.node, why, isInQuarantine);
     downedItself.put(self.node, why);
     self.hasEnded = true;
   }

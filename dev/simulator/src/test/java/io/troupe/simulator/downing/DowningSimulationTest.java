@@ -191,6 +191,41 @@ class DowningSimulationTest {
   }
 
   @Test
+  void a_node_in_quarantine_with_all_stays_if_the_others_do_not_reach_each_other() {
+    DowningWorld world = three(true).cut("a", "b").run(DOWN_AFTER - 2);
+
+    assertEnded(world.quarantine("c", "ab").run(LONG), "");
+  }
+
+  @Test
+  void a_node_in_quarantine_with_all_ends_if_the_others_reach_each_other_again() {
+    DowningWorld world = three(true).cut("a", "b").run(LONG).mend("a", "b").run(1);
+
+    assertEnded(world.quarantine("c", "ab").run(LONG), "c");
+  }
+
+  @Test
+  void a_node_without_replicas_downs_nobody_while_the_replicas_do_not_reach_each_other() {
+    DowningWorld world = world("abcgx", "").cut("abc", "abcx");
+
+    assertEnded(world.run(LONG), "");
+  }
+
+  @Test
+  void a_node_that_blocks_the_majority_ends_although_a_node_without_replicas_hears_both_sides() {
+    DowningWorld world = new DowningWorld(THREE, new DowningWorld.Setup("abcg", "", 3, false));
+
+    assertEnded(world.kill("b").quarantine("c", "a").run(LONG), "ab");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      longs = {741571113, 741572394, 741578790, 741585243, 741596910, 741597475, 741599712})
+  void seeds_with_rare_combinations_of_cut_links_and_quarantines_keep_the_invariants(long seed) {
+    DowningSimulations.DOWNING.runSeeds(seed, 1);
+  }
+
+  @Test
   void under_several_faults_at_once_a_member_ends_only_when_it_must() {
     assertThat(DowningSimulations.DOWNING.runSeeds(1, 50).others()).isNotEmpty();
   }

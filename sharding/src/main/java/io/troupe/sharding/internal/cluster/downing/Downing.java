@@ -122,7 +122,9 @@ public final class Downing {
   private Decision decideWith(StoreView store, List<Member> members) {
     observe(members, store);
     boolean mayReport = level.getAsInt() >= LEVEL_OF_REPORTS && store.isQuorum(store::hears);
-    if (!mayReport || !doesCountItself(store)) {
+    // The nodes that a node without replicas hears may not hear each other. A report says they do.
+    boolean lacksReport = !lastHeard.containsKey(store.self()) && reports.isEmpty();
+    if (!mayReport || lacksReport || !doesCountItself(store)) {
       countAnew();
     }
     Optional<Report> report = mayReport ? Optional.of(report(store)) : Optional.empty();
@@ -133,6 +135,7 @@ public final class Downing {
         reasonToDown(member, members, store).ifPresent(why -> down.put(member, why));
       }
     }
+    quarantines.onDowning(down.keySet());
     Optional<String> downSelf =
         quarantines
             .reasonToEnd(store, members, nodesOfMembers, reports)
@@ -190,6 +193,7 @@ public final class Downing {
     nodesOfMembers.keySet().retainAll(uids);
     lastReachable.keySet().retainAll(uids);
     quarantines.retain(uids);
+    members.forEach(quarantines::observeLinks);
     for (Member member : members) {
       if (!member.isUnreachable() || !lastReachable.containsKey(member.uid())) {
         lastReachable.put(member.uid(), round);
@@ -233,6 +237,7 @@ public final class Downing {
     // A member that this node has never heard may be any of those that it does not hear now.
     boolean isNeedless =
         isLongAgoWithQuorum(lastReachable.getOrDefault(member.uid(), round))
+            && hasCurrentReport()
             && store.nodes().stream()
                 .filter(other -> node == null ? !store.hears(other) : other.equals(node))
                 .allMatch(other -> store.isQuorum(from -> hasReported(from, other)));
@@ -240,6 +245,11 @@ public final class Downing {
         ? Optional.of(
             "it is unreachable, and the ring group and all shards have a majority without it")
         : Optional.empty();
+  }
+
+  /** Returns whether a node with replicas, this one or another, has just heard a quorum. */
+  private boolean hasCurrentReport() {
+    return lastReported.values().stream().anyMatch(reported -> round - reported <= 1);
   }
 
   private boolean hasReported(NodeId from, NodeId silent) {

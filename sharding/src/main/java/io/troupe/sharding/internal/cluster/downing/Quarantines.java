@@ -28,6 +28,11 @@ final class Quarantines {
    */
   private static final int PATIENCE_WITHOUT_REPLICAS = 3;
 
+  /**
+   * For fewer rounds, the gossip may only be ahead of this member's own knowledge, or behind it.
+   */
+  private static final int ROUNDS_OF_CUT_LINK = 3;
+
   private final int downAfterRounds;
   private final BooleanSupplier maySingletonRun;
   private final Supplier<Set<NodeId>> notCounting;
@@ -37,6 +42,12 @@ final class Quarantines {
 
   /** The same, and those that this member has quarantined. */
   private final Set<Long> partners = new HashSet<>();
+
+  /**
+   * The rounds for which a member has answered this one while another could not reach it, by uid. A
+   * quarantine with the member keeps the count as it was, because no news comes from that member.
+   */
+  private final Map<Long, Long> roundsWithCutLink = new HashMap<>();
 
   private long roundsInQuarantine;
   private long roundsNamed;
@@ -60,12 +71,33 @@ final class Quarantines {
   void retain(Set<Long> members) {
     accusers.retainAll(members);
     partners.retainAll(members);
+    roundsWithCutLink.keySet().retainAll(members);
     roundsInQuarantine = partners.isEmpty() ? 0 : roundsInQuarantine + 1;
+  }
+
+  /** Call it once in each round for each member. */
+  void observeLinks(Member member) {
+    if (partners.contains(member.uid())) {
+      return;
+    }
+    if (member.isAnswering() && member.isUnreachable()) {
+      roundsWithCutLink.merge(member.uid(), 1L, Long::sum);
+    } else {
+      roundsWithCutLink.remove(member.uid());
+    }
   }
 
   /** A quarantined member may have been removed, and then must not go on as a cluster. */
   boolean mayDown(Member member) {
     return accusers.isEmpty() || accusers.contains(member.uid());
+  }
+
+  /** A node that downs all its partners ends its quarantines without a restart. */
+  void onDowning(Set<Member> members) {
+    if (members.stream().map(Member::uid).toList().containsAll(partners)) {
+      roundsInQuarantine = 0;
+      roundsNamed = 0;
+    }
   }
 
   Set<NodeId> quarantinedBy(Map<Long, NodeId> nodesOfMembers) {
@@ -124,8 +156,11 @@ final class Quarantines {
     }
     NodeId self = store.self();
     Set<NodeId> others = nodes(partners, nodesOfMembers);
+    // A node in quarantine names nobody, so its choice is from before that quarantine.
     boolean isNamed =
-        reports.values().stream().anyMatch(it -> it.toEnd().equals(Optional.of(self)));
+        reports.entrySet().stream()
+            .filter(report -> !others.contains(report.getKey()))
+            .anyMatch(report -> report.getValue().toEnd().equals(Optional.of(self)));
     boolean isInNoMajority = reports.isEmpty() && !store.isQuorum(store::hears);
     boolean blocksMajority =
         isInNoMajority
@@ -134,7 +169,8 @@ final class Quarantines {
     roundsNamed = isNamed ? roundsNamed + 1 : 0;
     roundsBlocked = blocksMajority ? roundsBlocked + 1 : 0;
 
-    if (store.isQuorum(others::contains) && (isInNoMajority || hearsQuorumOfOthers(store))) {
+    if (store.isQuorum(others::contains)
+        && (isInNoMajority || hearsQuorumOfOthers(store, nodesOfMembers))) {
       return Optional.of("it was removed, or is in quarantine with the majority of the store");
     } else if (mayBeRemoved(store, members, nodesOfMembers) && maySingletonRun.getAsBoolean()) {
       return Optional.of(
@@ -168,8 +204,15 @@ final class Quarantines {
     return !accusers.isEmpty();
   }
 
-  private boolean hearsQuorumOfOthers(StoreView store) {
-    Set<NodeId> unreliable = notCounting.get();
+  /** Nodes that do not reach each other may be a majority only through this node. */
+  private boolean hearsQuorumOfOthers(StoreView store, Map<Long, NodeId> nodesOfMembers) {
+    Set<NodeId> unreliable = new HashSet<>(notCounting.get());
+    nodesOfMembers.forEach(
+        (uid, node) -> {
+          if (roundsWithCutLink.getOrDefault(uid, 0L) >= ROUNDS_OF_CUT_LINK) {
+            unreliable.add(node);
+          }
+        });
     return store.isQuorum(node -> store.peers().containsKey(node) && !unreliable.contains(node));
   }
 
