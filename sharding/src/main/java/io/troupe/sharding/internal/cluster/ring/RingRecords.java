@@ -101,8 +101,7 @@ public final class RingRecords {
   public static Placement placement(RingState state, boolean isCurrent) {
     return new Placement(
         table(state.getFounding(), state.getTable()),
-        state.getMovesList().stream()
-            .collect(Collectors.toMap(Move::getShard, move -> nodes(move.getRow()))),
+        moves(state),
         state.getMembersList().stream().map(RingRecords::member).toList(),
         voters(state),
         state.getDrainedList().stream().map(NodeId::new).toList(),
@@ -113,6 +112,17 @@ public final class RingRecords {
         isCurrent,
         state.getRefilledList().stream().map(NodeId::new).toList(),
         replicas(state));
+  }
+
+  private static Map<Integer, List<NodeId>> moves(RingState state) {
+    Map<Integer, List<NodeId>> moves = new HashMap<>();
+    for (Move move : state.getMovesList()) {
+      if (moves.put(move.getShard(), nodes(move.getRow())) != null) {
+        throw new IllegalArgumentException(
+            "the state of the ring has two moves of shard " + move.getShard());
+      }
+    }
+    return moves;
   }
 
   /** Returns a table as a record. */
