@@ -227,6 +227,40 @@ class LeaveTest {
     ActorSimulations.LEAVES.runSeeds(1, 3);
   }
 
+  @Test
+  @Tag("ci")
+  void a_plan_between_the_removals_of_four_nodes_takes_no_majority() {
+    ActorSimulations.LEAVES.runSeeds(803546898, 1);
+  }
+
+  @Test
+  void no_shard_moves_to_a_node_whose_shutdown_no_longer_waits() {
+    StoreSteps.run(
+        4,
+        withShards("") + "\npekko.coordinated-shutdown.phases.service-stop.timeout = 1h",
+        world -> {
+          NodeId stopping = world.nodes().get(3);
+          Placement before = placement(world);
+          CoordinatedShutdown.get(world.life(3).system())
+              .addTask(
+                  CoordinatedShutdown.PhaseServiceStop(),
+                  "slow",
+                  () -> new CompletableFuture<Done>());
+          leave(world, 3);
+          world.pass(Duration.ofSeconds(2));
+
+          admin(world, 0).drain(world.nodes().get(2));
+          world.pass(Duration.ofSeconds(10));
+
+          assertThat(placement(world).moves()).isNotEmpty();
+          for (int shard = 0; shard < SHARDS; shard++) {
+            assertThat(placement(world).nodesOf(shard).contains(stopping))
+                .as("shard %d is on %s", shard, stopping)
+                .isEqualTo(before.nodesOf(shard).contains(stopping));
+          }
+        });
+  }
+
   /** Three nodes stay, of which one has a short fault. The others leave, and one may be dead. */
   static StoreWorld leavingAtRandom(long seed, Optional<Appendable> trace) {
     Random random = new Random(new SplittableRandom(seed).nextLong());

@@ -250,6 +250,7 @@ public final class StoreNode implements Extension {
             new PlacementActor.Setup(
                 self.node(),
                 host::isReachable,
+                health::mayEndAtAnyMoment,
                 ring.client(),
                 groups.shards(),
                 groups.replicas(),

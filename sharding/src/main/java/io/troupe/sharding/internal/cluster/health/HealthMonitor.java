@@ -163,6 +163,11 @@ public final class HealthMonitor {
     return setup.placement().get().map(this::of);
   }
 
+  /** Returns whether this node's shutdown has begun, and does not wait for any group. */
+  public boolean mayEndAtAnyMoment() {
+    return shutdownPhase == Phase.STOPPING;
+  }
+
   /** Sets the phase that this node reports, once its shutdown has begun. */
   public void setShutdownPhase(Phase phase) {
     shutdownPhase = phase;

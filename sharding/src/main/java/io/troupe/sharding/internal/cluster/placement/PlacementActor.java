@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.Behavior;
@@ -64,6 +65,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   public record Setup(
       NodeId self,
       Predicate<NodeId> isReachable,
+      BooleanSupplier mayEndAtAnyMoment,
       RingClient ring,
       List<Shard> shards,
       List<LocalReplica<?, ?, ?>> replicas,
@@ -129,15 +131,26 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     for (int number = 0; number < setup.replicas().size(); number++) {
       int shard = number;
       LocalReplica<?, ?, ?> replica = setup.replicas().get(shard);
-      replica.update(placement.needs(setup.self(), shard), placement.nodesOf(shard));
+      update(replica, placement.needs(setup.self(), shard), placement.nodesOf(shard));
       askStatusIfLeader(replica, status -> new ShardStatus(shard, status));
     }
   }
 
   private void placeRing() {
     LocalReplica<?, ?, ?> replica = setup.ring().replica();
-    replica.update(placement.ringVoters().contains(setup.self()), placement.ringVoters());
+    update(replica, placement.ringVoters().contains(setup.self()), placement.ringVoters());
     askStatusIfLeader(replica, RingStatus::new);
+  }
+
+  /**
+   * A node that may end at any moment starts no replica. Its shutdown has not checked whether that
+   * group can do without the node, and without a replica the node does not become a voter.
+   */
+  private void update(LocalReplica<?, ?, ?> replica, boolean isNeeded, List<NodeId> members) {
+    boolean wouldStart = isNeeded && replica.isAbsent();
+    if (!wouldStart || !setup.mayEndAtAnyMoment().getAsBoolean()) {
+      replica.update(isNeeded, members);
+    }
   }
 
   /** A placement that the ring group has not confirmed may be old, and must move no group. */
