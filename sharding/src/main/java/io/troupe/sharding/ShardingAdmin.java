@@ -230,7 +230,8 @@ public final class ShardingAdmin implements Extension {
    *
    * @param node runs with its old {@code troupe.node-id}, an empty data directory and {@code
    *     troupe.raft.begin-groups = off}
-   * @return the groups of that node
+   * @return the groups of that node, once each has begun to fill it; {@link #status} tells when
+   *     they have ended
    */
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
     return members.replace(Objects.requireNonNull(node));

@@ -3,9 +3,11 @@ package io.troupe.simulator.actors;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.Members;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.ShardingStatus;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.FaultPlan;
@@ -151,8 +153,29 @@ public final class StopSimulation extends ActorWorld<NodeId> {
       await("a wiped node gets no shards", () -> !holdsNothing(id) || isSettled());
       if (!holdsNothing(id)) {
         untilDone(admin -> admin.replace(id));
+        awaitFilling();
       }
     };
+  }
+
+  /**
+   * A replacement takes a node's votes until the node has caught up. Health learns that only from
+   * its next survey, so the operator asks the groups, as {@code troupe replace} does.
+   */
+  private void awaitFilling() {
+    for (int second = 0; !all().stream().allMatch(this::areMembersSettled); second++) {
+      if (second > 90) {
+        throw new InvariantViolation("L2", "a replaced node does not become a voter again");
+      }
+      pass(Duration.ofSeconds(1));
+    }
+  }
+
+  private boolean areMembersSettled(ActorNode<NodeId> node) {
+    CompletableFuture<ShardingStatus> status = admin(node).status().toCompletableFuture();
+    await("an operator gets no status", status::isDone);
+    return status.join().replicas().stream()
+        .allMatch(replica -> replica.members().stage() == Members.Stage.SETTLED);
   }
 
   private boolean holdsNothing(NodeId node) {

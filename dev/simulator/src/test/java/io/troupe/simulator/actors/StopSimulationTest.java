@@ -4,6 +4,7 @@ import static io.troupe.simulator.actors.ActorSimulations.STOPS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.simulator.Coverage;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators who stop the nodes that health names. */
@@ -17,5 +18,11 @@ class StopSimulationTest {
       coverage.add(STOPS.run(seed).coverage());
     }
     assertThat(coverage.others()).containsKeys(StopSimulation.YES, StopSimulation.NO);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_crash_after_a_repeated_replacement_costs_no_group_its_majority() {
+    STOPS.run(819245200);
   }
 }
