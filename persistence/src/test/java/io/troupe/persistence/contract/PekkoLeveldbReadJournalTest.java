@@ -19,6 +19,12 @@ class PekkoLeveldbReadJournalTest extends ReadJournalContract {
             .formatted(directory.resolve("stock")));
   }
 
+  /** Pekko's query goes on polling if all events up to its bound are deleted. */
+  @Override
+  protected boolean completesAfterDeletedEvents() {
+    return false;
+  }
+
   @Override
   protected String readJournalId() {
     return "pekko.persistence.query.journal.leveldb";
