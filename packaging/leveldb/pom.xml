@@ -38,7 +38,7 @@
         <executions>
           <execution>
             <id>default-jar</id>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <configuration>
               <forceCreation>true</forceCreation>
             </configuration>
@@ -54,7 +54,7 @@
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -122,7 +122,7 @@
           </execution>
           <execution>
             <id>keep-time</id>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <goals>
               <goal>run</goal>
             </goals>

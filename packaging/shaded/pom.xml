@@ -52,7 +52,7 @@
         <executions>
           <execution>
             <id>default-jar</id>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <configuration>
               <forceCreation>true</forceCreation>
             </configuration>
@@ -64,7 +64,7 @@
         <artifactId>maven-shade-plugin</artifactId>
         <executions>
           <execution>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -148,7 +148,7 @@
           </execution>
           <execution>
             <id>keep-time</id>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <goals>
               <goal>run</goal>
             </goals>
