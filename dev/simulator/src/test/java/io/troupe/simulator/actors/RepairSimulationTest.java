@@ -41,6 +41,13 @@ class RepairSimulationTest {
     assertThatNoException().isThrownBy(() -> REPAIRS.run(268));
   }
 
+  /** The only whole state has just been saved from a damaged database, and has seen no election. */
+  @Test
+  @Tag("ci")
+  void health_advises_no_restore_for_a_shard_whose_whole_state_has_just_come_back() {
+    assertThatNoException().isThrownBy(() -> REPAIRS.run(112396686));
+  }
+
   private static void assertReached(Coverage coverage, List<RepairCase> cases) {
     assertThat(cases).filteredOn(each -> coverage.of(each.name()) == 0).as("never seen").isEmpty();
   }

@@ -86,10 +86,31 @@ public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<Nod
         : Optional.empty();
   }
 
-  /** Until an election, a whole replica may seem stale: it does not know what is committed. */
+  /**
+   * Until an election, a whole replica may seem stale: it does not know what is committed. So a
+   * restore is advised only if the earlier survey came to that result for the same reasons.
+   */
   private Remedy remedy(GroupId shard) {
     Remedy remedy = remedyIn(now, shard);
-    return remedy == Remedy.RESTORE && remedyIn(earlier, shard) != remedy ? Remedy.UNCLEAR : remedy;
+    return remedy != Remedy.RESTORE || (remedyIn(earlier, shard) == remedy && isUnchanged(shard))
+        ? remedy
+        : Remedy.UNCLEAR;
+  }
+
+  /** Returns whether no holder has restarted, and each one's replica is as damaged as it was. */
+  private boolean isUnchanged(GroupId shard) {
+    GroupView before = earlier.group(shard).orElseThrow();
+    GroupView after = now.group(shard).orElseThrow();
+    return after.holders().stream()
+        .allMatch(
+            node ->
+                runOf(earlier, node).equals(runOf(now, node))
+                    && before.isDamagedOn(node) == after.isDamagedOn(node)
+                    && before.trouble(node).equals(after.trouble(node)));
+  }
+
+  private static Optional<Long> runOf(Survey survey, NodeId node) {
+    return survey.report(node).map(NodeReport::run);
   }
 
   private Remedy remedyIn(Survey survey, GroupId shard) {

@@ -104,6 +104,26 @@ class HealthCheckTest {
   }
 
   @Test
+  void a_restore_is_advised_only_if_the_same_replicas_have_been_stale_for_seconds() {
+    assertThat(health(stale().survey(), stale()).problems()).anyMatch(it -> it.contains("restore"));
+
+    for (Reports earlier :
+        List.of(stale().with("c", c -> c.isDamaged = true), stale().with("c", c -> c.run++))) {
+      assertThat(health(earlier.survey(), stale()).problems())
+          .anyMatch(it -> it.contains("not clear yet"))
+          .noneMatch(it -> it.contains("restore"));
+    }
+  }
+
+  /** Node a has lost its state, and knows of a commit that the others do not know of. */
+  private static Reports stale() {
+    Reports reports = new Reports().with("a", a -> a.condition = Condition.LACKS_STATE);
+    reports.node("a").index++;
+    reports.nodes.values().forEach(node -> node.leader = "");
+    return reports;
+  }
+
+  @Test
   void the_problems_of_other_nodes_are_named_once() {
     Reports reports =
         new Reports()
