@@ -46,7 +46,7 @@ public final class DowningSimulation {
         new DowningWorld.Setup(
             members,
             pick(members, random.nextInt(2)),
-            random.nextInt(4) == 0 ? 2 : 3,
+            Math.min(2 + random.nextInt(4), 4),
             random.nextBoolean());
     story.add(setup + ", ring " + voters + ", shards " + shards);
     this.world = new DowningWorld(Letters.placement(voters, shards, Map.of()), setup);

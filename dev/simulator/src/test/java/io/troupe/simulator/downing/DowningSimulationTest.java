@@ -219,6 +219,16 @@ class DowningSimulationTest {
   }
 
   @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_quarantine_ends_although_its_two_nodes_have_never_reached_each_other(boolean hasPort) {
+    DowningWorld world = new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 4, hasPort));
+
+    world.kill("a").restart("a").pause("c").run(1);
+
+    assertEnded(world.quarantine("a", "c").resume("c").run(LONG), "c");
+  }
+
+  @ParameterizedTest
   @ValueSource(
       longs = {741571113, 741572394, 741578790, 741585243, 741596910, 741597475, 741599712})
   void seeds_with_rare_combinations_of_cut_links_and_quarantines_keep_the_invariants(long seed) {

@@ -32,6 +32,7 @@ public final class Downing {
 
   private static final int LEVEL_OF_REPORTS = 2;
   private static final int LEVEL_OF_QUARANTINES = 3;
+  private static final int LEVEL_OF_UIDS = 4;
 
   /**
    * Another member, which is neither down nor exiting.
@@ -181,11 +182,14 @@ public final class Downing {
   private Report report(StoreView store) {
     Set<NodeId> silent = silentNodes(this::isLongAgoWithQuorum);
     return level.getAsInt() < LEVEL_OF_QUARANTINES
-        ? new Report(silent, Set.of(), Optional.empty())
+        ? new Report(silent, Set.of(), Set.of(), Optional.empty())
         : new Report(
             silent,
             quarantines.quarantinedBy(nodesOfMembers),
-            quarantines.chooseToEnd(store, reports));
+            level.getAsInt() < LEVEL_OF_UIDS
+                ? Set.of()
+                : quarantines.unknownAccusers(nodesOfMembers),
+            quarantines.chooseToEnd(store, reports, nodesOfMembers));
   }
 
   private void observe(List<Member> members) {

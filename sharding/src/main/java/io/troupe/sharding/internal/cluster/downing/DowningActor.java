@@ -158,6 +158,7 @@ public final class DowningActor extends AbstractActorWithTimers {
         .setNode(from.value())
         .addAllSilent(names(report.silent()))
         .addAllQuarantinedBy(names(report.quarantinedBy()))
+        .addAllQuarantinedByUids(report.quarantinedByUids().stream().sorted().toList())
         .setToEnd(report.toEnd().map(NodeId::value).orElse(""))
         .setLowestMember(lowestMember)
         .build()
@@ -181,6 +182,7 @@ public final class DowningActor extends AbstractActorWithTimers {
           new Report(
               nodes(report.getSilentList()),
               nodes(report.getQuarantinedByList()),
+              Set.copyOf(report.getQuarantinedByUidsList()),
               Optional.of(report.getToEnd()).filter(name -> !name.isEmpty()).map(NodeId::new)));
     } catch (IOException | IllegalArgumentException malformed) {
       LOG.debug("Ignoring a malformed report of {}", getSender(), malformed);

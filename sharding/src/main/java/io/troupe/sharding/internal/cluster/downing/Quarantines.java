@@ -5,12 +5,12 @@ import io.troupe.sharding.internal.cluster.downing.Downing.Member;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -33,9 +33,18 @@ final class Quarantines {
    */
   private static final int ROUNDS_OF_CUT_LINK = 3;
 
+  /** The number of quarantines that are kept for ActorSystems which may become members. */
+  private static final int MAX_RECENT = 1_000;
+
   private final int downAfterRounds;
   private final BooleanSupplier maySingletonRun;
   private final Supplier<Set<NodeId>> notCounting;
+
+  /**
+   * The latest quarantines by uid, with whether the other side began them. Pekko tells of its own
+   * quarantine only once, and the other side may join the cluster afterwards.
+   */
+  private final Map<Long, Boolean> recent = new LinkedHashMap<>();
 
   /** The uids of the members that have quarantined this one. */
   private final Set<Long> accusers = new HashSet<>();
@@ -61,14 +70,21 @@ final class Quarantines {
   }
 
   void add(long uid, boolean isByOther) {
-    partners.add(uid);
-    if (isByOther) {
-      accusers.add(uid);
+    recent.merge(uid, isByOther, Boolean::logicalOr);
+    if (recent.size() > MAX_RECENT) {
+      recent.remove(recent.keySet().iterator().next());
     }
   }
 
-  /** Begins a round. A quarantine ends with the membership of the other side. */
+  /** Begins a round. A quarantine counts for as long as the other side is a member. */
   void retain(Set<Long> members) {
+    recent.forEach(
+        (uid, isByOther) -> {
+          partners.add(uid);
+          if (isByOther) {
+            accusers.add(uid);
+          }
+        });
     accusers.retainAll(members);
     partners.retainAll(members);
     roundsWithCutLink.keySet().retainAll(members);
@@ -104,29 +120,43 @@ final class Quarantines {
     return nodes(accusers, nodesOfMembers);
   }
 
+  /** Two nodes that were in quarantine from their start have never heard each other's names. */
+  Set<Long> unknownAccusers(Map<Long, NodeId> nodesOfMembers) {
+    return accusers.stream()
+        .filter(uid -> !nodesOfMembers.containsKey(uid))
+        .collect(Collectors.toSet());
+  }
+
   /**
    * Returns the node that is to end a quarantine between others: the one in most quarantines, and
    * of two the quarantined one, which may have been removed. All who name a node name the same, and
-   * none while a node is away or being filled. So nodes end one at a time.
+   * none while a node is away or being filled. So nodes end one at a time. A node that does not
+   * know a reported uid names nobody, as it would count differently from the others.
    */
-  Optional<NodeId> chooseToEnd(StoreView store, Map<NodeId, Report> reports) {
+  Optional<NodeId> chooseToEnd(
+      StoreView store, Map<NodeId, Report> reports, Map<Long, NodeId> nodesOfMembers) {
     Map<NodeId, Integer> counts = new HashMap<>();
-    reports.forEach(
-        (from, report) -> {
-          for (NodeId accuser : report.quarantinedBy()) {
-            counts.merge(from, 1, Integer::sum);
-            counts.merge(accuser, 1, Integer::sum);
-          }
-        });
+    Set<NodeId> quarantined = new HashSet<>();
+    for (Map.Entry<NodeId, Report> each : reports.entrySet()) {
+      Report report = each.getValue();
+      if (!nodesOfMembers.keySet().containsAll(report.quarantinedByUids())) {
+        return Optional.empty();
+      }
+      Set<NodeId> by = new HashSet<>(report.quarantinedBy());
+      by.addAll(nodes(report.quarantinedByUids(), nodesOfMembers));
+      for (NodeId accuser : by) {
+        quarantined.add(each.getKey());
+        counts.merge(each.getKey(), 1, Integer::sum);
+        counts.merge(accuser, 1, Integer::sum);
+      }
+    }
     if (counts.isEmpty() || !partners.isEmpty() || !store.nodes().stream().allMatch(store::hears)) {
       return Optional.empty();
     }
-    Predicate<NodeId> isQuarantined =
-        node -> reports.containsKey(node) && !reports.get(node).quarantinedBy().isEmpty();
     return counts.keySet().stream()
         .max(
             Comparator.comparing((NodeId node) -> counts.getOrDefault(node, 0))
-                .thenComparing(isQuarantined::test)
+                .thenComparing(quarantined::contains)
                 .thenComparing(Comparator.naturalOrder()))
         .filter(node -> store.isQuorum(other -> !other.equals(node)))
         .filter(node -> areOthersConnected(node, reports))

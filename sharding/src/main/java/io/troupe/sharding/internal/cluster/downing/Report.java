@@ -9,11 +9,18 @@ import java.util.Set;
  *
  * @param silent the nodes that it has not heard for {@code down-after}, while it heard a quorum
  * @param quarantinedBy the nodes that have quarantined it; empty below compatibility level 3
+ * @param quarantinedByUids the members that have quarantined it before it learned which nodes they
+ *     are; empty below compatibility level 4
  * @param toEnd the node that is to end a {@linkplain Quarantines quarantine} between other nodes
  */
-public record Report(Set<NodeId> silent, Set<NodeId> quarantinedBy, Optional<NodeId> toEnd) {
+public record Report(
+    Set<NodeId> silent,
+    Set<NodeId> quarantinedBy,
+    Set<Long> quarantinedByUids,
+    Optional<NodeId> toEnd) {
   public Report {
     silent = Set.copyOf(silent);
     quarantinedBy = Set.copyOf(quarantinedBy);
+    quarantinedByUids = Set.copyOf(quarantinedByUids);
   }
 }

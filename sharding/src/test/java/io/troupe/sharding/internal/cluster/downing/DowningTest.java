@@ -76,7 +76,7 @@ class DowningTest {
 
   @Test
   void a_report_of_quarantines_keeps_its_bytes() {
-    Report report = new Report(Set.of(), Set.of(C, B), Optional.of(C));
+    Report report = new Report(Set.of(), Set.of(C, B), Set.of(), Optional.of(C));
 
     assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report, 0)))
         .isEqualTo("0a01611a01621a0163220163");
@@ -103,11 +103,51 @@ class DowningTest {
     }
   }
 
+  @Test
+  void a_quarantine_from_before_the_other_node_has_joined_counts_when_it_is_a_member() {
+    Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> 4);
+    Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B, C)));
+    downing.onQuarantinedBy(1);
+    assertThat(downing.decide(List.of(), store).report().orElseThrow().quarantinedBy()).isEmpty();
+
+    Downing.Decision joined = downing.decide(List.of(member(1, Stores.address(B), false)), store);
+
+    assertThat(joined.report().orElseThrow().quarantinedBy()).containsExactly(B);
+  }
+
+  @Test
+  void a_quarantine_by_a_member_that_was_never_heard_is_reported_by_its_uid_from_level_4() {
+    List<Downing.Member> members = List.of(member(-2, Stores.address(C), true));
+    Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B)));
+    for (int level : List.of(3, 4)) {
+      Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> level);
+      downing.onQuarantinedBy(-2);
+      Report report = downing.decide(members, store).report().orElseThrow();
+
+      assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report, 0)))
+          .isEqualTo(level == 4 ? "0a01613208feffffffffffffff" : "0a0161");
+    }
+  }
+
+  @Test
+  void a_node_names_nobody_to_end_while_it_does_not_know_a_reported_uid() {
+    Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> 4);
+    List<Downing.Member> members = List.of(member(1, Stores.address(B), false));
+    Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B, C)));
+    downing.decide(members, store);
+
+    downing.onReport(C, new Report(Set.of(), Set.of(), Set.of(1L), Optional.empty()));
+    assertThat(downing.decide(members, store).report().orElseThrow().toEnd()).contains(C);
+
+    downing.onReport(C, new Report(Set.of(), Set.of(), Set.of(1L, 2L), Optional.empty()));
+    assertThat(downing.decide(members, store).report().orElseThrow().toEnd()).isEmpty();
+  }
+
   private static Downing.Member member(long uid, String address, boolean isUnreachable) {
     return new Downing.Member(uid, address, isUnreachable, !isUnreachable);
   }
 
   private static Report silent(NodeId... nodes) {
-    return new Report(Set.of(nodes), Set.of(), Optional.empty());
+    return new Report(Set.of(nodes), Set.of(), Set.of(), Optional.empty());
   }
 }
