@@ -12,7 +12,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -163,6 +166,26 @@ class LateTypesTest {
           assertThat(leaders).isEmpty();
           assertThat(world.problemsAt(0))
               .anyMatch(it -> it.matches(".*has not started the entity types .(Added|Removed).*"));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_node_that_still_leads_while_it_shuts_down_is_not_told_to_start_its_types() {
+    run(
+        3,
+        "troupe.sharding { replicas = 1, leave-timeout = 0 }\n"
+            + "pekko.coordinated-shutdown.phases.cluster-leave.timeout = 1h",
+        world -> {
+          new Callers(world, "Late").startTypeOn(0, 1, 2).keepSendingFrom(0);
+          CoordinatedShutdown shutdown = CoordinatedShutdown.get(world.life(2).system());
+          shutdown.addTask(
+              CoordinatedShutdown.PhaseClusterLeave(), "slow", () -> new CompletableFuture<Done>());
+
+          shutdown.runAll(CoordinatedShutdown.jvmExitReason());
+          world.pass(ofSeconds(20));
+
+          assertThat(world.problemsAt(2)).noneMatch(it -> it.contains("has not started"));
         });
   }
 

@@ -339,7 +339,8 @@ public final class HealthMonitor {
     return isReady ? Phase.READY : Phase.NOT_READY;
   }
 
-  private boolean isStopping() {
+  /** Returns whether this node's shutdown has begun. */
+  public boolean isStopping() {
     return shutdownPhase != null;
   }
 

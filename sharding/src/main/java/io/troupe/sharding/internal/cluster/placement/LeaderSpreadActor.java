@@ -235,7 +235,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
             .sorted()
             .map(Printable::of)
             .toList();
-    return lacking.isEmpty()
+    return lacking.isEmpty() || types.isStopping()
         ? Optional.empty()
         : Optional.of(
             ("node %s leads shards but has not started the entity types %s, which are in use: start"

@@ -53,6 +53,11 @@ public final class TypeWatch {
     return health.problems();
   }
 
+  /** Returns whether this node shuts down, and so lacks the types that it has stopped. */
+  boolean isStopping() {
+    return health.isStopping();
+  }
+
   private synchronized void onNote(NodeId sender, String text) {
     heard.put(sender, new Heard(UseNote.read(text), host.surroundings().nanoTime()));
     health.surveySoon();
