@@ -51,7 +51,7 @@ final class LocalGroups {
   synchronized <C, Q, R> HostedGroup<C, Q, R> start(
       RunningNode node, ReplicatedGroup<C, Q, R> group, GroupSettings settings) {
     requireNew(group.id());
-    if (!settings.voters().contains(node.self())) {
+    if (!settings.voters().contains(node.self()) && !hasReplica(node, group.id())) {
       LOG.info(
           "group {}: node {} is not one of the first members ({}); it calls them until it is made a"
               + " member",
