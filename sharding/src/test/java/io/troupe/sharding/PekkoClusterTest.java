@@ -129,6 +129,25 @@ class PekkoClusterTest {
   }
 
   @Test
+  void a_node_in_quarantine_stays_while_the_third_is_dead_and_then_ends_without_a_false_alarm() {
+    foundAndRunRounds();
+    try (LoggedWarnings log = new LoggedWarnings(cluster.system("node-1").name())) {
+      cluster.kill("node-3");
+      quarantine("node-2", "node-1");
+      untilAsserted(
+          () -> assertThat(problems("node-2")).anyMatch(line -> line.contains("away first")));
+      assertThat(deposit("node-1")).isEqualTo(2);
+
+      start("node-3");
+
+      get(cluster.system("node-1").getWhenTerminated());
+      assertThat(log.lines())
+          .anyMatch(line -> line.contains("downs itself"))
+          .noneMatch(line -> line.contains("not safe"));
+    }
+  }
+
+  @Test
   void a_member_is_reachable_again_when_the_one_that_quarantined_it_is_gone() {
     settings = "troupe.sharding.down-after = 1h";
     found();

@@ -81,8 +81,15 @@ public final class OutsideNodes {
         ? List.of()
         : List.of(
             ("the store may span two Pekko Clusters, and singletons may run twice: %s and %s run,"
-                    + " but do not reach each other as members of one. Check the network and"
-                    + " pekko.cluster.seed-nodes, and restart the smaller side, one node at a time")
-                .formatted(overdue, store.self()));
+                    + " but do not reach each other as members of one. %s")
+                .formatted(overdue, store.self(), advice(store)));
+  }
+
+  private static String advice(StoreView store) {
+    return store.nodes().stream().allMatch(store::hears)
+        ? "Check the network and pekko.cluster.seed-nodes, and look for a quarantine in the logs."
+            + " Then restart the smaller side, one node at a time"
+        : "Start or replace the nodes that are away first: until then, a restart of another node"
+            + " may cost a majority";
   }
 }

@@ -189,6 +189,11 @@ public final class Survey {
     return newer.equals(placement) ? this : new Survey(newer, asksOthers, reports.values());
   }
 
+  /** Returns the same reports, with the reachable nodes that sent none taken to be well. */
+  public Survey excusingSilence() {
+    return new Survey(this, placement, false, reports.values());
+  }
+
   /** Returns this survey with only some of its reports. */
   Survey only(Predicate<NodeReport> isKept) {
     return new Survey(placement, asksOthers, reports.values().stream().filter(isKept).toList());

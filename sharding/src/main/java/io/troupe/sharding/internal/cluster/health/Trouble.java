@@ -26,7 +26,8 @@ public enum Trouble {
   SILENT(
       Vote.GIVEN,
       Outlook.MAY_PASS,
-      "does not say what its replicas are: see its log, and whether it has started the store"),
+      "does not say what its replicas are: see in its log whether it has started the store, or is"
+          + " in a quarantine"),
   STOPPED(
       Vote.DELAYED,
       Outlook.MAY_PASS,

@@ -166,7 +166,8 @@ public final class Departure {
       return CompletableFuture.completedStage(false);
     }
     Duration elapsed = elapsed();
-    Step step = leaving.next(health.check(now), elapsed);
+    // A downed node does not wait, and a quarantine may keep the answers of sound nodes from it.
+    Step step = leaving.next(health.check(isDowned() ? now.excusingSilence() : now), elapsed);
     enter(stateAfter(step, elapsed));
     if (state == LeaveState.RELEASED) {
       return CompletableFuture.completedStage(false);

@@ -22,6 +22,17 @@ class OutsideNodesTest {
   }
 
   @Test
+  void a_restart_is_advised_only_while_no_node_is_away() {
+    StoreView whole = Stores.view(new NodeId("a"), Stores.THREE, Stores.nodes("bc"));
+    outside.check(store, alone, 0);
+
+    assertThat(outside.check(store, alone, 10).get(0))
+        .contains("away first")
+        .doesNotContain("restart the smaller side");
+    assertThat(outside.check(whole, alone, 10).get(0)).contains("restart the smaller side");
+  }
+
+  @Test
   void the_time_begins_again_when_it_has_joined() {
     outside.check(store, alone, 0);
 
