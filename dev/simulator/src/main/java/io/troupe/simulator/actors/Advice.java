@@ -10,6 +10,7 @@ enum Advice {
   START_NODES("the shards \\[(.*?)] need nodes that are away"),
   RECOVER("the shards \\[(.*?)] have lost the disks of a majority"),
   RESTORE("no node has a whole state of the shards \\[(.*?)]"),
+  START_TYPES("the nodes \\[([^]]*)] lack entity types that get messages"),
   REPLACE("run `troupe replace (.*?)`");
 
   private final Pattern words;

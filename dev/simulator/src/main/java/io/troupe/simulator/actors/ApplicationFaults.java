@@ -2,10 +2,15 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.ReplicatedDaemonProcess;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -17,11 +22,12 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 /**
  * The faults of an application: each life of a node starts a daemon process and an entity type
  * late, and their actors are slow to stop. In half of the runs the nodes have different releases,
- * and some never start a type.
+ * and some start a type only when health asks for that.
  */
 final class ApplicationFaults {
   private static final Duration LATEST_START = Duration.ofSeconds(15);
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "slow");
+  private static final Duration BETWEEN_LOOKS_AT_HEALTH = Duration.ofSeconds(10);
   private static final int ACTORS = 4;
   private static final long BETWEEN_MESSAGES_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -31,6 +37,10 @@ final class ApplicationFaults {
   private final ActorWorld<?> world;
   private final RandomGenerator random;
   private final boolean mixesReleases;
+
+  /** The starts that a life's release lacks. Only looked up, so the order does not matter. */
+  private final Map<ActorSystem<?>, List<Runnable>> withheld = new HashMap<>();
+
   private int startsToCome;
 
   ApplicationFaults(ActorWorld<?> world, RandomGenerator random) {
@@ -50,11 +60,13 @@ final class ApplicationFaults {
   /** Plans the starts of the types in one life of a node. */
   void strike(ActorSystem<?> system, BooleanSupplier isOver) {
     startLate(
+        system,
         isOver,
         () ->
             ReplicatedDaemonProcess.get(system)
                 .init(String.class, "slow", ACTORS, number -> slowToStop(), "stop"));
     startLate(
+        system,
         isOver,
         () ->
             keepSending(
@@ -63,8 +75,30 @@ final class ApplicationFaults {
                 isOver));
   }
 
-  private void startLate(BooleanSupplier isOver, Runnable start) {
+  /**
+   * Starts the withheld types on the nodes that health names. A move waits without a limit for a
+   * type that gets messages.
+   */
+  void followHealthUntil(BooleanSupplier isDone) {
+    List<NodeProcess> running =
+        world.all().stream().filter(node -> node.life() != null).map(NodeProcess::of).toList();
+    List<String> named =
+        running.stream()
+            .flatMap(at -> ShardingAdmin.get(at.system()).health().stream())
+            .flatMap(health -> Advice.START_TYPES.in(health.problems()).stream())
+            .toList();
+    running.stream()
+        .filter(at -> named.contains(at.node().value()))
+        .flatMap(at -> Stream.ofNullable(withheld.remove(at.system())))
+        .forEach(starts -> starts.forEach(Runnable::run));
+    if (!isDone.getAsBoolean()) {
+      world.time().after(BETWEEN_LOOKS_AT_HEALTH.toNanos(), () -> followHealthUntil(isDone));
+    }
+  }
+
+  private void startLate(ActorSystem<?> system, BooleanSupplier isOver, Runnable start) {
     if (mixesReleases && random.nextInt(3) == 0) {
+      withheld.computeIfAbsent(system, first -> new ArrayList<>()).add(start);
       return;
     }
     startsToCome++;

@@ -320,6 +320,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
       }
     }
     admitAll();
+    if (application != null) {
+      application.followHealthUntil(() -> unsettled().isEmpty());
+    }
     await(() -> unsettled().isEmpty(), this::unsettled);
     await("a type is not started", () -> application == null || application.haveAllStarted());
     LeadersAtRest.check(this, application == null || !application.mixesReleases());

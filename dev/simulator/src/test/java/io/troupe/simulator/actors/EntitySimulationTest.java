@@ -55,6 +55,12 @@ class EntitySimulationTest {
 
   @Test
   @Tag("ci")
+  void a_move_to_nodes_that_lack_a_busy_type_ends_when_the_operator_follows_health() {
+    LATE_TYPES.runSeeds(112396672, 1);
+  }
+
+  @Test
+  @Tag("ci")
   void entities_keep_their_promises_while_the_number_of_replicas_changes() {
     List<String> expected = List.of(EntitySimulation.RAISED, EntitySimulation.LOWERED);
     Coverage coverage = REPLICA_CHANGES.runSeeds(1, 2);
