@@ -13,7 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -47,6 +47,9 @@ final class TransferClients {
 
     /** Whether an ask has failed with the promise that it has taken no effect. */
     private boolean hasFailed;
+
+    /** Whether an account has thrown an exception in the place of handling it. */
+    private boolean hasThrown;
 
     /** The process in which an account has begun to handle it first. */
     private @Nullable NodeProcess firstHost;
@@ -306,9 +309,18 @@ final class TransferClients {
       countIf(request.firstHost != null, TransferCase.ASK_FAILED_WITH_ITS_HANDLER);
     } else if (!(failure instanceof AskTimeoutException)) {
       world.fail("I39", request + " fails with " + failure);
-    } else if (timeout.toSeconds() >= 10) {
+    } else if (timeout.toSeconds() >= 10 && !isFailureOfRepeat(request, failure)) {
       world.requireFault(request + " fails with " + failure);
     }
+  }
+
+  /**
+   * An ask goes to the next host again after a hand-over, which is no fault. If its handler then
+   * throws, the caller is told that the outcome is unknown.
+   */
+  private static boolean isFailureOfRepeat(Request request, Throwable failure) {
+    return request.hasThrown
+        && String.valueOf(failure.getMessage()).contains("one copy has failed");
   }
 
   private void countIf(boolean hasHappened, TransferCase what) {
@@ -318,10 +330,12 @@ final class TransferClients {
   }
 
   /** An account begins to handle a request. */
-  void begins(Booking command, NodeProcess host) {
-    Optional.ofNullable(requests.get(command.number()))
-        .filter(request -> request.firstHost == null)
-        .ifPresent(request -> request.firstHost = host);
+  void begins(Booking command, NodeProcess host, boolean willThrow) {
+    Request request = requests.get(command.number());
+    if (request != null) {
+      request.firstHost = Objects.requireNonNullElse(request.firstHost, host);
+      request.hasThrown |= willThrow;
+    }
   }
 
   /** I39: each request is in its book at most once, and where its reply has said. */

@@ -123,7 +123,7 @@ public final class TransferSimulation extends OutageWorld {
       if (command.kind() == Kind.EXPIRE && command.millis() > latestTimeOfDayMillis()) {
         fail("I41", account + " gets " + command + " at " + latestTimeOfDayMillis());
       } else if (command.kind().isRequest()) {
-        clients.begins(command, NodeProcess.of(node(node)));
+        clients.begins(command, NodeProcess.of(node(node)), whim == Whim.THROW);
       }
       handled.begins(account, book, command, whim, NodeProcess.of(node(node)));
       if (command.kind().setsTimer() && hasWrongTimeOfDay(node) && leapt.isZero()) {

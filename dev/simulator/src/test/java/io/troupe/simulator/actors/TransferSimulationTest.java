@@ -40,6 +40,13 @@ class TransferSimulationTest {
     assertReached(TRANSFERS.run(3206).coverage(), List.of(TransferCase.ROWS_EXPIRED));
   }
 
+  /** Without any fault, an ask goes to the former leader first, and its handler then throws. */
+  @Test
+  @Tag("ci")
+  void an_ask_whose_handler_throws_after_a_hand_over_takes_effect_at_most_once() {
+    assertReached(TRANSFERS.run(366957142).coverage(), List.of(TransferCase.ROWS_EXPIRED));
+  }
+
   private static void assertReached(Coverage coverage, List<TransferCase> cases) {
     assertThat(cases).filteredOn(each -> coverage.of(each.name()) == 0).as("never seen").isEmpty();
   }
