@@ -154,8 +154,12 @@ final class Membership {
     return theirs == 0 || own == 0 || theirs == own;
   }
 
-  /** Returns whether {@code node} was not known to be of another group. */
-  boolean isNewsOfOtherGroup(NodeId node) {
-    return otherGroups.add(node);
+  /**
+   * Returns whether a message of another group shows for the first time that {@code node} is in it.
+   * A voter's message of an earlier term does not: it may be late, from a first leader that has
+   * lost its first entry. If that voter is in another group, it notices this group's later term.
+   */
+  boolean isNewsOfOtherGroup(NodeId node, boolean isOfEarlierTerm) {
+    return !(isOfEarlierTerm && quorums.contains(node)) && otherGroups.add(node);
   }
 }

@@ -320,7 +320,7 @@ public final class RaftReplica {
         return;
       }
       if (!context.membership.isOfThisGroup(input)) {
-        if (context.membership.isNewsOfOtherGroup(from)) {
+        if (context.membership.isNewsOfOtherGroup(from, input.message().term() < context.term())) {
           context.outbox.emit(new Output.OtherGroup(from));
         }
         return;

@@ -123,6 +123,19 @@ class LogIdentityRulesTest {
     assertThat(member.last()).isEqualTo(at(1, 1));
   }
 
+  /** A first leader that loses its first entry leaves messages of a group that never began. */
+  @Test
+  void a_late_message_of_a_member_is_not_taken_for_another_group() {
+    ReplicaFixture member = member();
+    receive(member, C, GROUP, FIRST, append(3, at(1, 1), 1));
+    RaftMessage late = append(2, LogPosition.ORIGIN, 0, Frame.noOp(2, 1));
+    NodeId stranger = new NodeId("stranger");
+
+    assertThat(receive(member, B, OTHER, FIRST, late)).isEmpty();
+    assertThat(receive(member, stranger, OTHER, FIRST, late))
+        .containsExactly(new OtherGroup(stranger));
+  }
+
   @Test
   void a_member_whose_disk_was_lost_comes_back_as_a_new_one() {
     ReplicaFixture leader = ReplicaFixture.servingLeader();

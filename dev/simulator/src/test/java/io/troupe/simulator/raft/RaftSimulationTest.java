@@ -2,6 +2,7 @@ package io.troupe.simulator.raft;
 
 import static io.troupe.simulator.raft.RaftSimulations.RAFT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.troupe.simulator.hunt.Simulation;
 import java.util.Set;
@@ -40,6 +41,11 @@ class RaftSimulationTest {
   @Test
   void every_invariant_holds_under_further_seeds() {
     LongStream.rangeClosed(MIN_SEEDS + 1, MAX_SEEDS).forEach(RAFT::run);
+  }
+
+  @Test
+  void a_late_message_of_a_first_leader_that_lost_its_disk_is_not_taken_for_another_group() {
+    assertThatNoException().isThrownBy(() -> RAFT.run(59036671));
   }
 
   @Test
