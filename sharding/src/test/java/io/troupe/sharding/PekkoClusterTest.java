@@ -48,6 +48,9 @@ class PekkoClusterTest {
   private static final Duration FOUR_ROUNDS = Duration.ofSeconds(2);
   private static final String NO_SEEDS = "pekko.cluster.seed-nodes = []\n";
 
+  /** No other class has this name, so the warnings of its threads are from these tests. */
+  private static final String SYSTEM = "pekkoCluster";
+
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 
   private static final String SETTINGS =
@@ -58,7 +61,7 @@ class PekkoClusterTest {
 
   /** An address that is no seed node's. */
   private final Address elsewhere =
-      new Address("pekko", "test", "127.0.0.1", FreePorts.take(1).get(0));
+      new Address("pekko", SYSTEM, "127.0.0.1", FreePorts.take(1).get(0));
 
   private final Set<String> singletons = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean ranTwice = new AtomicBoolean();
@@ -131,7 +134,7 @@ class PekkoClusterTest {
   @Test
   void a_node_in_quarantine_stays_while_the_third_is_dead_and_then_ends_without_a_false_alarm() {
     foundAndRunRounds();
-    try (LoggedWarnings log = new LoggedWarnings(cluster.system("node-1").name())) {
+    try (LoggedWarnings log = new LoggedWarnings(SYSTEM)) {
       cluster.kill("node-3");
       quarantine("node-2", "node-1");
       untilAsserted(
@@ -272,7 +275,11 @@ class PekkoClusterTest {
   }
 
   private void found() {
-    cluster = Clusters.describe(directory, 3, SETTINGS).onStart(Accounts::init).build();
+    cluster =
+        Clusters.describe(directory, 3, SETTINGS)
+            .systemName(SYSTEM)
+            .onStart(Accounts::init)
+            .build();
     NODES.forEach(this::start);
     awaitOneCluster();
     assertThat(deposit("node-1")).isEqualTo(1);
