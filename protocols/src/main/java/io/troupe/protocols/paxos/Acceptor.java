@@ -54,7 +54,8 @@ public final class Acceptor {
       long nowNanos) {
     this.synod = synod;
     this.settings = settings;
-    this.joining = new Joining(self, synod.quorums(), memory.standing(), life);
+    boolean hasPromised = memory.acceptor().promised().isAbove(Ballot.NONE);
+    this.joining = new Joining(self, synod.quorums(), memory.standing(), hasPromised, life);
     this.state = memory.acceptor();
     this.isNamed = memory.standing().log() > 0;
     this.wakeAtNanos = nowNanos;

@@ -18,7 +18,9 @@ import java.util.TreeMap;
  *   <li><b>Nobody is a member.</b> All begin together. This takes every one of them, once: else a
  *       member that lost its disk could begin anew with one that was never there. And all must say
  *       so twice: what one said before another was there may be out of date.
- *   <li><b>It is a member.</b> It votes as soon as a quorum goes by its log.
+ *   <li><b>It is a member.</b> It votes as soon as a quorum goes by its log. Until its first
+ *       promise, a majority must do so too. Otherwise a small quorum could vote and lose its disks
+ *       before the others know of the beginning, and all would begin anew without those votes.
  *   <li><b>The others are members, and it is not.</b> It has lost what it knew. It takes a ballot
  *       that is larger than any it can have voted for, has others promise it, and takes over the
  *       latest that they have accepted. Enough others are those that every quorum of phase 2 has
@@ -58,15 +60,26 @@ public final class Joining {
   private boolean asksAgain;
   private boolean votes;
 
+  /** Whether the acceptor has promised something as a member. */
+  private boolean hasPromised;
+
+  /** Creates the start of an acceptor that, if it is a member, has promised something. */
+  public Joining(NodeId self, QuorumSystem quorums, Standing remembered, long life) {
+    this(self, quorums, remembered, remembered.isMember(), life);
+  }
+
   /**
    * Creates the start of an acceptor.
    *
    * @param remembered its standing in its last life
+   * @param hasPromised whether it remembers a promise
    * @param life larger than that of any earlier one, also on another disk
    * @throws IllegalStateException if it is a member among others than these
    */
-  public Joining(NodeId self, QuorumSystem quorums, Standing remembered, long life) {
+  public Joining(
+      NodeId self, QuorumSystem quorums, Standing remembered, boolean hasPromised, long life) {
     this.self = self;
+    this.hasPromised = hasPromised;
     this.quorums = quorums;
     this.life = life;
     this.question = life << QUESTION_NUMBER_BITS;
@@ -178,6 +191,7 @@ public final class Joining {
 
   private void begin(Map<NodeId, Long> members) {
     standing = standing.knowing(members);
+    hasPromised = false;
     askAnew();
   }
 
@@ -215,7 +229,8 @@ public final class Joining {
             agreeing.add(node);
           }
         });
-    votes = standing.isMember() && quorums.isPhase2Quorum(agreeing);
+    boolean isMajority = 2 * agreeing.size() > quorums.members().size();
+    votes = standing.isMember() && quorums.isPhase2Quorum(agreeing) && (hasPromised || isMajority);
   }
 
   /**
@@ -248,6 +263,7 @@ public final class Joining {
     heard.values().forEach(theirs -> standing = standing.knowing(theirs.members()));
     standing = standing.knowing(Map.of(self, standing.log()));
     ballot = Ballot.NONE;
+    hasPromised = true;
     asksAgain = true;
     decide();
   }
@@ -271,7 +287,9 @@ public final class Joining {
       }
     }
     if (standing.isMember()) {
-      return from + ", which is not a quorum";
+      return !hasPromised && quorums.isPhase2Quorum(heard.keySet())
+          ? from + ". Before its first promise, a majority of the members must answer"
+          : from + ", which is not a quorum";
     }
     return ballot.equals(Ballot.NONE)
         ? from + ". At the first start, all members must run at the same time"

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.quorum.QuorumSystem;
+import io.troupe.protocols.quorum.Weighted;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 @Tag("PMS-2.5")
 class JoiningRulesTest {
   private static final QuorumSystem ALL = QuorumSystem.majority(List.of(A, B, C));
+  private static final QuorumSystem HEAVY_A = new Weighted(Map.of(A, 3, B, 1, C, 1));
 
   private final Map<NodeId, Joining> acceptors = new TreeMap<>();
 
@@ -132,6 +134,36 @@ class JoiningRulesTest {
     of(A).hear(C, lateOfC, Optional.empty());
 
     assertThat(votersOf(A)).isEmpty();
+  }
+
+  @Test
+  void p5_one_that_is_a_quorum_alone_votes_only_when_a_majority_knows_of_the_beginning() {
+    List.of(A, B, C)
+        .forEach(node -> acceptors.put(node, new Joining(node, HEAVY_A, Standing.outside(0), 1)));
+    letAsk(A, A, B, C);
+    letAsk(A, A, B, C);
+    letAsk(A, A);
+    assertThat(of(A).standing().isMember()).isTrue();
+    assertThat(votersOf(A)).isEmpty();
+
+    acceptors.put(A, new Joining(A, HEAVY_A, of(A).standing(), false, 2));
+    letAsk(A, A);
+    assertThat(votersOf(A)).isEmpty();
+    assertThat(of(A).toString()).endsWith("a majority of the members must answer");
+
+    letAsk(A, B);
+    assertThat(of(B).standing().isMember()).isTrue();
+    assertThat(votersOf(A)).containsExactly(A);
+  }
+
+  @Test
+  void one_that_is_a_quorum_alone_and_has_promised_votes_alone_after_a_restart() {
+    beginTogether();
+
+    acceptors.put(A, new Joining(A, HEAVY_A, of(A).standing(), true, 4));
+    letAsk(A, A);
+
+    assertThat(votersOf(A)).containsExactly(A);
   }
 
   @Test

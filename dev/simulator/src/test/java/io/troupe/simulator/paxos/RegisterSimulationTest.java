@@ -2,6 +2,7 @@ package io.troupe.simulator.paxos;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.simulator.group.SimulationResult;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -10,6 +11,14 @@ class RegisterSimulationTest {
   @Test
   void every_register_is_linearizable_under_every_seed() {
     PaxosSimulations.REGISTERS.check();
+  }
+
+  /** A member is a quorum of phase 2 alone, and loses its disk soon after the first start. */
+  @Test
+  void no_promise_is_forgotten_by_a_second_beginning() {
+    SimulationResult result = PaxosSimulations.REGISTERS.run(906860518);
+
+    assertThat(result.coverage().of("ALL_COLLECTED")).isPositive();
   }
 
   @Test

@@ -61,7 +61,8 @@ public final class RegisterAcceptor {
     this.quorums = quorums;
     this.settings = settings;
     this.memory = memory;
-    this.joining = new Joining(self, quorums, memory.standing(), life);
+    boolean hasPromised = memory.highest().isAbove(Ballot.NONE);
+    this.joining = new Joining(self, quorums, memory.standing(), hasPromised, life);
     this.wakeAtNanos = nowNanos;
   }
 
