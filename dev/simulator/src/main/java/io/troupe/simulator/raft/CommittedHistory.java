@@ -13,7 +13,10 @@ import java.util.TreeMap;
 
 /** Holds everything that any leader of the group ever committed. It only grows. */
 final class CommittedHistory {
-  private record Committed(LogPosition last, long chain) {}
+  /**
+   * @param inTerm the term of the leader that has committed the entries
+   */
+  private record Committed(LogPosition last, long chain, long inTerm) {}
 
   private final Map<Long, Committed> byIndex = new HashMap<>();
   private final Set<Long> proposals = new HashSet<>();
@@ -21,7 +24,7 @@ final class CommittedHistory {
   private LogPosition end = LogPosition.ORIGIN;
 
   CommittedHistory() {
-    byIndex.put(0L, new Committed(LogPosition.ORIGIN, 0));
+    byIndex.put(0L, new Committed(LogPosition.ORIGIN, 0, 0));
   }
 
   /** Returns the last committed position. */
@@ -37,8 +40,13 @@ final class CommittedHistory {
   }
 
   boolean contains(ObservedLog.Link link) {
+    return wasCommittedBy(Long.MAX_VALUE, link);
+  }
+
+  /** Returns whether a leader of {@code term} or an earlier term has committed {@code link}. */
+  boolean wasCommittedBy(long term, ObservedLog.Link link) {
     Committed committed = byIndex.get(link.last().index());
-    return committed != null && committed.chain == link.chain();
+    return committed != null && committed.chain == link.chain() && committed.inTerm <= term;
   }
 
   boolean containsProposal(long id) {
@@ -59,7 +67,7 @@ final class CommittedHistory {
       }
       return;
     }
-    byIndex.put(link.last().index(), new Committed(link.last(), link.chain()));
+    byIndex.put(link.last().index(), new Committed(link.last(), link.chain(), leader.term));
     end = link.last();
     if (link.frame().kind() == Frame.Kind.MEMBERS) {
       members.put(end.index(), Members.decode(link.frame().commands()));

@@ -35,15 +35,25 @@ final class LogMatchingCheck implements Check {
       if (removed.isEmpty() || removed.get(0).frame().firstIndex() != truncated.fromIndex()) {
         throw new InvariantViolation("I3", node + " truncates inside a frame: " + truncated);
       }
-      removedBy(node, event, removed);
+      removedBy(node, cause, event, removed);
     } else if (event instanceof LogEvent.SnapshotInstalled installed) {
-      removedBy(node, event, node.log.from(installed.snapshot().index() + 1));
+      removedBy(node, cause, event, node.log.from(installed.snapshot().index() + 1));
     }
   }
 
-  private void removedBy(ObservedNode node, LogEvent event, List<ObservedLog.Link> removed) {
+  /**
+   * A late message of a former leader may remove entries that a later term has committed without
+   * this node (§5.4.3). Each node that counted for the commit is in that later term, and refuses
+   * it.
+   */
+  private void removedBy(
+      ObservedNode node, RaftInput cause, LogEvent event, List<ObservedLog.Link> removed) {
+    long term =
+        cause instanceof RaftInput.Received received
+            ? Math.max(node.term, received.message().term())
+            : node.term;
     for (ObservedLog.Link link : removed) {
-      if (history.contains(link)) {
+      if (history.wasCommittedBy(term, link)) {
         throw new InvariantViolation(
             "I13", node + " removes committed " + link.frame() + " by " + event);
       }
