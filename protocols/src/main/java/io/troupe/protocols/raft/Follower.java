@@ -172,10 +172,15 @@ final class Follower implements RaftRole {
    */
   void onSnapshotChunkStored(SnapshotChunkStored stored) {
     LogPosition position = stored.file().position();
-    if (leader == null || !context.needsSnapshot(position)) {
+    if (!context.needsSnapshot(position)) {
       return;
     }
-    if (stored.complete()) {
+    if (leader == null) {
+      // The leader that has sent the snapshot may be gone with the only other state.
+      if (stored.complete() && context.lacksState) {
+        context.installSnapshot(stored.file());
+      }
+    } else if (stored.complete()) {
       context.installSnapshot(stored.file());
       context.outbox.send(leader, accepted(snapshotRound, position.index()));
     } else if (stored.file().equals(leaderSends)) {

@@ -49,6 +49,16 @@ class RaftSimulationTest {
   }
 
   @Test
+  void a_follower_may_follow_a_former_leader_if_it_did_not_count_for_the_commit() {
+    assertThatNoException().isThrownBy(() -> RAFT.run(814552071));
+  }
+
+  @Test
+  void a_follower_without_a_state_installs_a_snapshot_although_its_leader_is_gone() {
+    assertThatNoException().isThrownBy(() -> RAFT.run(814552926));
+  }
+
+  @Test
   void the_same_seed_gives_the_same_trace_byte_for_byte() {
     for (long seed = 1; seed <= 3; seed++) {
       StringBuilder first = new StringBuilder();
