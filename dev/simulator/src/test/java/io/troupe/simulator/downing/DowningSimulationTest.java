@@ -230,7 +230,10 @@ class DowningSimulationTest {
 
   @ParameterizedTest
   @ValueSource(
-      longs = {741571113, 741572394, 741578790, 741585243, 741596910, 741597475, 741599712})
+      longs = {
+        741571113, 741572394, 741578790, 741585243, 741596910, 741597475, 741599712, 814548550,
+        814555315
+      })
   void seeds_with_rare_combinations_of_cut_links_and_quarantines_keep_the_invariants(long seed) {
     DowningSimulations.DOWNING.runSeeds(seed, 1);
   }

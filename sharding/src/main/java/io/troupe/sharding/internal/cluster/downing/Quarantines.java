@@ -191,12 +191,21 @@ final class Quarantines {
         reports.entrySet().stream()
             .filter(report -> !others.contains(report.getKey()))
             .anyMatch(report -> report.getValue().toEnd().equals(Optional.of(self)));
-    boolean isInNoMajority = reports.isEmpty() && !store.isQuorum(store::hears);
+    // A removed node's reports do not reach all, so two nodes may be named. The greater ends first.
+    boolean comesSecond =
+        reports.values().stream()
+            .flatMap(report -> report.toEnd().stream())
+            .anyMatch(named -> named.compareTo(self) > 0);
+    // A partner that it hears may have a quorum with it, and the quarantine may stop the reports.
+    boolean isInNoMajority =
+        reports.isEmpty()
+            && !store.isQuorum(store::hears)
+            && others.stream().noneMatch(store::hears);
     boolean blocksMajority =
         isInNoMajority
             && !accusers.isEmpty()
             && store.isQuorum(it -> store.hears(it) || others.contains(it));
-    roundsNamed = isNamed ? roundsNamed + 1 : 0;
+    roundsNamed = isNamed && !comesSecond ? roundsNamed + 1 : 0;
     roundsBlocked = blocksMajority ? roundsBlocked + 1 : 0;
 
     if (store.isQuorum(others::contains)
