@@ -48,6 +48,12 @@ class RepairSimulationTest {
     assertThatNoException().isThrownBy(() -> REPAIRS.run(112396686));
   }
 
+  @Test
+  @Tag("ci")
+  void a_node_without_replicas_is_whole_again_after_its_database_was_rebuilt() {
+    assertThatNoException().isThrownBy(() -> REPAIRS.run(814545095));
+  }
+
   private static void assertReached(Coverage coverage, List<RepairCase> cases) {
     assertThat(cases).filteredOn(each -> coverage.of(each.name()) == 0).as("never seen").isEmpty();
   }

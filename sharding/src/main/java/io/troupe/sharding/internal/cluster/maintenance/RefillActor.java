@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.Opening;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
@@ -83,6 +84,9 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
     if (isRefilled || whole != null) {
       setup.onRefill().accept(isRefilled);
     }
+    if (isRefilled && held().isEmpty()) {
+      openWithoutReplicas();
+    }
     setup
         .database()
         .inUse()
@@ -91,12 +95,24 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
     return this;
   }
 
+  /** Replicas open a rebuilt database. Without any, its damaged copy would stay until a restart. */
+  private void openWithoutReplicas() {
+    try {
+      setup.database().openIfRebuilt();
+    } catch (JournalException notYet) {
+      LOG.debug("The rebuilt database does not open yet: {}", notYet.toString());
+    }
+  }
+
+  private List<Shard> held() {
+    return setup.shards().stream()
+        .filter(shard -> setup.host().hasReplica(shard.group().id()))
+        .toList();
+  }
+
   /** Replicas are asked only when they run on this opening: others speak of an earlier one. */
   private void count(Opening opening) {
-    List<Shard> held =
-        setup.shards().stream()
-            .filter(shard -> setup.host().hasReplica(shard.group().id()))
-            .toList();
+    List<Shard> held = held();
     if (!held.stream().allMatch(shard -> opening.hasMachine(shard.number()))) {
       return;
     }

@@ -415,6 +415,13 @@ public final class ShardDatabase implements AutoCloseable {
             + ". Restore a backup";
   }
 
+  /** Opens the database that has taken the place of a damaged one, if that is not open yet. */
+  public void openIfRebuilt() {
+    if (!copies.isEmpty() && damage.sign().isEmpty()) {
+      usable();
+    }
+  }
+
   /** All replicas of this node have a state in this opening: deletes the damaged copies. */
   public void deleteCopies(Opening checked) throws IOException {
     if (copies.isEmpty()) {
