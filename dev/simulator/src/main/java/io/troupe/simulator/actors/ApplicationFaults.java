@@ -5,9 +5,8 @@ import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -38,8 +37,8 @@ final class ApplicationFaults {
   private final RandomGenerator random;
   private final boolean mixesReleases;
 
-  /** The starts that a life's release lacks. Only looked up, so the order does not matter. */
-  private final Map<ActorSystem<?>, List<Runnable>> withheld = new HashMap<>();
+  /** The starts that a life's release lacks. By identity, as systems with one name are equal. */
+  private final IdentityHashMap<ActorSystem<?>, List<Runnable>> withheld = new IdentityHashMap<>();
 
   private int startsToCome;
 

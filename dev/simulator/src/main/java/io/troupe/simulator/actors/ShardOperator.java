@@ -118,12 +118,15 @@ final class ShardOperator {
                     .whenComplete(
                         (members, refusal) -> {
                           record("renew " + node + " in " + name, members, refusal);
-                          boolean isNone =
-                              refusal != null && String.valueOf(refusal).contains(NO_VOTER);
-                          if (members != null || isNone) {
+                          if (members != null || needsNoRenewal(node, String.valueOf(refusal))) {
                             Optional.ofNullable(lost.get(node)).ifPresent(all -> all.remove(name));
                           }
                         }));
+  }
+
+  /** A node that is about to become a voter may become one with the log that it has lost. */
+  private static boolean needsNoRenewal(NodeId node, String refusal) {
+    return refusal.contains(NO_VOTER) && !refusal.matches(".*, soon .*\\b" + node + "\\b.*");
   }
 
   /** Returns whether a node waits to be taken in. */

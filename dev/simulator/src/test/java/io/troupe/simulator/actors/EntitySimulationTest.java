@@ -61,6 +61,18 @@ class EntitySimulationTest {
 
   @Test
   @Tag("ci")
+  void the_operator_starts_no_types_of_an_earlier_life_of_a_node() {
+    LATE_TYPES.runSeeds(814545065, 1);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_node_that_loses_its_disk_just_before_it_becomes_a_voter_is_taken_in_again() {
+    REPLICA_CHANGES.runSeeds(814545183, 1);
+  }
+
+  @Test
+  @Tag("ci")
   void entities_keep_their_promises_while_the_number_of_replicas_changes() {
     List<String> expected = List.of(EntitySimulation.RAISED, EntitySimulation.LOWERED);
     Coverage coverage = REPLICA_CHANGES.runSeeds(1, 2);
