@@ -9,6 +9,8 @@ import io.troupe.persistence.Directories;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LogEvent;
+import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RoleKind;
@@ -116,6 +118,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
   private final Map<String, NodeId> byAddress = new HashMap<>();
   private final SimulatedNetwork<Parcel> network;
   private final Map<Term, NodeId> leaders = new HashMap<>();
+  private final Map<GroupId, Frame> newestMembers = new HashMap<>();
 
   /** The nodes that claim to lead the target, and in which terms. */
   private final Map<NodeId, Long> leading = new HashMap<>();
@@ -373,12 +376,26 @@ abstract class ActorWorld<P> implements FaultyWorld {
         roleChanged(group, node, changed);
       } else if (output instanceof Output.Apply apply) {
         committed(group, node, apply.frames());
+      } else if (output instanceof Output.Persist persist) {
+        persist.events().forEach(event -> noteMembers(group, event));
       } else if (output instanceof Output.MembersCommitted) {
         coverage.count(Sometimes.MEMBERS_COMMITTED);
       } else if (output instanceof Output.EntriesLost) {
         coverage.count(Sometimes.OLD_COPY_NOTICED);
       }
     }
+  }
+
+  private void noteMembers(GroupId group, LogEvent event) {
+    if (event instanceof LogEvent.FrameAppended it && it.frame().kind() == Frame.Kind.MEMBERS) {
+      newestMembers.merge(
+          group, it.frame(), (old, now) -> now.firstIndex() >= old.firstIndex() ? now : old);
+    }
+  }
+
+  /** Returns the last members that any replica of a group has appended, committed or not. */
+  final Optional<Members> newestMembers(GroupId group) {
+    return Optional.ofNullable(newestMembers.get(group)).map(it -> Members.decode(it.commands()));
   }
 
   private void roleChanged(GroupId group, NodeId node, Output.RoleChanged changed) {
@@ -402,6 +419,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** All nodes are down and empty, and will found another cluster, whose terms begin anew. */
   final void forgetTerms() {
     leaders.clear();
+    newestMembers.clear();
   }
 
   /** An actor has found a violation. The run ends after its turn. */

@@ -9,6 +9,7 @@ import static io.troupe.simulator.actors.StoreSteps.running;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
+import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.sharding.AdminResult;
@@ -121,6 +122,12 @@ class ReplicaCountTest {
     ActorSimulations.REPLICA_FAULTS.runSeeds(0, Fault.values().length);
   }
 
+  @Test
+  @Tag("ci")
+  void a_leader_may_die_with_a_step_that_is_appended_and_not_committed() {
+    ActorSimulations.REPLICA_FAULTS.runSeeds(814545420, 1);
+  }
+
   /** Raises and lowers the number. Consecutive seeds take the faults in turns. */
   static StoreWorld interruptedAtRandom(long seed, Optional<Appendable> trace) {
     List<Fault> faults = List.of(Fault.values());
@@ -198,11 +205,16 @@ class ReplicaCountTest {
 
   /**
    * L15: a shard gives up no sound voter while it keeps a failed one. Steps that were under way at
-   * the moment of the fault have some time to arrive.
+   * the moment of the fault have some time to arrive, and may be committed by the next leader.
    */
   private static void requireNoShardIsWeakened(StoreWorld world, List<NodeId> failed) {
     world.pass(Duration.ofMillis(20));
     List<Long> before = soundVoters(world, failed);
+    for (int shard = 0; shard < SHARDS; shard++) {
+      GroupId group = world.shardsAt(running(world).get(0)).get(shard).group().id();
+      long underWay = soundVoters(world.newestMembers(group).orElseThrow(), failed);
+      before.set(shard, Math.min(before.get(shard), underWay));
+    }
     for (int second = 0; second < 8; second++) {
       world.pass(Duration.ofSeconds(1));
       List<Long> now = soundVoters(world, failed);
@@ -227,11 +239,15 @@ class ReplicaCountTest {
       world.runAll();
       Members members =
           Collections.max(replicas, Comparator.comparingLong(GroupStatus::lastIndex)).members();
-      long voters = members.voters().stream().filter(node -> !failed.contains(node)).count();
-      long next = members.next().stream().filter(node -> !failed.contains(node)).count();
-      counts.add(members.stage() == Members.Stage.JOINT ? Math.min(voters, next) : voters);
+      counts.add(soundVoters(members, failed));
     }
     return counts;
+  }
+
+  private static long soundVoters(Members members, List<NodeId> failed) {
+    long voters = members.voters().stream().filter(node -> !failed.contains(node)).count();
+    long next = members.next().stream().filter(node -> !failed.contains(node)).count();
+    return members.stage() == Members.Stage.JOINT ? Math.min(voters, next) : voters;
   }
 
   private static CompletionStage<AdminResult<Placement>> ask(StoreWorld world, int replicas) {
