@@ -229,7 +229,7 @@ public final class Joining {
             agreeing.add(node);
           }
         });
-    boolean isMajority = 2 * agreeing.size() > quorums.members().size();
+    boolean isMajority = QuorumSystem.majority(quorums.members()).isPhase2Quorum(agreeing);
     votes = standing.isMember() && quorums.isPhase2Quorum(agreeing) && (hasPromised || isMajority);
   }
 

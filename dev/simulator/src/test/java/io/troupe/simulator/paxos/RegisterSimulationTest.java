@@ -13,7 +13,7 @@ class RegisterSimulationTest {
     PaxosSimulations.REGISTERS.check();
   }
 
-  /** A member is a quorum of phase 2 alone, and loses its disk soon after the first start. */
+  /** A member is a quorum of phase 2 alone, and its disk would lose a promise made too early. */
   @Test
   void no_promise_is_forgotten_by_a_second_beginning() {
     SimulationResult result = PaxosSimulations.REGISTERS.run(906860518);
