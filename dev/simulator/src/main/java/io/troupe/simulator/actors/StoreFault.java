@@ -13,8 +13,18 @@ sealed interface StoreFault {
   /** Lets the fault begin, and returns what ends it. */
   Runnable strike(OutageWorld world);
 
+  /** Returns the nodes that take no part in the shards while the fault lasts. */
+  default List<Integer> stopped() {
+    return List.of();
+  }
+
   /** Nodes stand still. */
   record Paused(List<Integer> nodes) implements StoreFault {
+    @Override
+    public List<Integer> stopped() {
+      return nodes;
+    }
+
     @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).pause());
@@ -24,6 +34,11 @@ sealed interface StoreFault {
 
   /** Nodes can reach nobody, not even each other. */
   record Isolated(List<Integer> nodes) implements StoreFault {
+    @Override
+    public List<Integer> stopped() {
+      return nodes;
+    }
+
     @Override
     public Runnable strike(OutageWorld world) {
       List<NodeId> ids = nodes.stream().map(world.nodes()::get).toList();
@@ -37,6 +52,11 @@ sealed interface StoreFault {
   /** Nodes die, and are started again at the end. One node at least is left. */
   record Crashed(List<Integer> nodes, Loss loss) implements StoreFault {
     @Override
+    public List<Integer> stopped() {
+      return nodes;
+    }
+
+    @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).crash(loss));
       return () -> nodes.forEach(node -> world.all().get(node).restart());
@@ -46,6 +66,11 @@ sealed interface StoreFault {
   /** The journals of nodes take no writes. */
   record JournalsFail(List<Integer> nodes) implements StoreFault {
     @Override
+    public List<Integer> stopped() {
+      return nodes;
+    }
+
+    @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).disk().fill());
       return () -> nodes.forEach(node -> world.all().get(node).disk().free());
@@ -54,6 +79,11 @@ sealed interface StoreFault {
 
   /** The state databases of nodes take no writes and cannot be opened; maybe reads fail, too. */
   record StatesFail(List<Integer> nodes, boolean alsoReads) implements StoreFault {
+    @Override
+    public List<Integer> stopped() {
+      return nodes;
+    }
+
     @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).stateDisk().fail(alsoReads, world::count));

@@ -7,6 +7,7 @@ import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.random.RandomGenerator;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
  */
 public final class StoreScenario {
   private static final int OUTAGES = 3;
+  private static final String LONG_LOGS = "troupe.sharding.raft.retained-bytes = 4MiB\n";
 
   /**
    * Faults that begin and end together.
@@ -59,8 +61,9 @@ public final class StoreScenario {
             .limit(givenNodes.isPresent() ? 1 : 2)
             .boxed()
             .toList();
-    this.settings = drawSettings();
+    String drawn = drawSettings();
     List<Outage> all = IntStream.range(0, OUTAGES).mapToObj(number -> drawOutage()).toList();
+    this.settings = mayOutrunTheSoundReplica(all) ? drawn + LONG_LOGS : drawn;
     this.outages = recipe.faults().map(kept -> kept.stream().map(all::get).toList()).orElse(all);
   }
 
@@ -105,6 +108,20 @@ public final class StoreScenario {
             random.nextInt(4) > 0,
             16 << random.nextInt(6),
             16 << random.nextInt(6));
+  }
+
+  /**
+   * Returns whether the two nodes that get damaged states go on without another node. Their logs
+   * must then reach back to that node's state, or a shard is whole nowhere. {@link
+   * RepairSimulation} has such shards.
+   */
+  private boolean mayOutrunTheSoundReplica(List<Outage> all) {
+    List<StoreFault> faults = all.stream().flatMap(outage -> outage.faults().stream()).toList();
+    return mayBeDamaged.size() > 1
+        && faults.stream().anyMatch(StoreFault.StatesDamaged.class::isInstance)
+        && faults.stream()
+            .map(StoreFault::stopped)
+            .anyMatch(stopped -> !stopped.isEmpty() && Collections.disjoint(stopped, mayBeDamaged));
   }
 
   private Outage drawOutage() {

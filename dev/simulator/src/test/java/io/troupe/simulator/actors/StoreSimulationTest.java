@@ -2,9 +2,11 @@ package io.troupe.simulator.actors;
 
 import static io.troupe.simulator.actors.ActorSimulations.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.troupe.simulator.Coverage;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The plugins of the sharded store through long outages. */
@@ -26,6 +28,12 @@ class StoreSimulationTest {
             StoreCase.LARGE_OBJECT_READ,
             StoreCase.EVENT_PROJECTED,
             StoreCase.REQUEST_ARRIVED_LATE));
+  }
+
+  @Test
+  @Tag("ci")
+  void a_paused_node_fills_two_damaged_ones_whose_logs_reach_back_to_its_state() {
+    assertThatNoException().isThrownBy(() -> STORE.run(814545144));
   }
 
   private static void assertReached(Coverage coverage, List<StoreCase> cases) {
