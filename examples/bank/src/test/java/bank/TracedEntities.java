@@ -65,7 +65,7 @@ final class TracedEntities {
 
       @Override
       public String snapshotPluginId() {
-        return isOfPekko ? "pekko.persistence.no-snapshot-store" : "";
+        return isOfPekko ? "untraced-snapshots" : "";
       }
     };
   }

@@ -107,6 +107,7 @@ final class TracedNode {
         .init(Entity.of(type("pekko"), it -> TracedEntities.withEvents(it, true)));
     ReplicatedSharding troupe = ReplicatedSharding.get(system);
     troupe.init(Entity.of(type("events"), it -> TracedEntities.withEvents(it, false)));
+    troupe.init(Entity.of(type("other-plugins"), it -> TracedEntities.withEvents(it, true)));
     troupe.init(Entity.of(type("state"), TracedEntities::withState));
     troupe.init(
         Entity.of(type("linger"), TracedEntities::lingering).withStopMessage(TracedEntities.STOP));

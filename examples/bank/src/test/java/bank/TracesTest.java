@@ -66,6 +66,7 @@ class TracesTest {
     launch(directory);
     askBeforeThereIsALeader();
     compareWithClusterSharding();
+    expectTraces("recovered by a plugin that loses traces", ask("other-plugins"), "handler");
     expectTraces("too large with their traces", send(CALLER, "large", 10, 10), "reply");
     stopANodeWhileCommandsWaitThere();
     killANodeWhileItHandlesPayments();
@@ -213,6 +214,7 @@ class TracesTest {
           pekko.persistence.state.plugin = troupe.sharding.durable-state
           # Entities wait for one another's permits, as many do after a failover.
           pekko.persistence.max-concurrent-recoveries = 4
+          untraced-snapshots.class = bank.UntracedSnapshots
           troupe.data-dir = "%s"
           troupe.sharding.shards = 3
           troupe.sharding.entities.max-held-time = 3m

@@ -20,14 +20,18 @@ final class StoreMessages {
 
   private StoreMessages() {}
 
-  /** A durable state pipes its store's answers to itself, with a function of its own package. */
   static boolean includes(Object message) {
+    return isAnswer(message)
+        || message instanceof RecoveryPermitter.RecoveryPermitGranted$
+        || TIMERS.contains(message.getClass().getName());
+  }
+
+  /** A durable state pipes its store's answers to itself, with a function of its own package. */
+  static boolean isAnswer(Object message) {
     return message instanceof JournalProtocol.Response
         || message instanceof SnapshotProtocol.Response
-        || message instanceof RecoveryPermitter.RecoveryPermitGranted$
         || (message instanceof AdaptMessage<?, ?> piped
-            && piped.adapter().getClass().getName().startsWith(DURABLE_STATE))
-        || TIMERS.contains(message.getClass().getName());
+            && piped.adapter().getClass().getName().startsWith(DURABLE_STATE));
   }
 
   /** Throws if this version of Pekko does not fit. */
