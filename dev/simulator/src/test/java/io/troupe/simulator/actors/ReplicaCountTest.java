@@ -128,6 +128,12 @@ class ReplicaCountTest {
     ActorSimulations.REPLICA_FAULTS.runSeeds(814545420, 1);
   }
 
+  @Test
+  @Tag("ci")
+  void the_first_node_may_lose_its_disk() {
+    ActorSimulations.REPLICA_FAULTS.runSeeds(805019024, 1);
+  }
+
   /** Raises and lowers the number. Consecutive seeds take the faults in turns. */
   static StoreWorld interruptedAtRandom(long seed, Optional<Appendable> trace) {
     List<Fault> faults = List.of(Fault.values());
@@ -211,7 +217,7 @@ class ReplicaCountTest {
     world.pass(Duration.ofMillis(20));
     List<Long> before = soundVoters(world, failed);
     for (int shard = 0; shard < SHARDS; shard++) {
-      GroupId group = world.shardsAt(running(world).get(0)).get(shard).group().id();
+      GroupId group = new GroupId("shard-" + shard);
       long underWay = soundVoters(world.newestMembers(group).orElseThrow(), failed);
       before.set(shard, Math.min(before.get(shard), underWay));
     }
