@@ -417,6 +417,13 @@ public final class RaftReplica {
 
     @Override
     public void onSnapshotChunkStored(RaftInput.SnapshotChunkStored input) {
+      boolean replacesLostState =
+          input.complete() && context.lacksState && context.needsSnapshot(input.file().position());
+      if (replacesLostState && !(role instanceof Follower)) {
+        // It stands or leads only to pass on its log. The snapshot may be the last state there is.
+        context.because("it has got a state again");
+        become(Follower.withoutLeader(context, nowNanos));
+      }
       if (role instanceof Follower follower) {
         follower.onSnapshotChunkStored(input);
       }

@@ -13,6 +13,8 @@ import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.RaftMessage.AppendEntries;
 import io.troupe.protocols.raft.RaftMessage.AppendRejected;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica asks for a whole state only with a permit of its node. */
 class CatchUpRulesTest {
@@ -56,6 +58,28 @@ class CatchUpRulesTest {
     lost.mayCatchUp = true;
     assertThat(lost.receive(B, HEARTBEAT))
         .containsExactly(send(B, new AppendRejected(1, 0, 0, at(3, 1))));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_lost_state_is_replaced_by_a_snapshot_that_is_stored_during_an_election(boolean wins) {
+    ReplicaFixture lost =
+        ReplicaFixture.follower(
+            new LogEvent.SnapshotInstalled(at(3, 1), ABC, 1, Vote.NOT_VOTED, 1, 1));
+    lost.startWithoutState();
+    lost.receive(B, new RaftMessage.RequestPreVote(1, at(2, 1)));
+    lost.tick();
+    if (wins) {
+      lost.winPreVote().winVote();
+    }
+    assertThat(lost.replica.role()).isEqualTo(RoleKind.CANDIDATE);
+    assertThat(lost.last()).isEqualTo(wins ? at(4, 2) : at(3, 1));
+
+    lost.on(new RaftInput.SnapshotChunkStored(new SnapshotFile(at(3, 1), ABC, 2, 0), 2, true));
+
+    assertThat(lost.replica.lacksState()).isFalse();
+    assertThat(lost.replica.role()).isEqualTo(RoleKind.FOLLOWER);
+    assertThat(lost.last()).isEqualTo(wins ? at(4, 2) : at(3, 1));
   }
 
   @Test
