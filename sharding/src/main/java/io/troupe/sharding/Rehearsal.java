@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.data.rehearsal.RehearsalPlan;
+import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.Account.Deposit;
-import io.troupe.sharding.internal.data.backup.format.BackupWriter;
-import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.backup.format.BackupWriter;
+import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.rehearsal;
 
-import io.troupe.sharding.internal.data.backup.format.BackupWriter;
-import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.backup.format.BackupWriter;
+import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DurableState;
 import io.troupe.sharding.internal.proto.backup.History;

@@ -17,7 +17,7 @@ import io.troupe.sharding.ReleaseRehearsal.Result;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ViewKey;
-import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.rehearsal.Diary.Command;
 import io.troupe.sharding.rehearsal.Diary.Invite;
 import io.troupe.sharding.rehearsal.Diary.Noted;

@@ -1,6 +1,6 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.sharding.internal.data.backup.format.Catalog;
+import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DeletedSnapshots;
 import io.troupe.sharding.internal.proto.backup.History;

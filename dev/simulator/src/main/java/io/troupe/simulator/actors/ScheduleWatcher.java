@@ -1,8 +1,8 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.sharding.internal.data.backup.format.Catalog;
-import io.troupe.sharding.internal.data.backup.format.Manifests;
-import io.troupe.sharding.internal.data.backup.format.Targets;
+import io.troupe.sharding.internal.backup.format.Catalog;
+import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.serialized.Serialized;

@@ -2,10 +2,10 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
-import io.troupe.sharding.internal.data.backup.format.Targets;
-import io.troupe.sharding.internal.data.restore.ClusterShards;
-import io.troupe.sharding.internal.data.restore.Destination;
-import io.troupe.sharding.internal.data.restore.Restore;
+import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.backup.restore.ClusterShards;
+import io.troupe.sharding.internal.backup.restore.Destination;
+import io.troupe.sharding.internal.backup.restore.Restore;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.restore.Load;

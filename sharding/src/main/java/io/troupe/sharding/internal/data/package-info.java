@@ -1,4 +1,4 @@
-/** Work on the data of the whole store: backups, restores, exports and copies. */
+/** Starts the jobs of backups and of the mover, and erases entities and their deliveries. */
 @NullMarked
 package io.troupe.sharding.internal.data;
 

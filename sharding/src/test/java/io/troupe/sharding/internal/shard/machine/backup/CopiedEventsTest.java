@@ -3,9 +3,9 @@ package io.troupe.sharding.internal.shard.machine.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.internal.data.backup.format.Manifests;
-import io.troupe.sharding.internal.data.backup.format.Targets;
-import io.troupe.sharding.internal.data.restore.BackupChoice;
+import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;

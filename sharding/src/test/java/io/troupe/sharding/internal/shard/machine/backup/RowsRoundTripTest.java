@@ -18,10 +18,10 @@ import static io.troupe.sharding.internal.shard.machine.RowCommands.writeRows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.internal.data.backup.format.Manifests;
-import io.troupe.sharding.internal.data.backup.format.Targets;
-import io.troupe.sharding.internal.data.restore.BackupChoice;
-import io.troupe.sharding.internal.data.saved.SavedEntity;
+import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.backup.restore.BackupChoice;
+import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.ReadCut;

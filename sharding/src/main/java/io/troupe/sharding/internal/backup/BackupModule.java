@@ -1,0 +1,62 @@
+package io.troupe.sharding.internal.backup;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.spi.NodeModule;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.internal.backup.cut.CutSettings;
+import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.node.StoreParts;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Checks the settings of backups when an ActorSystem starts, and starts {@link NodeBackups} with
+ * the store. Every node needs them, because another node may read a cut from its replicas.
+ */
+public final class BackupModule implements NodeModule {
+  /** Returns a node's part in backups, and starts the store if need be. */
+  public static NodeBackups backupsOf(ActorSystem<?> system) {
+    return StoreParts.get(system, NodeBackups.class);
+  }
+
+  /** Opens a target with the keys of a configuration. Blocks. The caller closes the target. */
+  public static BackupTarget open(URI target, Config config) throws IOException {
+    return Targets.open(target, BackupSettings.read(config).keyFile());
+  }
+
+  @Override
+  public List<String> check(Config config) {
+    BackupSettings.read(config).checkKeyFile();
+    CutSettings.read(config);
+    return List.of();
+  }
+
+  @Override
+  public List<String> unprotected(Config config, boolean isOnNetwork) {
+    Config backup = config.getConfig("troupe.sharding.backup");
+    boolean mayTakeBackups = isOnNetwork || !backup.getString("target").isEmpty();
+    return mayTakeBackups && backup.getString("key-file").isEmpty()
+        ? List.of(
+            "Whoever can read a backup can read all data. Set troupe.sharding.backup.key-file")
+        : List.of();
+  }
+
+  @Override
+  public void attach(ActorSystem<?> system, ReplicaHost host) {
+    StoreParts.add(system, NodeBackups.class, store -> start(system, store));
+  }
+
+  private static NodeBackups start(ActorSystem<?> system, StoreNode store) {
+    NodeBackups backups =
+        new NodeBackups(system, store.shards().largeItems(), store.run()::newRequest);
+    store.health().problems().add("the backups", backups::problems);
+    store.ring().watch(now -> backups.onRingState(store.ring().client(), now.isCurrent()));
+    backups.start(store.ring()::client, store.shards().open().thenApply(Shards::all));
+    return backups;
+  }
+}

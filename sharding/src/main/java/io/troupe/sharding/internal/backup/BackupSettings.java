@@ -1,0 +1,71 @@
+package io.troupe.sharding.internal.backup;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.FileAccess;
+import io.troupe.persistence.internal.settings.Section;
+import io.troupe.sharding.internal.backup.format.KeyFile;
+import io.troupe.sharding.internal.common.StoreSettings;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The schedule and the keys of backups, from {@code troupe.sharding.backup}.
+ *
+ * @param target empty if there is no schedule
+ * @param fullInterval a chain that is older gets no more increments
+ * @param keep a chain is deleted so long after its last backup
+ * @param overdueAfter so long after it was due, a missing backup is a problem
+ * @param keyFile empty if backups are not encrypted
+ */
+record BackupSettings(
+    Optional<URI> target,
+    Duration interval,
+    Duration fullInterval,
+    Duration keep,
+    Duration overdueAfter,
+    Optional<Path> keyFile,
+    FileAccess fileAccess) {
+  private static final String PREFIX = "troupe.sharding.backup.";
+  private static final Duration SHORTEST = Duration.ofSeconds(1);
+  private static final Duration LONGEST = Duration.ofDays(36_500);
+
+  static BackupSettings read(Config system) {
+    Section store = StoreSettings.section(system);
+    return new BackupSettings(
+        target(system.getString(PREFIX + "target")),
+        store.duration("backup.interval", SHORTEST, LONGEST),
+        store.duration("backup.full-interval", SHORTEST, LONGEST),
+        store.duration("backup.keep", SHORTEST, LONGEST),
+        store.duration("backup.overdue-after", SHORTEST, LONGEST),
+        store.file("backup.key-file"),
+        FileAccess.read(system));
+  }
+
+  /** Reads the key file, so that a mistake shows long before the first backup. */
+  void checkKeyFile() {
+    try {
+      if (keyFile.isPresent()) {
+        KeyFile.read(keyFile.get());
+      }
+    } catch (IOException e) {
+      throw new TroupeConfigurationException(PREFIX + "key-file: " + e.getMessage(), e);
+    }
+  }
+
+  /** The message leaves the text out, which may hold a secret. */
+  private static Optional<URI> target(String text) {
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(new URI(text));
+    } catch (URISyntaxException e) {
+      throw new TroupeConfigurationException(
+          ("%starget is no URI (%s at index %d): write it as file:///var/backups or"
+                  + " s3://bucket/prefix, with %%20 for a space")
+              .formatted(PREFIX, e.getReason(), e.getIndex()));
+    }
+  }
+}

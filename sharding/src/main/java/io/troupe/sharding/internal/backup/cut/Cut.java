@@ -1,0 +1,171 @@
+package io.troupe.sharding.internal.backup.cut;
+
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.cut.BaseCut;
+import io.troupe.sharding.internal.proto.cut.CutCursor;
+import io.troupe.sharding.internal.proto.cut.CutPage;
+import io.troupe.sharding.internal.proto.cut.ReadCut;
+import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.sharding.internal.proto.rows.EntityKey;
+import io.troupe.sharding.internal.proto.store.CutStep;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * All shards at one moment. Each replica keeps its part until the cut is closed, or was not read
+ * for ten minutes. Results complete on internal threads. Thread-safe.
+ */
+public final class Cut implements AutoCloseable {
+  /** Well within the time after which replicas end a cut. */
+  private static final Duration KEEP_INTERVAL = FrozenCuts.MAX_IDLE.dividedBy(4);
+
+  private static final long MAX_UNREAD_NANOS = Duration.ofMinutes(10).toNanos();
+
+  /** No replica of a shard has the cut any more. Take a new one, and begin again. */
+  public static final class Lost extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    Lost(String message) {
+      super(message);
+    }
+  }
+
+  private final long id;
+  private final List<Shard> shards;
+  private final List<ReplicaChoice> replicas;
+  private final Throttle throttle;
+  private final Steps steps;
+  private final AtomicBoolean isClosed = new AtomicBoolean();
+  private volatile long millis;
+  private volatile long readNanos;
+
+  Cut(long id, List<Shard> shards, CutTransport transport, CutSettings settings, Steps steps) {
+    this.id = id;
+    this.shards = shards;
+    this.replicas = shards.stream().map(it -> new ReplicaChoice(it, transport, steps)).toList();
+    this.throttle = new Throttle(settings.bytesPerSecond(), steps);
+    this.steps = steps;
+  }
+
+  /** Returns the random number that names the cut. */
+  public long id() {
+    return id;
+  }
+
+  /** Returns the number of shards. */
+  public int shards() {
+    return shards.size();
+  }
+
+  /** Returns the moment by this node's clock, in milliseconds since 1970. */
+  public long millis() {
+    return millis;
+  }
+
+  void setMillis(long now) {
+    millis = now;
+  }
+
+  /**
+   * Returns all records of a shard: first the histories, then snapshots, durable states, remembered
+   * entities, receipts, and sends and timers. The histories of one id follow each other, in the
+   * order of their events.
+   */
+  public Pages records(int shard) {
+    return new Pages(request(shard, Optional.empty()));
+  }
+
+  /** Returns what has changed in a shard since a base that its {@link #summary} has confirmed. */
+  public Pages changes(int shard, BaseCut base) {
+    return new Pages(request(shard, Optional.of(base)));
+  }
+
+  /** Describes a shard, and says whether it knows its changes since a base. Fails as pages do. */
+  public CompletionStage<ShardSummary> summary(int shard, Optional<BaseCut> base) {
+    return read(request(shard, base)).thenApply(CutPage::getSummary);
+  }
+
+  /** Returns the receipts that a shard has for some keys, none of a timer. Fails as pages do. */
+  public CompletionStage<List<BackupRecord>> receipts(int shard, List<EntityKey> keys) {
+    return read(request(shard, Optional.empty()).toBuilder().addAllReceipts(keys).build())
+        .thenApply(CutPage::getRecordsList);
+  }
+
+  private ReadCut request(int shard, Optional<BaseCut> base) {
+    ReadCut.Builder request = ReadCut.newBuilder().setCut(id).setShard(shard);
+    base.ifPresent(request::setBase);
+    return request.build();
+  }
+
+  private CompletionStage<CutPage> read(ReadCut request) {
+    readNanos = steps.nowNanos();
+    return replicas.get(request.getShard()).read(request);
+  }
+
+  /** Records of one shard. Ask for a page when the one before has come. */
+  public final class Pages {
+    private final ReadCut request;
+    private volatile @Nullable CutCursor next = CutCursor.getDefaultInstance();
+
+    private Pages(ReadCut request) {
+      this.request = request;
+    }
+
+    /** Returns whether a page is left. There is at least one. */
+    public boolean hasNext() {
+      return next != null;
+    }
+
+    /**
+     * Returns the next records, which may be none. They take about 100 KB, or more if one is that
+     * large. Fails with {@link Lost}.
+     */
+    public CompletionStage<List<BackupRecord>> next() {
+      CutCursor from = Objects.requireNonNull(next, "the last page has been read");
+      return throttle
+          .awaitTurn()
+          .thenCompose(turn -> read(request.toBuilder().setFrom(from).build()))
+          .thenApply(
+              page -> {
+                throttle.add(page.getSerializedSize());
+                next = page.hasNext() ? page.getNext() : null;
+                return page.getRecordsList();
+              });
+    }
+  }
+
+  /** Tells all replicas from time to time that the cut is still needed, also those not read. */
+  void keepOpen() {
+    readNanos = steps.nowNanos();
+    steps.repeat(() -> steps.pause(KEEP_INTERVAL).thenApply(paused -> keep()));
+  }
+
+  private boolean keep() {
+    if (steps.nowNanos() - readNanos > MAX_UNREAD_NANOS) {
+      close();
+    } else if (!isClosed.get()) {
+      Cuts.writeToAll(shards, step(CutStep.Kind.KEEP));
+    }
+    return !isClosed.get();
+  }
+
+  CutStep.Builder step(CutStep.Kind kind) {
+    return CutStep.newBuilder().setKind(kind).setCut(id);
+  }
+
+  /** Has all replicas drop their frozen states. Returns at once. */
+  @Override
+  public void close() {
+    if (!isClosed.getAndSet(true)) {
+      Cuts.writeToAll(shards, step(CutStep.Kind.END));
+    }
+  }
+}

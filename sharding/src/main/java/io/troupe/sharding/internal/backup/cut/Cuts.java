@@ -1,0 +1,146 @@
+package io.troupe.sharding.internal.backup.cut;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CutStep;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Takes cuts. It has all shards hold their writes, and releases them when all have confirmed that.
+ * If no hold was broken, there was a moment at which all shards had the states that they froze.
+ * Thread-safe.
+ */
+public final class Cuts {
+  private static final int MAX_ATTEMPTS = 16;
+
+  /** Between two tries, writers run so many times longer than they may have waited. */
+  private static final int PAUSE_FACTOR = 4;
+
+  /** A cluster that has just started raises its level within seconds. */
+  private static final int MAX_LEVEL_CHECKS = 25;
+
+  private static final Duration LEVEL_PAUSE = Duration.ofMillis(200);
+
+  private final List<Shard> shards;
+  private final CutSettings settings;
+  private final Surroundings surroundings;
+  private final LongSupplier ids;
+  private final Steps steps;
+  private final CutTransport transport;
+
+  /**
+   * Starts to answer other nodes that read a cut. Call it once on a node.
+   *
+   * @param ids gives numbers that no node has used before
+   */
+  public Cuts(
+      ActorSystem<?> system,
+      List<Shard> shards,
+      CutSettings settings,
+      LargeItems largeItems,
+      LongSupplier ids,
+      Steps steps) {
+    this.shards = shards;
+    this.settings = settings;
+    this.surroundings = ReplicaHost.get(system).surroundings();
+    this.ids = ids;
+    this.steps = steps;
+    this.transport = new CutTransport(system, shards, largeItems, ids, steps);
+  }
+
+  /**
+   * Returns a cut that has every write that was acknowledged before this call. The caller closes
+   * it. Fails with {@link JournalException.Unavailable}, whose message is for the operator, below
+   * compatibility level 2, if a shard does not answer, or if writers break every hold.
+   */
+  public CompletionStage<Cut> take() {
+    return awaitLevel().thenCompose(reached -> take(false, 0));
+  }
+
+  /** Takes a cut at which an increment can begin. From the first on, shards list their changes. */
+  public CompletionStage<Cut> takeBase() {
+    return awaitLevel().thenCompose(reached -> take(true, 0));
+  }
+
+  /** Completes at compatibility level 2, and fails as {@link #take} does without it. */
+  public CompletionStage<Boolean> awaitLevel() {
+    return awaitLevel(2, "backups and exports");
+  }
+
+  /** Completes at a compatibility level, and fails with the name of what needs that level. */
+  public CompletionStage<Boolean> awaitLevel(int level, String features) {
+    int[] checks = {0};
+    return steps.repeat(
+        () -> {
+          if (level() >= level) {
+            return CompletableFuture.completedStage(false);
+          } else if (++checks[0] > MAX_LEVEL_CHECKS) {
+            throw new JournalException.Unavailable(
+                ("%s need compatibility level %d: upgrade all nodes, and do not set"
+                        + " troupe.compatibility.max-level below %d")
+                    .formatted(features, level, level));
+          }
+          return steps.pause(LEVEL_PAUSE);
+        });
+  }
+
+  /** Returns the compatibility level that all nodes understand. */
+  public int level() {
+    return shards.get(0).level();
+  }
+
+  /** No shard is held before all have answered: one without a leader would break every hold. */
+  private CompletionStage<Cut> take(boolean isBase, int attempt) {
+    Duration hold = settings.holdIn(attempt);
+    CutStep.Builder step = CutStep.newBuilder().setCut(ids.getAsLong());
+    step.setIsBase(isBase).setWaitMillis((int) hold.toMillis());
+    Cut cut = new Cut(step.getCut(), shards, transport, settings, steps);
+    return Stages.all(shards.stream().map(Shard::findLeader))
+        .thenCompose(answers -> writeToAll(shards, step.setKind(CutStep.Kind.HOLD)))
+        .thenCompose(
+            held -> {
+              cut.setMillis(surroundings.currentTimeMillis());
+              return writeToAll(shards, cut.step(CutStep.Kind.RELEASE));
+            })
+        .thenApply(releases -> releases.stream().noneMatch(Reply::hasRefused))
+        .whenComplete(
+            (isUnbroken, failure) -> {
+              if (failure != null || !isUnbroken) {
+                cut.close();
+              }
+            })
+        .thenCompose(
+            isUnbroken -> {
+              if (isUnbroken) {
+                cut.keepOpen();
+                return CompletableFuture.completedStage(cut);
+              } else if (attempt + 1 == MAX_ATTEMPTS) {
+                throw new JournalException.Unavailable(
+                    ("the shards did not all stand still at once in %d tries, with writers waiting"
+                            + " up to %d ms: try again under less load, or raise"
+                            + " troupe.sharding.backup.hold-writes and max-hold-writes")
+                        .formatted(MAX_ATTEMPTS, hold.toMillis()));
+              }
+              return steps
+                  .pause(hold.multipliedBy(PAUSE_FACTOR))
+                  .thenCompose(paused -> take(isBase, attempt + 1));
+            });
+  }
+
+  static CompletionStage<List<Reply>> writeToAll(List<Shard> shards, CutStep.Builder step) {
+    Command command = Command.newBuilder().setCutStep(step).build();
+    return Stages.all(shards.stream().map(shard -> shard.write(command)));
+  }
+}

@@ -1,0 +1,158 @@
+package io.troupe.sharding.internal.backup.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encrypts each object of another target, and reads no object that is not encrypted. An object is
+ * bound to its name. Listings have the sizes before encryption.
+ *
+ * <p>A stream fails with an {@link UnreadableBackupException} if its object is at fault. It gives
+ * only authentic bytes, but only its end shows that the object is whole.
+ */
+final class EncryptedTarget implements BackupTarget {
+  private static final int KEY_ID_BYTES = Integer.BYTES;
+
+  private final BackupTarget target;
+  private final KeyFile keys;
+
+  /** All objects use one array, for the reason that {@link BackupWriter} gives. */
+  private final Buffer buffer = new Buffer();
+
+  private static final class Buffer extends ByteArrayOutputStream {
+    private byte[] array() {
+      return buf;
+    }
+  }
+
+  EncryptedTarget(BackupTarget target, KeyFile keys) {
+    this.target = target;
+    this.keys = keys;
+  }
+
+  private static byte[] associatedData(int keyId, String name) {
+    return (Integer.toUnsignedString(keyId) + " " + name).getBytes(UTF_8);
+  }
+
+  @Override
+  public synchronized boolean create(String name, byte[] content, int length) throws IOException {
+    buffer.reset();
+    buffer.writeBytes(new byte[Envelope.HEADER_BYTES]);
+    buffer.writeBytes(ByteBuffer.allocate(KEY_ID_BYTES).putInt(keys.primaryId()).array());
+    try (OutputStream out =
+        keys.cipher().newEncryptingStream(buffer, associatedData(keys.primaryId(), name))) {
+      out.write(content, 0, length);
+    } catch (GeneralSecurityException e) {
+      throw new IOException("cannot encrypt " + name + ": " + e.getMessage(), e);
+    }
+    buffer.writeBytes(new byte[Envelope.OWN_BYTES - Envelope.HEADER_BYTES]);
+    Envelope.writeAround(
+        buffer.array(), buffer.size() - Envelope.OWN_BYTES, Envelope.VERSION_OF_ENCRYPTION);
+    return target.create(name, buffer.array(), buffer.size());
+  }
+
+  @Override
+  public Optional<InputStream> read(String name) throws IOException {
+    return target.read(name).map(stored -> new Plaintext(name, new EnvelopeStream(name, stored)));
+  }
+
+  @Override
+  public List<Entry> list(String prefix) throws IOException {
+    return target.list(prefix).stream().map(EncryptedTarget::beforeEncryption).toList();
+  }
+
+  private static Entry beforeEncryption(Entry stored) {
+    long bytes = KeyFile.plaintextBytes(stored.bytes() - Envelope.OWN_BYTES - KEY_ID_BYTES);
+    return new Entry(stored.name(), Math.max(0, bytes), stored.written());
+  }
+
+  @Override
+  public void delete(String name) throws IOException {
+    target.delete(name);
+  }
+
+  @Override
+  public void close() throws IOException {
+    target.close();
+  }
+
+  @Override
+  public String toString() {
+    return target.toString();
+  }
+
+  /** Reads nothing before it is read, as a caller may only ask whether the object exists. */
+  private final class Plaintext extends InputStream {
+    private final String name;
+    private final EnvelopeStream stored;
+    private @Nullable InputStream decrypted;
+
+    private Plaintext(String name, EnvelopeStream stored) {
+      this.name = name;
+      this.stored = stored;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = readNBytes(1);
+      return one.length == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      if (decrypted == null) {
+        decrypted = begin();
+      }
+      try {
+        return decrypted.read(into, offset, length);
+      } catch (IOException notAuthentic) {
+        stored.requireIntact();
+        throw new UnreadableBackupException(
+            name,
+            "is not authentic: it was altered, cut or swapped, or "
+                + keys
+                + " has another key under the same id");
+      }
+    }
+
+    private InputStream begin() throws IOException {
+      int version = stored.readHeader();
+      byte[] id = stored.readNBytes(KEY_ID_BYTES);
+      if (version != Envelope.VERSION_OF_ENCRYPTION) {
+        stored.requireIntact();
+        Envelope.requireKnown(name, version);
+        throw new UnreadableBackupException.NotEncrypted(name);
+      } else if (id.length < KEY_ID_BYTES) {
+        throw new UnreadableBackupException(name, "is damaged: it names no key");
+      }
+      int keyId = ByteBuffer.wrap(id).getInt();
+      if (!keys.has(keyId)) {
+        stored.requireIntact();
+        throw new UnreadableBackupException.MissingKey(
+            name,
+            "is encrypted with key %s, which %s lacks: give the file that has this key"
+                .formatted(Integer.toUnsignedString(keyId), keys));
+      }
+      try {
+        return keys.cipher().newDecryptingStream(stored, associatedData(keyId, name));
+      } catch (GeneralSecurityException e) {
+        throw new IOException("this JVM cannot decrypt: " + e.getMessage(), e);
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      stored.close();
+    }
+  }
+}

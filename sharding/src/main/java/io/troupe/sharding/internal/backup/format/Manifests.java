@@ -1,0 +1,74 @@
+package io.troupe.sharding.internal.backup.format;
+
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.Moment;
+import io.troupe.sharding.internal.proto.backup.Piece;
+import io.troupe.sharding.internal.proto.cut.CutPosition;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.InvalidProtocolBufferException;
+
+/** Values that follow from a manifest. */
+public final class Manifests {
+  private Manifests() {}
+
+  public static Backup describe(Manifest manifest) {
+    return new Backup(
+        BackupId.of(manifest).chainName(),
+        manifest.getNumber(),
+        Instant.ofEpochMilli(manifest.getStore()),
+        Instant.ofEpochMilli(manifest.getMoment().getMillis()),
+        manifest.getMoment().getShards(),
+        manifest.getPiecesList().stream().mapToLong(Piece::getRecords).sum(),
+        manifest.getPiecesList().stream().mapToLong(Piece::getBytes).sum());
+  }
+
+  /**
+   * Returns the hash by which an increment names its parent. It covers the whole chain up to here.
+   */
+  public static ByteString hash(Manifest manifest) {
+    try {
+      return ByteString.copyFrom(
+          MessageDigest.getInstance("SHA-256").digest(manifest.toByteArray()));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-256", e);
+    }
+  }
+
+  /** Returns where a backup ended; empty if a later release has described that otherwise. */
+  public static Optional<CutPosition> position(Moment moment) {
+    try {
+      return Optional.of(CutPosition.parseFrom(moment.getPosition()));
+    } catch (InvalidProtocolBufferException ofLaterRelease) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the highest generation that a shard had at a moment; 0 if that is unknown. */
+  public static long generation(Moment moment) {
+    return position(moment)
+        .flatMap(it -> it.getGenerationsList().stream().max(Long::compare))
+        .orElse(0L);
+  }
+
+  /** A right checksum shows that the bytes are as they were written, not that Troupe wrote them. */
+  static boolean isWellFormed(Manifest manifest) {
+    Moment moment = manifest.getMoment();
+    return BackupId.ofPiece(attempt(manifest).piece(0)).isPresent()
+        && moment.getShards() > 0
+        && manifest.getOverlapFrom() >= 0
+        && LongStream.of(moment.getMillis(), moment.getPassedOffset(), moment.getClockShift())
+            .allMatch(it -> it >= 0)
+        && manifest.getPiecesList().stream()
+            .allMatch(piece -> piece.getBytes() > 0 && piece.getBytes() < Integer.MAX_VALUE);
+  }
+
+  static BackupId.Attempt attempt(Manifest manifest) {
+    return new BackupId.Attempt(BackupId.of(manifest), manifest.getAttempt());
+  }
+}

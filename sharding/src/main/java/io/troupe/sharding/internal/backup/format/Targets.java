@@ -1,0 +1,107 @@
+package io.troupe.sharding.internal.backup.format;
+
+import io.troupe.persistence.FileAccess;
+import io.troupe.sharding.spi.BackupTarget;
+import io.troupe.sharding.spi.BackupTargetProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Opens a target by the scheme of its URI. */
+public final class Targets {
+  private static final String FILE = "file";
+
+  private Targets() {}
+
+  /**
+   * Opens a target, which the caller closes. With a key file, all that is written is encrypted, and
+   * all that is read must be.
+   */
+  public static BackupTarget open(URI target, Optional<Path> keyFile) throws IOException {
+    return open(target, keyFile, FileAccess.OWNER);
+  }
+
+  /** Does the same, and gives the new files of a directory this access. */
+  public static BackupTarget open(URI target, Optional<Path> keyFile, FileAccess access)
+      throws IOException {
+    if (keyFile.isEmpty()) {
+      return openWithoutKeys(target, access);
+    }
+    KeyFile keys = KeyFile.read(keyFile.get());
+    return new EncryptedTarget(openWithoutKeys(target, access), keys);
+  }
+
+  /** Opens a target without keys. A URI without a scheme is a directory. */
+  public static BackupTarget open(URI target) throws IOException {
+    return openWithoutKeys(target, FileAccess.OWNER);
+  }
+
+  private static BackupTarget openWithoutKeys(URI target, FileAccess access) throws IOException {
+    String scheme = schemeOf(target);
+    if (scheme.equals(FILE)) {
+      return new DirectoryTarget(directoryOf(target), access);
+    }
+    Set<String> known = new TreeSet<>(Set.of(FILE));
+    for (BackupTargetProvider provider :
+        ServiceLoader.load(BackupTargetProvider.class, Targets.class.getClassLoader())) {
+      if (provider.scheme().equals(scheme)) {
+        return provider.open(target);
+      }
+      known.add(provider.scheme());
+    }
+    throw new IOException(
+        "no target has the scheme '"
+            + scheme
+            + "': "
+            + (scheme.equals("s3")
+                ? "add the artifact troupe-s3 to the class path"
+                : "use " + String.join(" or ", known)));
+  }
+
+  /** Returns whether two URIs name one target, in spite of further slashes or of links. Blocks. */
+  public static boolean areSame(URI one, URI other) {
+    if (!schemeOf(one).equals(schemeOf(other))) {
+      return false;
+    } else if (!schemeOf(one).equals(FILE)) {
+      return withSingleSlashes(one).equals(withSingleSlashes(other));
+    }
+    try {
+      return Files.isSameFile(directoryOf(one), directoryOf(other));
+    } catch (IOException oneIsMissing) {
+      return false;
+    }
+  }
+
+  private static String withSingleSlashes(URI target) {
+    return (target.getSchemeSpecificPart() + "/").replaceAll("/+", "/");
+  }
+
+  private static String schemeOf(URI target) {
+    return Objects.requireNonNullElse(target.getScheme(), FILE).toLowerCase(Locale.ROOT);
+  }
+
+  private static Path directoryOf(URI target) throws IOException {
+    String path = target.getPath();
+    if (path == null
+        || path.isEmpty()
+        || target.getRawAuthority() != null
+        || target.getRawQuery() != null
+        || target.getRawFragment() != null) {
+      throw new IOException(
+          "the target does not name a directory: write it as file:///var/backups, with three"
+              + " slashes and without ? or #");
+    }
+    try {
+      return (target.isAbsolute() ? Path.of(target) : Path.of(path)).toAbsolutePath().normalize();
+    } catch (IllegalArgumentException e) {
+      throw new IOException("the target does not name a directory: " + e.getMessage(), e);
+    }
+  }
+}

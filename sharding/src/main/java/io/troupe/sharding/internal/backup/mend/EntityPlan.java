@@ -1,0 +1,319 @@
+package io.troupe.sharding.internal.backup.mend;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.backup.mend.TrialStates.State;
+import io.troupe.sharding.internal.backup.saved.SavedEntity;
+import io.troupe.sharding.internal.proto.store.MendEntity;
+import io.troupe.sharding.internal.proto.store.MendRecord;
+import io.troupe.sharding.internal.proto.store.MendStatus;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a request does to one entity. Changes nothing. A stage fails with a {@link Refusal}
+ * if the entity cannot have that mend.
+ */
+final class EntityPlan {
+  /** The decision for an entity that is not refused. */
+  sealed interface Outcome {}
+
+  record Unchanged(String why) implements Outcome {}
+
+  /**
+   * A mend that is ready for its shard.
+   *
+   * @param change has only its oneof
+   */
+  record Planned(MendEntity.Builder change, State before, State after, String note)
+      implements Outcome {}
+
+  private final TrialStates trials;
+  private final StoredEntity stored;
+  private final MendStatus status;
+  private final MendRequest request;
+  private final @Nullable BackedUpEntities backup;
+
+  EntityPlan(TrialStates trials, MendRequest request, Optional<BackedUpEntities> backup) {
+    this.trials = trials;
+    this.stored = trials.stored();
+    this.status = stored.status();
+    this.request = request;
+    this.backup = backup.orElse(null);
+  }
+
+  CompletionStage<Outcome> decide() {
+    boolean isEmpty = stored.newest() == 0 && status.getState().getRevision() == 0;
+    if (status.getWasErased() && (isEmpty || backup != null)) {
+      throw new Refusal("it was erased, and no mend brings erased data back");
+    } else if (isEmpty) {
+      throw new Refusal(
+          "no event and no durable state is stored under TYPE|ID: check the type and the id. An"
+              + " entity with another persistence id cannot be mended");
+    } else if (isRepeat() && !comparesStates()) {
+      return completedStage(repeated());
+    } else if (request instanceof MendRequest.Undo && status.getLast().getMend() == 0) {
+      return unchanged("this store has no mend of it to undo");
+    }
+    return stored
+        .newestSnapshot()
+        .thenCompose(this::decide)
+        .exceptionallyCompose(
+            failure ->
+                isRepeat() && Stages.causeOf(failure) instanceof Refusal
+                    ? completedStage(repeated())
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private boolean isRepeat() {
+    return status.getLast().getRequest().equals(request.text());
+  }
+
+  private Outcome repeated() {
+    return new Unchanged("its last mend was this one: " + request.text());
+  }
+
+  /** Such a mend looks again when it is repeated, as the entity may have new wrong snapshots. */
+  private boolean comparesStates() {
+    return request instanceof MendRequest.DropSnapshots && trials.behavior().isPresent();
+  }
+
+  /** Most entities of a search for wrong snapshots need no recovery. */
+  private CompletionStage<Outcome> decide(Snapshot present) {
+    if (request instanceof MendRequest.DropSnapshots drop
+        && stored.newest() > 0
+        && !isSince(present, drop.since())) {
+      return unchanged("this store has no snapshot of it since " + drop.since());
+    }
+    return trials.isDurable().thenCompose(isDurable -> isDurable ? ofState() : ofEvents(present));
+  }
+
+  private static boolean isSince(Snapshot snapshot, Instant time) {
+    return snapshot.hasState()
+        && !Instant.ofEpochMilli(snapshot.getTimestamp())
+            .isBefore(time.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  private CompletionStage<Outcome> ofState() {
+    long revision = status.getState().getRevision();
+    if (request instanceof MendRequest.Undo && status.getLast().hasState()) {
+      StateRecord saved = status.getLast().getState();
+      long later = revision - saved.getRevision() - 1;
+      return replaceState(
+          MendEntity.newBuilder().setUndo(true),
+          saved,
+          undoNote() + (later > 0 ? "; the revisions after that mend are lost: " + later : ""));
+    } else if (backup == null) {
+      throw new Refusal(
+          "it has a durable state, and neither events nor snapshots: mend it from a backup");
+    }
+    StateRecord good = inBackup(it -> it.state().getRevision()).state();
+    return replaceState(
+        MendEntity.newBuilder().setState(good),
+        good,
+        "revision %d from %s becomes revision %d"
+            .formatted(good.getRevision(), backupName(), revision + 1));
+  }
+
+  private CompletionStage<Outcome> replaceState(
+      MendEntity.Builder change, StateRecord state, String note) {
+    return trials
+        .of(status.getState())
+        .thenCompose(
+            before -> trials.of(state).thenApply(after -> planned(change, before, after, note)));
+  }
+
+  private CompletionStage<Outcome> ofEvents(Snapshot present) {
+    if (stored.newest() == 0
+        || (request instanceof MendRequest.Undo && !status.getLast().hasDropFrom())) {
+      throw new Refusal(
+          "the store has a durable state of it, but its behavior is event sourced: deploy the"
+              + " behavior that has written it");
+    } else if (request instanceof MendRequest.DropSnapshots drop) {
+      return dropSnapshots(present, drop.since());
+    } else if (request instanceof MendRequest.ToEvent to) {
+      return toEvent(present, to.sequenceNr());
+    } else if (request instanceof MendRequest.Undo) {
+      return undo(present);
+    }
+    SavedEntity saved = inBackup(SavedEntity::highest);
+    return saveSnapshot(
+        present,
+        trials.of(saved),
+        "the state is from " + backupName() + ", and " + eventsAfter(saved.highest()));
+  }
+
+  /**
+   * Returns the newest snapshot that a drop leaves. The snapshot of a mend stays, however young.
+   */
+  private CompletionStage<Snapshot> keptBy(Snapshot present, Instant since) {
+    long mendedAt = present.getMendedAt();
+    return stored
+        .snapshot(
+            present.getSequenceNr(), since.isAfter(Instant.EPOCH) ? since.toEpochMilli() - 1 : -1)
+        .thenCompose(
+            older ->
+                older.getMendedAt() < mendedAt
+                    ? stored.snapshot(mendedAt, Long.MAX_VALUE)
+                    : completedStage(older));
+  }
+
+  private CompletionStage<Outcome> dropSnapshots(Snapshot present, Instant since) {
+    return keptBy(present, since)
+        .thenCompose(
+            kept -> {
+              if (kept.equals(present)) {
+                return unchanged("its newest snapshot is that of a mend");
+              }
+              requireReplay(present, kept, stored.newest());
+              long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
+              String note =
+                  kept.hasState()
+                      ? "its snapshots after event %d are dropped".formatted(from - 1)
+                      : "all its snapshots are dropped";
+              return replaceSnapshot(
+                  MendEntity.newBuilder().setDropFrom(from), present, kept, note);
+            })
+        .thenApplyAsync(
+            outcome ->
+                outcome instanceof Planned it && trials.areSame(it.before(), it.after())
+                    ? new Unchanged("its snapshot gives the same state as its events")
+                    : outcome,
+            trials.setup().usersCode());
+  }
+
+  private CompletionStage<Outcome> toEvent(Snapshot present, long number) {
+    if (number > stored.newest()) {
+      throw new Refusal(
+          "it has no event %d: its last event is %d".formatted(number, stored.newest()));
+    }
+    CompletionStage<State> good =
+        stored
+            .snapshot(number, Long.MAX_VALUE)
+            .thenCompose(
+                start -> {
+                  requireReplay(present, start, number);
+                  return trials.of(start, number);
+                });
+    return saveSnapshot(present, good, eventsAfter(number));
+  }
+
+  private String eventsAfter(long number) {
+    long first = number + 1;
+    if (first > stored.newest()) {
+      return "it has no later event";
+    }
+    return first == stored.newest()
+        ? "event %d no longer counts for its state; queries and projections still get it"
+            .formatted(first)
+        : "the events %d to %d no longer count for its state; queries and projections still get them"
+            .formatted(first, stored.newest());
+  }
+
+  private CompletionStage<Outcome> undo(Snapshot present) {
+    MendRecord last = status.getLast();
+    CompletionStage<Snapshot> old =
+        last.getSnapshotsCount() > 0
+            ? completedStage(last.getSnapshots(0))
+            : stored.snapshot(last.getDropFrom() - 1, Long.MAX_VALUE);
+    return old.thenCompose(
+        start -> {
+          requireEvents(start, stored.newest());
+          return replaceSnapshot(MendEntity.newBuilder().setUndo(true), present, start, undoNote());
+        });
+  }
+
+  private String undoNote() {
+    return "undoes the mend '" + status.getLast().getRequest() + "'";
+  }
+
+  /** The state after the mend is recovered from the new snapshot's bytes, as the entity will do. */
+  private CompletionStage<Outcome> saveSnapshot(
+      Snapshot present, CompletionStage<State> good, String note) {
+    return good.thenApplyAsync(trials::asSnapshot, trials.setup().usersCode())
+        .thenCompose(
+            state ->
+                replaceSnapshot(
+                    MendEntity.newBuilder().setSnapshot(state),
+                    present,
+                    Snapshot.newBuilder().setSequenceNr(stored.newest()).setState(state).build(),
+                    note));
+  }
+
+  private CompletionStage<Outcome> replaceSnapshot(
+      MendEntity.Builder change, Snapshot present, Snapshot next, String note) {
+    return trials
+        .of(present, stored.newest())
+        .thenCompose(
+            before ->
+                trials
+                    .of(next, stored.newest())
+                    .thenApply(after -> planned(change, before, after, note)));
+  }
+
+  /** Only an undo may leave an entity that cannot recover. */
+  private static Outcome planned(
+      MendEntity.Builder change, State before, State after, String note) {
+    return change.hasUndo() && after.hasFailed()
+        ? new Planned(
+            change, before, after, note + "; views of its type cannot be read until it recovers")
+        : new Planned(change, before, after.orRefuse(), note);
+  }
+
+  /**
+   * Refuses unless a snapshot and the events up to a number give a state that the entity has had.
+   */
+  private void requireReplay(Snapshot present, Snapshot start, long to) {
+    requireKeepsMend(present.getMendedAt(), start, to);
+    status
+        .getLast()
+        .getSnapshotsList()
+        .forEach(saved -> requireKeepsMend(saved.getMendedAt(), start, to));
+    requireEvents(start, to);
+  }
+
+  private static void requireKeepsMend(long mendedAt, Snapshot start, long to) {
+    if (mendedAt > start.getMendedAt() && mendedAt <= to) {
+      throw new Refusal(
+          "its snapshots hold a mend at event %d, and without them the bad events would count again: choose a later time or event, or undo that mend"
+              .formatted(mendedAt));
+    }
+  }
+
+  private void requireEvents(Snapshot start, long to) {
+    if (start.getSequenceNr() < Math.min(to, status.getDeletedTo())) {
+      throw new Refusal(
+          "its events %d to %d are deleted, so that state cannot be replayed: mend it from a backup"
+              .formatted(start.getSequenceNr() + 1, status.getDeletedTo()));
+    }
+  }
+
+  private SavedEntity inBackup(ToLongFunction<SavedEntity> number) {
+    SavedEntity saved =
+        Objects.requireNonNull(Objects.requireNonNull(backup).byId().get(stored.id()));
+    if (number.applyAsLong(saved) == 0) {
+      throw new Refusal("it is not in " + backupName() + ": choose a later backup");
+    }
+    return saved;
+  }
+
+  private String backupName() {
+    Backup chosen = Objects.requireNonNull(backup).backup();
+    return "backup " + chosen.id() + " of " + chosen.time();
+  }
+
+  private static CompletionStage<Outcome> unchanged(String why) {
+    return completedStage(new Unchanged(why));
+  }
+}

@@ -1,0 +1,42 @@
+package io.troupe.sharding.internal.backup.mend;
+
+import io.troupe.sharding.internal.backup.restore.BackupChoice;
+import java.net.URI;
+import java.time.Instant;
+
+/** The change that an operator wants for each entity. */
+public sealed interface MendRequest {
+  /**
+   * Returns the words by which a repeat is recognised. Shards store them, so they must not change.
+   */
+  String text();
+
+  record DropSnapshots(Instant since) implements MendRequest {
+    @Override
+    public String text() {
+      return "drop snapshots since " + since;
+    }
+  }
+
+  record ToEvent(long sequenceNr) implements MendRequest {
+    @Override
+    public String text() {
+      return "to event " + sequenceNr;
+    }
+  }
+
+  /** The source is no part of the text, as it may hold a secret. */
+  record FromBackup(URI source, BackupChoice choice, String which) implements MendRequest {
+    @Override
+    public String text() {
+      return "from backup " + which;
+    }
+  }
+
+  record Undo() implements MendRequest {
+    @Override
+    public String text() {
+      return "undo";
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package io.troupe.sharding.internal.backup.mend;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.spi.Stages;
+import io.troupe.persistence.ScratchFile;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.backup.saved.SavedEntity;
+import io.troupe.sharding.internal.backup.saved.SavedRecoveries;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.pekko.TrialRecovery;
+import io.troupe.sharding.internal.pekko.TrialRecovery.Recovered;
+import io.troupe.sharding.internal.pekko.TrialRecovery.Storage;
+import io.troupe.sharding.internal.plugins.DerivedPlugins;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.DurableState;
+import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Computes the states that one entity would recover from chosen records, one after the other. The
+ * results complete where users' code may run.
+ *
+ * @param behavior empty for a classic actor, whose snapshot is shown in place of its state
+ */
+record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<?>>> behavior) {
+  /**
+   * The parts that all entities of a job share.
+   *
+   * @param overflow takes the records of large entities
+   */
+  record Setup(
+      ActorSystem<?> system,
+      Steps steps,
+      Executor usersCode,
+      PayloadCodec payloads,
+      ScratchFile overflow) {}
+
+  /**
+   * The end of a trial.
+   *
+   * @param text the state, or why there is none
+   */
+  record State(String text, boolean hasFailed, @Nullable Recovered recovered) {
+    State orRefuse() {
+      if (hasFailed) {
+        throw new Refusal("with this mend it " + StateText.shortened(text, ""));
+      }
+      return this;
+    }
+  }
+
+  /**
+   * Returns whether the entity has a durable state. Refuses a behavior that a mend would not reach.
+   */
+  CompletionStage<Boolean> isDurable() {
+    if (behavior.isEmpty()) {
+      return completedStage(false);
+    }
+    return of(empty())
+        .thenApply(
+            state -> {
+              Storage storage =
+                  Objects.requireNonNull(state.orRefuse().recovered()).storage().orElseThrow();
+              storage.plugins().forEach(this::requireReplicated);
+              if (!storage.readsNewest()) {
+                throw new Refusal(
+                    "its behavior ignores some or all snapshots: deploy it with Pekko's default"
+                        + " recovery");
+              }
+              return storage.plugins().containsKey("state");
+            });
+  }
+
+  private void requireReplicated(String kind, TrialRecovery.Plugin plugin) {
+    Config node = setup.system().settings().config();
+    String key = "pekko.persistence." + kind + ".plugin";
+    String id = plugin.id().isEmpty() ? node.getString(key) : plugin.id();
+    if (!DerivedPlugins.isReplicated(
+        plugin.config().map(it -> it.withFallback(node)).orElse(node), id)) {
+      throw new Refusal(
+          "its behavior uses the %s plugin '%s', which a mend does not reach: use that of troupe.sharding"
+              .formatted(kind, id));
+    }
+  }
+
+  /**
+   * Returns the state from a snapshot and the stored events that follow it up to a number.
+   *
+   * @param snapshot the default instance for none
+   */
+  CompletionStage<State> of(Snapshot snapshot, long to) {
+    if (behavior.isEmpty()) {
+      return CompletableFuture.supplyAsync(
+          () -> new State(describe(snapshot, to), false, null), setup.usersCode());
+    }
+    SavedEntity entity = empty();
+    CompletionStage<Boolean> begun =
+        snapshot.hasState()
+            ? add(
+                entity,
+                BackupRecord.newBuilder()
+                    .setSnapshot(SavedSnapshot.newBuilder().setSnapshot(snapshot)))
+            : completedStage(true);
+    return begun
+        .thenCompose(added -> setup.steps().repeat(() -> addEvents(entity, to)))
+        .thenCompose(all -> of(entity));
+  }
+
+  private CompletionStage<Boolean> addEvents(SavedEntity entity, long to) {
+    long after = Math.max(entity.highest(), entity.snapshotNumber());
+    return after >= to
+        ? completedStage(false)
+        : stored
+            .events(after, to)
+            .thenCompose(
+                page ->
+                    page.getEventsCount() == 0
+                        ? completedStage(false)
+                        : add(entity, BackupRecord.newBuilder().setHistory(page)));
+  }
+
+  CompletionStage<State> of(StateRecord state) {
+    SavedEntity entity = empty();
+    return add(
+            entity, BackupRecord.newBuilder().setState(DurableState.newBuilder().setState(state)))
+        .thenCompose(added -> of(entity));
+  }
+
+  CompletionStage<State> of(SavedEntity entity) {
+    return SavedRecoveries.get(setup.system())
+        .recover(entity, behavior.orElseThrow())
+        .handleAsync(
+            (recovered, failure) ->
+                failure == null
+                    ? new State(StateText.of(recovered.state()), false, recovered)
+                    : new State("cannot recover: " + Stages.causeOf(failure), true, null),
+            setup.usersCode());
+  }
+
+  private SavedEntity empty() {
+    return new SavedEntity(stored.id(), setup.overflow());
+  }
+
+  private CompletionStage<Boolean> add(SavedEntity entity, BackupRecord.Builder record) {
+    return setup
+        .steps()
+        .blocking(
+            () -> {
+              synchronized (setup.overflow()) {
+                entity.apply(record.build());
+              }
+              return true;
+            });
+  }
+
+  private String describe(Snapshot snapshot, long to) {
+    if (!snapshot.hasState()) {
+      return "the events 1 to " + to;
+    }
+    String text;
+    try {
+      text = StateText.of(setup.payloads().deserialize(snapshot.getState()));
+    } catch (Exception | LinkageError e) {
+      text = "not readable, " + e;
+    }
+    return "the events up to %d, after the snapshot at %d: %s"
+        .formatted(to, snapshot.getSequenceNr(), text);
+  }
+
+  /** Returns a state as its entity would save it. Runs users' code. */
+  Serialized asSnapshot(State state) {
+    Recovered recovered = Objects.requireNonNull(state.orRefuse().recovered());
+    Object value = recovered.state();
+    if (value == null) {
+      throw new Refusal("that state is null, which no snapshot can hold: choose a later state");
+    }
+    try {
+      return setup
+          .payloads()
+          .serialize(recovered.storage().orElseThrow().toSnapshot().apply(value));
+    } catch (Exception | LinkageError e) {
+      throw new Refusal(
+          "its state cannot be saved as a snapshot (%s): give %s a serializer"
+              .formatted(e, value.getClass().getName()));
+    }
+  }
+
+  /** Goes by the snapshots, as a user's {@code equals} may leave fields out. Runs users' code. */
+  boolean areSame(State one, State other) {
+    try {
+      return one.recovered() != null
+          && other.recovered() != null
+          && asSnapshot(one).equals(asSnapshot(other));
+    } catch (Refusal noSnapshot) {
+      return false;
+    }
+  }
+}

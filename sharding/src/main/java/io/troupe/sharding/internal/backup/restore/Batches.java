@@ -1,0 +1,189 @@
+package io.troupe.sharding.internal.backup.restore;
+
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * Sends records to their shards in batches: one at a time to each shard, and to many shards at
+ * once. Leaves out those that a shard has already. Blocks while too many bytes wait. For one
+ * thread.
+ */
+final class Batches implements ChainReader.Sink {
+  /** With its request, a batch is still sent in one message. */
+  private static final int MAX_BATCH_BYTES = 92 << 10;
+
+  private static final int BYTES_OF_REQUEST = 1 << 10;
+
+  /** The tag and the length before each record of a batch. */
+  private static final int BYTES_BEFORE_RECORD = 4;
+
+  private static final int MAX_WAITING_BYTES = 32 << 20;
+
+  /**
+   * No batch is sent while so many bytes are unanswered. A node whose compactions are behind delays
+   * a write by two seconds at most, so it could not slow down a restore that sends much more.
+   */
+  private static final int MAX_SENT_BYTES = 2 << 20;
+
+  /** Small records take more memory than their bytes. */
+  private static final int MAX_WAITING_RECORDS = 200_000;
+
+  private record Waiting(ByteString record, boolean isOfFullBackup) {
+    private int bytes() {
+      return record.size() + BYTES_BEFORE_RECORD;
+    }
+  }
+
+  private record Sent(
+      ShardQueue queue, int records, long bytes, CompletableFuture<LoadStatus> answer) {}
+
+  private final Destination destination;
+  private final ByteString backup;
+  private final List<ShardQueue> queues = new ArrayList<>();
+  private final Set<ShardQueue> postponed = new LinkedHashSet<>();
+  private final BlockingQueue<Sent> answered;
+  private final int batchBytes;
+  private final long maxWaitingBytes;
+  private long waitingBytes;
+  private int waitingRecords;
+  private long sentBytes;
+
+  /**
+   * @param statuses of all shards, by number
+   */
+  Batches(Destination destination, ByteString backup, List<LoadStatus> statuses) {
+    this.destination = destination;
+    this.backup = backup;
+    this.answered = new ArrayBlockingQueue<>(statuses.size());
+    this.batchBytes = Math.min(MAX_BATCH_BYTES, destination.maxCommandBytes() - BYTES_OF_REQUEST);
+    // A node takes large writes of four times the largest size at once.
+    this.maxWaitingBytes = Math.min(MAX_WAITING_BYTES, 2L * destination.maxCommandBytes());
+    statuses.forEach(status -> queues.add(new ShardQueue(queues.size(), status.getRecords())));
+  }
+
+  @Override
+  public void accept(String key, BackupRecord record, boolean isOfFullBackup)
+      throws IOException, InterruptedException {
+    queues.get(destination.shardOf(key)).add(new Waiting(record.toByteString(), isOfFullBackup));
+    while (!answered.isEmpty()) {
+      takeAnswer();
+    }
+    while (waitingBytes > maxWaitingBytes || waitingRecords > MAX_WAITING_RECORDS) {
+      if (sentBytes == 0) {
+        queues.forEach(ShardQueue::send);
+      }
+      takeAnswer();
+    }
+  }
+
+  /** Sends all that waits, and returns when the shards have it. */
+  void finish() throws IOException, InterruptedException {
+    queues.forEach(ShardQueue::send);
+    while (sentBytes > 0) {
+      takeAnswer().send();
+    }
+  }
+
+  /** Returns whether a shard has just the records that were accepted for it. */
+  boolean isComplete(int shard, LoadStatus status) {
+    ShardQueue queue = queues.get(shard);
+    return status.getRecords() == queue.accepted && status.getChecksum() == queue.checksum;
+  }
+
+  private ShardQueue takeAnswer() throws IOException, InterruptedException {
+    Sent sent = answered.take();
+    ShardQueue queue = sent.queue();
+    if (Blocking.await(sent.answer()).getRecords() < queue.loaded + sent.records()) {
+      throw new IOException("shard " + queue.shard + " has lost records that it had loaded");
+    }
+    sentBytes -= sent.bytes();
+    waitingBytes -= sent.bytes();
+    waitingRecords -= sent.records();
+    queue.loaded += sent.records();
+    queue.isSending = false;
+    while (sentBytes < MAX_SENT_BYTES && !postponed.isEmpty()) {
+      ShardQueue next = postponed.iterator().next();
+      postponed.remove(next);
+      next.send();
+    }
+    queue.sendIfFull();
+    return queue;
+  }
+
+  /** The records of one shard. */
+  private final class ShardQueue {
+    private final int shard;
+    private final Deque<Waiting> unsent = new ArrayDeque<>();
+    private long unsentBytes;
+    private long accepted;
+    private long checksum;
+    private long loaded;
+    private boolean isSending;
+
+    private ShardQueue(int shard, long loaded) {
+      this.shard = shard;
+      this.loaded = loaded;
+    }
+
+    private void add(Waiting next) {
+      checksum = LoadChecksum.add(checksum, next.record());
+      accepted++;
+      if (accepted > loaded) {
+        unsent.add(next);
+        unsentBytes += next.bytes();
+        waitingBytes += next.bytes();
+        waitingRecords++;
+        sendIfFull();
+      }
+    }
+
+    private void sendIfFull() {
+      if (unsentBytes >= batchBytes) {
+        send();
+      }
+    }
+
+    private void send() {
+      if (isSending || unsent.isEmpty()) {
+        return;
+      }
+      if (sentBytes >= MAX_SENT_BYTES) {
+        postponed.add(this);
+        return;
+      }
+      boolean isOfFullBackup = unsent.getFirst().isOfFullBackup();
+      Batch.Builder batch = Batch.newBuilder().setAfter(loaded).setIsOfFullBackup(isOfFullBackup);
+      long bytes = 0;
+      do {
+        bytes += unsent.getFirst().bytes();
+        batch.addRecords(unsent.removeFirst().record());
+      } while (!unsent.isEmpty()
+          && unsent.getFirst().isOfFullBackup() == isOfFullBackup
+          && bytes + unsent.getFirst().bytes() <= batchBytes);
+      unsentBytes -= bytes;
+      isSending = true;
+      sentBytes += bytes;
+      CompletionStage<LoadStatus> answer =
+          destination.load(shard, Load.newBuilder().setBackup(backup).setBatch(batch).build());
+      Sent sent = new Sent(this, batch.getRecordsCount(), bytes, answer.toCompletableFuture());
+      CompletionStage<LoadStatus> complete = sent.answer();
+      complete.whenComplete((status, failure) -> answered.add(sent));
+    }
+  }
+}

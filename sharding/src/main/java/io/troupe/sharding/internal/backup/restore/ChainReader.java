@@ -1,0 +1,176 @@
+package io.troupe.sharding.internal.backup.restore;
+
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.backup.format.Catalog;
+import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import troupe.shaded.protobuf.ByteString;
+
+/**
+ * Reads the records of a chain of backups, without those that a later one has erased. Holds one
+ * piece in memory, and the hashes of the erased ids. Blocks.
+ *
+ * <p>An interrupted restore goes on by counting records, so their order must depend on nothing but
+ * the chain.
+ */
+public final class ChainReader {
+  /** Histories are split, because a larger command would be sent in pieces, which is slow. */
+  private static final int MAX_HISTORY_BYTES = 32 << 10;
+
+  /** Takes the records. */
+  public interface Sink {
+    /**
+     * Takes the next record.
+     *
+     * @param key decides the shard, as a persistence id does
+     */
+    void accept(String key, BackupRecord record, boolean isOfFullBackup)
+        throws IOException, InterruptedException;
+  }
+
+  private final Catalog catalog;
+  private final List<Manifest> chain;
+  private final Consumer<Progress> progress;
+
+  /** The number of the last backup that erases an id, by its hash. */
+  private final Map<ByteString, Integer> erasedIn = new HashMap<>();
+
+  private int largestBytes;
+
+  private ChainReader(Catalog catalog, List<Manifest> chain, Consumer<Progress> progress) {
+    this.catalog = catalog;
+    this.chain = chain;
+    this.progress = progress;
+  }
+
+  /** Reads and checks all that a backup needs, so that damage shows before anything is written. */
+  static ChainReader verified(Catalog catalog, Manifest last, Consumer<Progress> progress)
+      throws IOException {
+    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), progress);
+    reader.verify();
+    return reader;
+  }
+
+  /** Reads only the erasures of a chain. Damage in another piece shows in {@link #readInto}. */
+  public static ChainReader of(Catalog catalog, Manifest last, Consumer<Progress> progress)
+      throws IOException {
+    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), progress);
+    for (Manifest manifest : reader.chain) {
+      for (int index = 0; index < manifest.getPiecesCount(); index++) {
+        if (manifest.getPieces(index).getHasErasures()) {
+          catalog.records(manifest, index).forEach(it -> reader.noteErasure(it, manifest));
+        }
+      }
+    }
+    return reader;
+  }
+
+  private void noteErasure(BackupRecord record, Manifest backup) {
+    if (record.hasErased()) {
+      erasedIn.put(record.getErased().getHash(), backup.getNumber());
+    }
+  }
+
+  private void verify() throws IOException {
+    long total = chain.stream().mapToLong(it -> Manifests.describe(it).bytes()).sum();
+    long done = 0;
+    for (Manifest manifest : chain) {
+      for (int index = 0; index < manifest.getPiecesCount(); index++) {
+        for (BackupRecord record : catalog.records(manifest, index)) {
+          noteErasure(record, manifest);
+          for (BackupRecord part : split(record)) {
+            largestBytes = Math.max(largestBytes, part.getSerializedSize());
+          }
+        }
+        done += manifest.getPieces(index).getBytes();
+        progress.accept(new Progress("verifying bytes", done, total));
+      }
+    }
+  }
+
+  /** Returns the size of the largest record that a sink can get, if the chain is verified. */
+  int largestBytes() {
+    return largestBytes;
+  }
+
+  public void readInto(Sink sink) throws IOException, InterruptedException {
+    long total = chain.stream().mapToLong(it -> Manifests.describe(it).records()).sum();
+    long done = 0;
+    for (Manifest manifest : chain) {
+      for (int index = 0; index < manifest.getPiecesCount(); index++) {
+        for (BackupRecord record : catalog.records(manifest, index)) {
+          pass(record, manifest.getNumber(), sink);
+        }
+        done += manifest.getPieces(index).getRecords();
+        progress.accept(new Progress("loading records", done, total));
+      }
+    }
+  }
+
+  private void pass(BackupRecord record, int backup, Sink sink)
+      throws IOException, InterruptedException {
+    if (record.hasErased()
+        || (!erasedIn.isEmpty() && erasedIn.getOrDefault(hashOf(record), 0) > backup)) {
+      return;
+    }
+    for (BackupRecord part : split(record)) {
+      sink.accept(keyOf(record), part, backup == 0);
+    }
+  }
+
+  private static ByteString hashOf(BackupRecord record) {
+    return record.hasRemembered()
+        ? IdHashes.of(record.getRemembered().getType(), record.getRemembered().getEntityId())
+        : IdHashes.of(keyOf(record));
+  }
+
+  /**
+   * Returns the id that decides a record's shard. An entity is remembered in the shard that runs
+   * it, whatever its persistence id is.
+   */
+  public static String keyOf(BackupRecord record) {
+    return switch (record.getBodyCase()) {
+      case HISTORY -> record.getHistory().getPersistenceId();
+      case SNAPSHOT -> record.getSnapshot().getPersistenceId();
+      case DELETED_SNAPSHOTS -> record.getDeletedSnapshots().getPersistenceId();
+      case STATE -> record.getState().getPersistenceId();
+      case REMEMBERED ->
+          record.getRemembered().getType() + "|" + record.getRemembered().getEntityId();
+      case RECEIPT -> record.getReceipt().getPersistenceId();
+      case DELIVERY -> record.getDelivery().getId().getPersistenceId();
+      case ENDED_DELIVERIES -> record.getEndedDeliveries().getPersistenceId();
+      case ERASED, BODY_NOT_SET -> throw new IllegalArgumentException("a record without an id");
+    };
+  }
+
+  private static List<BackupRecord> split(BackupRecord record) {
+    History history = record.getHistory();
+    if (history.getEventsCount() < 2 || history.getSerializedSize() <= MAX_HISTORY_BYTES) {
+      return List.of(record);
+    }
+    List<BackupRecord> parts = new ArrayList<>();
+    History.Builder part = history.toBuilder().clearEvents();
+    long bytes = 0;
+    for (EventRecord event : history.getEventsList()) {
+      if (bytes > 0 && bytes + event.getSerializedSize() > MAX_HISTORY_BYTES) {
+        parts.add(BackupRecord.newBuilder().setHistory(part).build());
+        part.clearEvents();
+        bytes = 0;
+      }
+      part.addEvents(event);
+      bytes += event.getSerializedSize();
+    }
+    parts.add(BackupRecord.newBuilder().setHistory(part).build());
+    return parts;
+  }
+}

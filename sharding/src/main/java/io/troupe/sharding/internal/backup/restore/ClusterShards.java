@@ -1,0 +1,34 @@
+package io.troupe.sharding.internal.backup.restore;
+
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.shard.client.Shards;
+import java.util.concurrent.CompletionStage;
+
+/** The shards of a running cluster, as the destination of a restore. */
+public record ClusterShards(Shards known, int maxCommandBytes) implements Destination {
+  @Override
+  public int shards() {
+    return known.all().size();
+  }
+
+  @Override
+  public int shardOf(String persistenceId) {
+    return known.numberOf(persistenceId);
+  }
+
+  @Override
+  public int level() {
+    return known.all().get(0).level();
+  }
+
+  @Override
+  public CompletionStage<LoadStatus> status(int shard) {
+    return known.all().get(shard).loadStatus();
+  }
+
+  @Override
+  public CompletionStage<LoadStatus> load(int shard, Load step) {
+    return known.all().get(shard).load(step);
+  }
+}

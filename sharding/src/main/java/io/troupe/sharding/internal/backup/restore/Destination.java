@@ -1,0 +1,26 @@
+package io.troupe.sharding.internal.backup.restore;
+
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import java.util.concurrent.CompletionStage;
+
+/** The shards into which a backup is loaded. Each result comes or fails within a bounded time. */
+public interface Destination {
+  int shards();
+
+  /** Returns the shard of a persistence id. */
+  int shardOf(String persistenceId);
+
+  /** Returns {@code max-object-bytes}, which a load of one record may exceed a little. */
+  int maxCommandBytes();
+
+  /**
+   * Returns the compatibility level of the shards. That is known once they have told their status.
+   */
+  int level();
+
+  CompletionStage<LoadStatus> status(int shard);
+
+  /** Has a step carried out if it fits, and returns the status after it. */
+  CompletionStage<LoadStatus> load(int shard, Load step);
+}

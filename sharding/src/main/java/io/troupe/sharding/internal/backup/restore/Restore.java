@@ -1,0 +1,206 @@
+package io.troupe.sharding.internal.backup.restore;
+
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.backup.format.Catalog;
+import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.node.RestoreGate;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
+import io.troupe.sharding.internal.proto.restore.Opening;
+import io.troupe.sharding.internal.shard.machine.backup.RestoredOffsets;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One call of a restore. It verifies the backup, closes all shards, loads them, compares what they
+ * have, and opens them. All progress is stored in the shards, so any node can go on with it, and
+ * two calls at once do no harm. Blocks.
+ */
+public final class Restore {
+  private static final String START_AGAIN =
+      "start a new cluster, with empty data directories and "
+          + RestoreGate.KEY
+          + " = on on all nodes";
+
+  private final Destination destination;
+  private final Catalog catalog;
+  private final LongSupplier nowMillis;
+  private final Job job;
+
+  /**
+   * Prepares the call.
+   *
+   * @param nowMillis the time of day
+   */
+  public Restore(Destination destination, BackupTarget source, LongSupplier nowMillis, Job job) {
+    this.destination = destination;
+    this.catalog = new Catalog(source);
+    this.nowMillis = nowMillis;
+    this.job = job;
+  }
+
+  /**
+   * Restores a backup, or goes on with a restore that has begun.
+   *
+   * @param mayBegin whether the application is kept from the store, so that it has not seen it
+   *     empty
+   */
+  public Backup run(BackupChoice choice, boolean mayBegin)
+      throws IOException, InterruptedException {
+    List<LoadStatus> before = statuses();
+    requireUnused(before);
+    Optional<LoadStatus> begun =
+        before.stream().filter(status -> status.getStage() != Stage.EMPTY).findFirst();
+    if (begun.isEmpty() && !mayBegin) {
+      throw new Refusal(
+          "the application on this node may have seen the store empty: " + START_AGAIN);
+    }
+    Manifest backup = choice.in(catalog, begun.map(LoadStatus::getBackupId));
+    if (begun.isPresent()) {
+      requireSame(backup, begun.get());
+    }
+    if (backup.getHasRows() || backup.getHasDigests()) {
+      requireRows(backup);
+    }
+    List<Manifest> later = catalog.lastSince(backup);
+    opening(backup, later); // refuses now what could not be opened
+    ChainReader records = ChainReader.verified(catalog, backup, job::report);
+    requireRoom(backup, records.largestBytes());
+
+    job.beginChanges();
+    Batches batches = new Batches(destination, Manifests.hash(backup), close(backup));
+    records.readInto(batches);
+    batches.finish();
+    List<LoadStatus> loaded = statuses();
+    for (int shard = 0; shard < loaded.size(); shard++) {
+      if (!batches.isComplete(shard, loaded.get(shard))) {
+        throw new IOException(
+            "shard "
+                + shard
+                + " has other records than the backup, and stays closed. If this happens again, "
+                + START_AGAIN);
+      }
+    }
+    open(backup, opening(backup, later));
+    return Manifests.describe(backup);
+  }
+
+  private void requireRows(Manifest backup) {
+    int level = backup.getHasDigests() ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL;
+    if (destination.level() < level) {
+      throw new Refusal(
+          ("backup %s holds mends or has keys, sends or timers, which need compatibility level %d:"
+                  + " upgrade all nodes, and do not set troupe.compatibility.max-level below %d")
+              .formatted(Manifests.describe(backup).id(), level, level));
+    }
+  }
+
+  private void requireRoom(Manifest backup, int recordBytes) {
+    if (recordBytes > destination.maxCommandBytes() + StoreSettings.RECORD_EXCESS_BYTES) {
+      throw new Refusal(
+          ("backup %s has a record of %d bytes, but troupe.sharding.max-object-bytes is %d: give"
+                  + " all nodes the limit of the old cluster")
+              .formatted(
+                  Manifests.describe(backup).id(), recordBytes, destination.maxCommandBytes()));
+    }
+  }
+
+  private List<LoadStatus> statuses() {
+    return askAll(destination::status);
+  }
+
+  /** Asks all shards at once, and returns their answers by number. */
+  private List<LoadStatus> askAll(IntFunction<CompletionStage<LoadStatus>> ask) {
+    return Blocking.await(Stages.all(IntStream.range(0, destination.shards()).mapToObj(ask)));
+  }
+
+  /** A node that does not wait for the restore may have written while shards were being closed. */
+  private void requireUnused(List<LoadStatus> statuses) {
+    if (statuses.stream().allMatch(status -> status.getStage() == Stage.RESTORED)) {
+      throw new Refusal(
+          "this cluster was restored from backup "
+              + statuses.get(0).getBackupId()
+              + " already, and is in use. To restore again, "
+              + START_AGAIN);
+    } else if (statuses.stream().anyMatch(status -> status.getStage() == Stage.IN_USE)) {
+      askAll(shard -> cancel(shard, statuses.get(shard)));
+      throw new Refusal(
+          "this cluster is not empty, and a restore overwrites nothing: " + START_AGAIN);
+    }
+  }
+
+  private CompletionStage<LoadStatus> cancel(int shard, LoadStatus status) {
+    return status.getStage() == Stage.LOADING
+        ? destination.load(
+            shard, Load.newBuilder().setBackup(status.getBackup()).setCancel(true).build())
+        : CompletableFuture.completedStage(status);
+  }
+
+  private static void requireSame(Manifest backup, LoadStatus status) {
+    if (status.getStage() != Stage.IN_USE && !status.getBackup().equals(Manifests.hash(backup))) {
+      throw new Refusal(
+          "the restore of another backup, "
+              + status.getBackupId()
+              + ", has begun in this cluster: restore that one from the same source, or "
+              + START_AGAIN);
+    }
+  }
+
+  /** The first shard decides between two restores of different backups. */
+  private List<LoadStatus> close(Manifest backup) {
+    Load begin =
+        Load.newBuilder()
+            .setBackup(Manifests.hash(backup))
+            .setBegin(Manifests.describe(backup).id())
+            .build();
+    requireSame(backup, Blocking.await(destination.load(0, begin)));
+    List<LoadStatus> closed = askAll(shard -> destination.load(shard, begin));
+    requireUnused(closed);
+    return closed;
+  }
+
+  /** The first shard decides the offsets for all. */
+  private void open(Manifest backup, Opening opening) throws IOException {
+    Load.Builder open = Load.newBuilder().setBackup(Manifests.hash(backup));
+    LoadStatus first = Blocking.await(destination.load(0, open.setOpen(opening).build()));
+    Load same = open.setOpen(first.getOpening()).build();
+    if (!first.hasOpening()
+        || !askAll(shard -> destination.load(shard, same)).stream()
+            .allMatch(LoadStatus::hasOpening)) {
+      throw new IOException("a shard has lost what it had loaded");
+    }
+  }
+
+  /** Later backups know more of the offsets that were given out, such as after a clock's jump. */
+  private Opening opening(Manifest backup, List<Manifest> later) {
+    long now = nowMillis.getAsLong();
+    try {
+      return Stream.concat(Stream.of(backup), later.stream())
+          .map(each -> RestoredOffsets.of(each.getMoment(), destination.shards(), now))
+          .max(Comparator.comparingLong(Opening::getPassedOffset))
+          .orElseThrow();
+    } catch (ArithmeticException e) {
+      throw new Refusal(
+          "the offsets of this backup, or of a later one in its target, are too large for "
+              + destination.shards()
+              + " shards: restore it into a cluster with a lower troupe.sharding.shards");
+    }
+  }
+}

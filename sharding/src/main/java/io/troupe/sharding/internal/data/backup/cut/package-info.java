@@ -1,8 +1,0 @@
-/**
- * Takes cuts, and reads them. A cut is the state of all shards at one moment, from which a backup
- * or an export is made. The reasons why it is one moment are in {@code docs/internals/design.md}.
- */
-@NullMarked
-package io.troupe.sharding.internal.data.backup.cut;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Backups as objects in a target: writing, finding, verifying and deleting them. Uses no class of
- * Pekko, so that it runs without an application.
- */
-@NullMarked
-package io.troupe.sharding.internal.data.backup.format;
-
-import org.jspecify.annotations.NullMarked;

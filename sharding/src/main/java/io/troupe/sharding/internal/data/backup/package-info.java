@@ -1,5 +1,0 @@
-/** Takes backups of the running store: on request, and by a schedule. */
-@NullMarked
-package io.troupe.sharding.internal.data.backup;
-
-import org.jspecify.annotations.NullMarked;

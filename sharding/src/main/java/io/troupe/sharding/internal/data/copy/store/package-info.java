@@ -1,5 +1,0 @@
-/** The running store, as a copy reads and writes it. */
-@NullMarked
-package io.troupe.sharding.internal.data.copy.store;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Loads a backup into the shards of a new cluster. */
-@NullMarked
-package io.troupe.sharding.internal.data.restore;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The entities of a backup, put together from its chain and recovered without a restore. */
-@NullMarked
-package io.troupe.sharding.internal.data.saved;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,281 @@
+package io.troupe.sharding.internal.mover.copy;
+
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.ScratchSpace;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.mover.copy.core.Copy;
+import io.troupe.sharding.internal.mover.copy.core.Counter;
+import io.troupe.sharding.internal.mover.copy.core.Destination;
+import io.troupe.sharding.internal.mover.copy.core.Refusals;
+import io.troupe.sharding.internal.mover.copy.core.Staging;
+import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
+import io.troupe.sharding.internal.mover.copy.file.ProjectionImport;
+import io.troupe.sharding.internal.mover.copy.file.RowImport;
+import io.troupe.sharding.internal.mover.copy.from.AdapterWarnings;
+import io.troupe.sharding.internal.mover.copy.from.EntityReads;
+import io.troupe.sharding.internal.mover.copy.from.PluginSource;
+import io.troupe.sharding.internal.mover.copy.from.ReadJournalEvents;
+import io.troupe.sharding.internal.mover.copy.from.SourceEvents;
+import io.troupe.sharding.internal.mover.copy.store.CopyNotes;
+import io.troupe.sharding.internal.mover.copy.store.StoreDestination;
+import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
+import io.troupe.sharding.internal.mover.copy.store.StoreRows;
+import io.troupe.sharding.internal.mover.copy.store.UnmatchedIds;
+import io.troupe.sharding.internal.mover.copy.to.DestinationIndex;
+import io.troupe.sharding.internal.mover.copy.to.PluginDestination;
+import io.troupe.sharding.internal.mover.copy.to.RowsLeftBehind;
+import io.troupe.sharding.internal.mover.export.ExportReader;
+import io.troupe.sharding.internal.mover.export.Scope;
+import io.troupe.sharding.internal.mover.export.StoreReader;
+import io.troupe.sharding.internal.mover.source.KnownJournal;
+import io.troupe.sharding.internal.mover.source.OtherPlugins;
+import io.troupe.sharding.internal.mover.source.QueryIndex;
+import io.troupe.sharding.internal.mover.source.SourceIndex;
+import io.troupe.sharding.internal.mover.tables.Tables;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.pekko.JournalClient;
+import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.plugins.projection.Positions;
+import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
+import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
+import io.troupe.sharding.internal.proto.copy.CopiedJournal;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.client.Shards;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
+import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
+
+/**
+ * Joins sources and destinations: a file or other plugins with the store, and the store with other
+ * plugins. Each stages all records, and runs a {@link Copy}. All methods block.
+ */
+public final class Copies {
+  private final ActorSystem system;
+  private final StoreNode store;
+  private final StoreReader reader;
+  private final ScratchSpace scratch;
+
+  public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system) {
+    this.system = Adapter.toClassic(system);
+    this.store = StoreNode.get(system);
+    this.reader = new StoreReader(system);
+    this.scratch = ScratchSpace.read(system.settings().config());
+  }
+
+  /** Adds the records of an exported file to the store. */
+  public Copied importFrom(Path file, Job job) throws IOException {
+    StoreRows storeRows = new StoreRows(store.run(), reader.shards());
+    StoreDestination destination =
+        new StoreDestination(
+            system, store.run(), storeRows.shards(), "", "", /* comparesBytes= */ false);
+    Refusals refusals = new Refusals();
+    ProjectionImport projections =
+        new ProjectionImport(
+            destination.records(),
+            new Positions(
+                new ProjectionStates(store.shards(), store.run()),
+                Steps.of(Adapter.toTyped(system))));
+    try (Staging staging = new Staging(destination, scratch);
+        Copy copy = new Copy(staging, destination, refusals, job);
+        RowImport rows =
+            new RowImport(storeRows, destination.records(), refusals, staging.directory())) {
+      Counter lines = new Counter(job::report, "checking lines", 0);
+      try (InputStream in = Files.newInputStream(file)) {
+        ExportReader.read(
+            in,
+            store.shards().maxObjectBytes(),
+            record -> {
+              if (!projections.takes(record)) {
+                staging.add(record);
+                rows.add(record);
+              }
+              lines.count();
+            });
+      }
+      rows.requireLevel();
+      copy.check();
+      job.beginChanges();
+      projections.hold();
+      Copied copied = rows.run(() -> copy.write(projections), job::report);
+      return withWarnings(copied, projections.release(copied.events() + copied.states() > 0));
+    }
+  }
+
+  /** Makes the store equal to other plugins. */
+  public Copied copyFrom(CopySource source, Job job) throws IOException {
+    StoreContract.COPIES.require(system);
+    if (source.journal().isEmpty()
+        && (source.stateStore().isEmpty() || source.snapshotStore().isPresent())) {
+      throw new Refusal("name a journal to copy from, or a state store alone");
+    }
+    Shards shards = reader.shards();
+    Blocking.await(shards.all().get(0).awaitCopies());
+    Tables tables = new Tables(system, source);
+    try (SourceIndex index = SourceIndex.of(system, source, tables)) {
+      KnownJournal.requireAllIds(system, source);
+      if (!index.knowsTags() && source.tags().isEmpty()) {
+        throw new Refusal(
+            "the source cannot list its tags: name all of them with --tag (CopySource.withTags), or"
+                + " say that there are none with --no-tags");
+      }
+      Optional<SourceEvents> events =
+          source
+              .journal()
+              .filter(id -> tables.events(Tables.Use.READING).isEmpty())
+              .map(id -> OtherPlugins.journalToRead(system, id))
+              .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
+      Copied copied = copyFrom(source, index, tables, events, shards, job);
+      copied = withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
+      TypeFilter types = new TypeFilter(source);
+      // An id without a type may have been meant for a chosen one.
+      List<String> named =
+          source.ids().stream().filter(id -> types.includes(id) || !id.contains("|")).toList();
+      copied = UnmatchedIds.addTo(copied, named, new StoreRecords(shards));
+      copied = withWarnings(copied, types.warningsOfNamedIds());
+      return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
+    }
+  }
+
+  /** Copies the events that a read journal lists. */
+  public <J extends CurrentPersistenceIdsQuery & CurrentEventsByPersistenceIdQuery> Copied copyFrom(
+      J readJournal, Function<Object, Set<String>> tags, Job job) throws IOException {
+    StoreContract.COPIES.require(system);
+    ReadJournalEvents events = new ReadJournalEvents(system, readJournal, tags);
+    Copied copied =
+        copyFrom(
+            CopySource.empty().withJournal(events.name()),
+            QueryIndex.ofIds(system, readJournal),
+            new Tables(system, CopySource.empty()),
+            Optional.of(events),
+            Blocking.await(store.shards().open()),
+            job);
+    return new Copied(copied.ids(), copied.events(), copied.refused());
+  }
+
+  private Copied copyFrom(
+      CopySource source,
+      SourceIndex index,
+      Tables tables,
+      Optional<SourceEvents> events,
+      Shards shards,
+      Job job)
+      throws IOException {
+    String journal = source.journal().orElse("");
+    boolean comparesBytes = events.isEmpty() && !source.isOnlyChanges();
+    StoreDestination destination =
+        new StoreDestination(
+            system, store.run(), shards, journal, source.stateStore().orElse(""), comparesBytes);
+    StoreRecords records = destination.records();
+    TypeFilter types = new TypeFilter(source);
+    types.requireLevel(records.level());
+    CopyNotes notes = new CopyNotes(records, journal, types);
+    Refusals refusals = new Refusals();
+    try (Staging staging = new Staging(destination, scratch);
+        Copy copy = new Copy(staging, destination, refusals, job)) {
+      EntityReads reads =
+          new EntityReads(
+              system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
+      List<String> warnings =
+          new PluginSource(source, index, reads, records, staging, refusals, job, notes).stage();
+      copy.check();
+      Copied copied = withWarnings(withWarnings(copy.write(), warnings), destination.warnings());
+      List<String> feeds = index.feeds();
+      boolean hasUntagged = copy.hasEventsWithoutRows() && !feeds.contains(SourceIndex.ALL_EVENTS);
+      return feeds.isEmpty() && types.isAll()
+          ? copied
+          : withWarnings(copied, notes.save(Optional.of(copied), hasUntagged, store.run()));
+    }
+  }
+
+  private static Copied withWarnings(Copied copied, List<String> more) {
+    return new Copied(
+        copied.ids(),
+        copied.events(),
+        copied.snapshots(),
+        copied.states(),
+        copied.refused(),
+        copied.sends(),
+        copied.timers(),
+        copied.keys(),
+        Stream.concat(copied.warnings().stream(), more.stream()).toList());
+  }
+
+  /** Returns the offset of each tag's last event in a journal, at the end of the last copy. */
+  public static SortedMap<String, Offset> offsetsIn(StateRecord notes, String journal) {
+    SortedMap<String, Offset> offsets = new TreeMap<>();
+    CopiedJournal noted =
+        CopiedOffsets.journalsIn(notes)
+            .getJournalsOrDefault(journal, CopiedJournal.getDefaultInstance());
+    CopyNotes.endsIn(noted).forEach((tag, end) -> offsets.put(tag, CopiedOffsets.decode(end)));
+    return offsets;
+  }
+
+  /** Copies the store into other plugins. */
+  public Copied copyTo(CopySource plugins, boolean leaveSendsAndTimers, Job job)
+      throws IOException {
+    StoreContract.COPIES.require(system);
+    StoreRecords records = new StoreRecords(reader.shards());
+    try (Tables tables = new Tables(system, plugins);
+        PluginDestination destination = new PluginDestination(system, plugins, tables, records)) {
+      Copied copied =
+          reader.onLatestCut(() -> copyTo(plugins, destination, records, leaveSendsAndTimers, job));
+      return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
+    }
+  }
+
+  private Copied copyTo(
+      CopySource plugins,
+      Destination destination,
+      StoreRecords records,
+      boolean leaveSendsAndTimers,
+      Job job)
+      throws IOException {
+    TypeFilter types = new TypeFilter(plugins);
+    types.requireLevel(records.level());
+    RowsLeftBehind rows = new RowsLeftBehind(types);
+    try (Staging staging = new Staging(destination, scratch);
+        Copy copy = new Copy(staging, destination, new Refusals(), job)) {
+      DestinationIndex index = new DestinationIndex(system, plugins);
+      reader.read(
+          Scope.ALL,
+          record -> {
+            if (!OwnStates.include(record.getState().getPersistenceId())) {
+              rows.add(record);
+              index.add(record);
+              if (types.includes(Scope.idOf(record))) {
+                types.meet(Scope.idOf(record));
+                staging.add(record);
+              }
+            }
+          },
+          job::report);
+      types.requireAllMet();
+      if (!leaveSendsAndTimers) {
+        rows.requireNoneWaiting();
+      }
+      index.listInto(staging.ids());
+      List<String> ofTags = index.requireNoSharedTag(job);
+      copy.check();
+      Copied copied = withWarnings(withWarnings(copy.write(), rows.warnings()), ofTags);
+      return withWarnings(copied, index.noteOffsets(records, store.run(), job));
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.troupe.sharding.internal.mover.copy.core;
+
+import io.troupe.sharding.internal.admin.job.Blocking;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs blocking tasks side by side, but those with a common key in the order in which one thread
+ * has added them. Once a task has failed, no other begins.
+ */
+public final class OrderedTasks implements AutoCloseable {
+  private static final int THREADS = 16;
+  private static final int MAX_WAITING_BYTES = 16 << 20;
+  private static final int MIN_TASK_BYTES = 32 << 10;
+
+  private final ExecutorService threads =
+      Executors.newFixedThreadPool(THREADS, Blocking::newThread);
+  private final Semaphore room = new Semaphore(MAX_WAITING_BYTES);
+  private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+
+  /** The newest task of each key, until it has ended. */
+  private final Map<Object, CompletableFuture<Void>> newest = new HashMap<>();
+
+  /**
+   * Adds a task, and waits if too many do. Throws what an earlier one has thrown.
+   *
+   * @param bytes that the task keeps in memory
+   */
+  @SuppressWarnings("FutureReturnValueIgnored") // run() throws nothing
+  public void add(Collection<?> keys, long bytes, Runnable task) {
+    int weight = (int) Math.min(MAX_WAITING_BYTES, Math.max(MIN_TASK_BYTES, bytes));
+    acquire(weight);
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    CompletableFuture<?>[] earlier;
+    synchronized (newest) {
+      earlier =
+          keys.stream()
+              .distinct()
+              .map(key -> newest.put(key, ended))
+              .filter(Objects::nonNull)
+              .toArray(CompletableFuture<?>[]::new);
+    }
+    CompletableFuture.allOf(earlier)
+        .thenRunAsync(
+            () -> {
+              run(task);
+              synchronized (newest) {
+                keys.forEach(key -> newest.remove(key, ended));
+              }
+              ended.complete(null);
+              room.release(weight);
+            },
+            threads);
+  }
+
+  private void run(Runnable task) {
+    try {
+      if (failure.get() == null) {
+        task.run();
+      }
+    } catch (Throwable e) {
+      failure.compareAndSet(null, e);
+    }
+  }
+
+  /** Waits for all tasks, and throws what one has thrown. */
+  public void awaitAll() {
+    acquire(MAX_WAITING_BYTES);
+    room.release(MAX_WAITING_BYTES);
+  }
+
+  private void acquire(int weight) {
+    try {
+      room.acquire(weight);
+    } catch (InterruptedException e) {
+      throw Blocking.interrupted();
+    }
+    Throwable failed = failure.get();
+    if (failed != null) {
+      room.release(weight);
+      throw Blocking.unchecked(failed);
+    }
+  }
+
+  /** Waits for the tasks that run, so that a repeated copy does not meet their writes. */
+  @Override
+  public void close() {
+    failure.compareAndSet(null, new CancellationException());
+    try {
+      room.acquire(MAX_WAITING_BYTES);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      threads.shutdownNow();
+    }
+  }
+}

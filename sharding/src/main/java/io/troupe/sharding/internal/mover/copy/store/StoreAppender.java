@@ -1,0 +1,259 @@
+package io.troupe.sharding.internal.mover.copy.store;
+
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.mover.copy.core.Destination;
+import io.troupe.sharding.internal.mover.copy.core.Entity;
+import io.troupe.sharding.internal.mover.copy.core.OrderedTasks;
+import io.troupe.sharding.internal.mover.copy.core.Refusals;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CopiedEvents;
+import io.troupe.sharding.internal.proto.store.CopyEvents;
+import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.LongAccumulator;
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Writes events to the running store, so that their offsets keep their order across shards. It
+ * writes one batch after the other, and each batch to all its shards at once. The events of a batch
+ * get rising times, from which the shards make their offsets.
+ *
+ * <p>Other writes and queries move the offsets of a shard, and so can change the order within a
+ * batch. An import therefore has the events of a tag in only one shard of each batch. A copy from
+ * other plugins has large batches for the sake of speed, and a {@link BatchPlan} in case of a kill.
+ */
+public final class StoreAppender implements Destination.Appender {
+  private static final int BYTES_IN_COMMAND = 48 << 10;
+  private static final int BYTES_IN_BATCH = 4 << 20;
+
+  /** The plan of a batch is no larger than a command. */
+  private static final int EVENTS_IN_BATCH = BYTES_IN_COMMAND / Long.BYTES;
+
+  /** An entity that recovers between a claim and the write needs another claim. */
+  private static final int MAX_CLAIMS = 3;
+
+  private record Waiting(int shard, History history, EventRecord event, long hash) {
+    private String id() {
+      return history.getPersistenceId();
+    }
+
+    private int bytes() {
+      return event.getSerializedSize() + id().length();
+    }
+
+    private boolean hasWriterOf(Waiting other) {
+      return id().equals(other.id()) && event.getWriter().equals(other.event.getWriter());
+    }
+  }
+
+  /** The events of one command. */
+  private static final class Parts {
+    private final List<CopiedEvents.Builder> all = new ArrayList<>();
+    private long bytes;
+  }
+
+  private final StoreRecords store;
+  private final NodeRun run;
+  private final long source;
+  private final boolean isImport;
+  private final OrderedTasks tasks;
+  private final Refusals refusals;
+  private final LongAdder written;
+  private final BatchPlan plan;
+  private final List<Waiting> batch = new ArrayList<>();
+  private final Map<String, Integer> shardsOfTags = new HashMap<>();
+
+  /** The time that the offsets of all written events have reached, in microseconds since 1970. */
+  private final LongAccumulator reached = new LongAccumulator(Math::max, 0);
+
+  private long batchBytes;
+  private boolean hasAskedShards;
+
+  StoreAppender(
+      StoreRecords store,
+      NodeRun run,
+      long source,
+      boolean isImport,
+      OrderedTasks tasks,
+      Refusals refusals,
+      LongAdder written) {
+    this.store = store;
+    this.run = run;
+    this.source = source;
+    this.isImport = isImport;
+    this.tasks = tasks;
+    this.refusals = refusals;
+    this.written = written;
+    this.plan = new BatchPlan(store, run, !isImport && store.shards().all().get(0).storesMoves());
+  }
+
+  @Override
+  public void add(History history, EventRecord event) {
+    String id = history.getPersistenceId();
+    int shard = store.shards().numberOf(id);
+    Waiting next = new Waiting(shard, history, event, BatchPlan.hash(id, Entity.numberOf(event)));
+    if (!batch.isEmpty() && !fitsBatch(next)) {
+      writeBatch();
+    }
+    batch.add(next);
+    batchBytes += next.bytes();
+    if (isImport) {
+      event.getEvent().getTagsList().forEach(tag -> shardsOfTags.put(tag, shard));
+    }
+  }
+
+  private boolean fitsBatch(Waiting next) {
+    for (String tag : next.event().getEvent().getTagsList()) {
+      if (shardsOfTags.getOrDefault(tag, next.shard()) != next.shard()) {
+        return false;
+      }
+    }
+    return batch.size() < EVENTS_IN_BATCH
+        && batchBytes < BYTES_IN_BATCH
+        && plan.wasInterrupted(next.hash()) == plan.wasInterrupted(batch.get(0).hash());
+  }
+
+  static CopiedEvents.Builder begin(String id, long after, History history) {
+    return CopiedEvents.newBuilder()
+        .setFollowsDeleted(after > 0 && after == history.getDeletedTo())
+        .setAppend(Append.newBuilder().setPersistenceId(id).setAfter(after));
+  }
+
+  @Override
+  public void flush() {
+    if (!batch.isEmpty()) {
+      writeBatch();
+    }
+    tasks.awaitAll();
+    plan.delete();
+  }
+
+  private void writeBatch() {
+    tasks.awaitAll();
+    long[] times = plan.timesOf(batch.stream().map(Waiting::hash).toList(), this::unusedTime);
+    reached.accumulate(times[times.length - 1]);
+    Map<Integer, Parts> commands = new HashMap<>();
+    for (int at = 0; at < times.length; at++) {
+      Waiting next = batch.get(at);
+      Parts parts = commands.computeIfAbsent(next.shard(), shard -> new Parts());
+      if (parts.bytes > 0 && parts.bytes + next.bytes() > BYTES_IN_COMMAND) {
+        send(next.shard(), parts);
+      }
+      if (parts.all.isEmpty()
+          || !next.hasWriterOf(batch.get(at - 1))
+          || times[at] != times[at - 1] + BatchPlan.MICROS_OF_EVENT) {
+        CopiedEvents.Builder part = begin(next.id(), next.event().getPrevious(), next.history());
+        part.getAppendBuilder().setWriter(next.event().getWriter()).setClock(times[at]);
+        parts.all.add(part);
+      }
+      parts.all.get(parts.all.size() - 1).getAppendBuilder().addEvents(next.event().getEvent());
+      parts.bytes += next.bytes();
+    }
+    commands.forEach(this::send);
+    batch.clear();
+    shardsOfTags.clear();
+    batchBytes = 0;
+  }
+
+  /**
+   * Returns a time after which no shard has given out offsets. A shard with a new leader may be
+   * seconds ahead of the clock. It says so in its reply, also to a command without events.
+   */
+  private long unusedTime() {
+    if (!isImport && !hasAskedShards && storesCopies(store)) {
+      reached.accumulate(copy(store.furthestShard(), source, List.of()).getClock());
+      hasAskedShards = true;
+    }
+    return Math.max(reached.get(), run.currentMicros());
+  }
+
+  private void send(int shard, Parts parts) {
+    List<CopiedEvents> built = parts.all.stream().map(CopiedEvents.Builder::build).toList();
+    tasks.add(List.of(shard), parts.bytes, () -> write(built));
+    parts.all.clear();
+    parts.bytes = 0;
+  }
+
+  /** If the shard refuses the parts together, they are sent one by one, to find the cause. */
+  private void write(List<CopiedEvents> parts) {
+    if (storesCopies(store)) {
+      Reply reply = copy(shardOf(store, parts.get(0)), source, parts);
+      reached.accumulate(reply.getClock());
+      if (!reply.hasRefused()) {
+        parts.forEach(part -> written.add(part.getAppend().getEventsCount()));
+        return;
+      }
+    }
+    for (CopiedEvents part : parts) {
+      refusals.unlessRefused(
+          part.getAppend().getPersistenceId(),
+          () -> {
+            reached.accumulate(write(store, run, source, part));
+            written.add(part.getAppend().getEventsCount());
+          });
+    }
+  }
+
+  /** The command that copies events came with the level of rows. */
+  public static boolean storesCopies(StoreRecords store) {
+    return store.shards().all().get(0).storesRows();
+  }
+
+  private static Shard shardOf(StoreRecords store, CopiedEvents part) {
+    return store.shards().of(part.getAppend().getPersistenceId());
+  }
+
+  private static Reply copy(Shard shard, long source, List<CopiedEvents> parts) {
+    CopyEvents.Builder copy = CopyEvents.newBuilder().setSource(source).addAllParts(parts);
+    return Blocking.await(shard.write(Command.newBuilder().setCopyEvents(copy).build()));
+  }
+
+  /**
+   * Writes one part. Below level 3, that takes the commands of the journal plugin.
+   *
+   * @return the time that the shard's offsets have reached; 0 if the shard does not say
+   */
+  static long write(StoreRecords store, NodeRun run, long source, CopiedEvents part) {
+    if (storesCopies(store)) {
+      Reply reply = copy(shardOf(store, part), source, List.of(part));
+      StoreRecords.require(reply);
+      return reply.getClock();
+    }
+    Append append = part.getAppend().toBuilder().setRun(run.id()).build();
+    String id = append.getPersistenceId();
+    if (part.getFollowsDeleted() && store.describe(id).getNewest() == 0) {
+      DeleteEvents.Builder start =
+          DeleteEvents.newBuilder().setPersistenceId(id).setTo(append.getAfter()).setIsStart(true);
+      store.write(id, Command.newBuilder().setDeleteEvents(start));
+    }
+    return append.getEventsCount() > 0 ? appendWithClaim(store, run, append).getClock() : 0;
+  }
+
+  /** Claims the id only if an actor has recovered it, and has stored nothing afterwards. */
+  private static Reply appendWithClaim(StoreRecords store, NodeRun run, Append append) {
+    String id = append.getPersistenceId();
+    Reply reply = store.tryWrite(id, Command.newBuilder().setAppend(append));
+    for (int claims = 0;
+        reply.hasRefused()
+            && claims < MAX_CLAIMS
+            && store.describe(id).getNewest() == append.getAfter();
+        claims++) {
+      Claim.Builder claim =
+          Claim.newBuilder().setPersistenceId(id).setClaim(run.newRequest()).setRun(run.id());
+      store.write(id, Command.newBuilder().setClaim(claim));
+      reply = store.tryWrite(id, Command.newBuilder().setAppend(append));
+    }
+    StoreRecords.require(reply);
+    return reply;
+  }
+}

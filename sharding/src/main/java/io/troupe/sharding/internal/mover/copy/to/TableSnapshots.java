@@ -1,0 +1,53 @@
+package io.troupe.sharding.internal.mover.copy.to;
+
+import io.troupe.sharding.internal.mover.copy.core.Entity;
+import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.mover.copy.core.StoredObjects;
+import io.troupe.sharding.internal.mover.tables.SnapshotTable;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+
+/** The table of JDBC's snapshot store, which gets the stored bytes. */
+record TableSnapshots(SnapshotTable table, StoredObjects objects) implements Targets.Snapshots {
+  @Override
+  public long newestNumber(String id) {
+    return table.newest(id, Long.MAX_VALUE).map(Snapshot::getSequenceNr).orElse(-1L);
+  }
+
+  @Override
+  public boolean save(String id, Snapshot snapshot) {
+    boolean isNew =
+        table
+            .newest(id, snapshot.getSequenceNr())
+            .filter(theirs -> hasSameBytes(theirs, snapshot) || isOriginal(theirs, snapshot))
+            .isEmpty();
+    if (isNew) {
+      table.save(id, snapshot);
+    }
+    return isNew;
+  }
+
+  private static boolean hasSameBytes(Snapshot theirs, Snapshot ours) {
+    return theirs.toBuilder().setTimestamp(ours.getTimestamp()).build().equals(ours);
+  }
+
+  /** A snapshot that has moved in as an object may lack fields that its row still has. */
+  private boolean isOriginal(Snapshot theirs, Snapshot ours) {
+    try {
+      return theirs.getSequenceNr() == ours.getSequenceNr()
+          && theirs.getTimestamp() == ours.getTimestamp()
+          && objects.areSameSerialized(theirs.getState(), ours.getState())
+          && objects.areSameSerialized(theirs.getMetadata(), ours.getMetadata());
+    } catch (RefusedIdException unreadable) {
+      return false;
+    }
+  }
+
+  @Override
+  public boolean deleteLater(Entity entity) {
+    boolean hasLater = newestNumber(entity.id()) > entity.newestSnapshot();
+    if (hasLater) {
+      table.deleteAfter(entity.id(), entity.newestSnapshot());
+    }
+    return hasLater;
+  }
+}

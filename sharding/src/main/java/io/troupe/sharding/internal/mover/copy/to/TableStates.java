@@ -1,0 +1,45 @@
+package io.troupe.sharding.internal.mover.copy.to;
+
+import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.mover.copy.core.StoredObjects;
+import io.troupe.sharding.internal.mover.tables.StateTable;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+
+/** The table of JDBC's durable state store, which gets the stored bytes. */
+record TableStates(String pluginId, StateTable table, StoredObjects objects)
+    implements Targets.States {
+  @Override
+  public boolean has(String id) {
+    return table.read(id).isPresent();
+  }
+
+  @Override
+  public void check(String id, StateRecord state) {
+    isBehind(id, state);
+  }
+
+  @Override
+  public boolean save(String id, StateRecord state) {
+    boolean isBehind = isBehind(id, state);
+    if (isBehind) {
+      table.save(id, state);
+    }
+    return isBehind;
+  }
+
+  /** Refuses the id if the table has a later state, or another one with the same revision. */
+  private boolean isBehind(String id, StateRecord ours) {
+    StateRecord theirs = table.read(id).orElse(null);
+    if (theirs == null) {
+      return ours.hasState();
+    } else if (theirs.getRevision() < ours.getRevision()) {
+      return true;
+    } else if (theirs.getRevision() == ours.getRevision()
+        && ours.hasState()
+        && objects.areSameSerialized(ours.getState(), theirs.getState())) {
+      return false;
+    }
+    throw new RefusedIdException(
+        pluginId + " has another state, at revision " + theirs.getRevision());
+  }
+}

@@ -1,0 +1,51 @@
+package io.troupe.sharding.internal.mover.export;
+
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import java.util.Optional;
+
+/** The part of the store that is exported: all of it, an entity type, or one entity of a type. */
+public record Scope(Optional<String> type, Optional<String> entityId) {
+  public static final Scope ALL = new Scope(Optional.empty(), Optional.empty());
+
+  public static Scope ofType(String type) {
+    return new Scope(Optional.of(type), Optional.empty());
+  }
+
+  public static Scope ofEntity(String type, String entityId) {
+    return new Scope(Optional.of(type), Optional.of(entityId));
+  }
+
+  /** Returns the persistence id, if this is one entity. */
+  Optional<String> persistenceId() {
+    return entityId.map(id -> type.filter(it -> !it.isEmpty()).map(it -> it + "|" + id).orElse(id));
+  }
+
+  boolean contains(BackupRecord record) {
+    if (record.hasRemembered()) {
+      return type.map(record.getRemembered().getType()::equals).orElse(true)
+          && entityId.map(record.getRemembered().getEntityId()::equals).orElse(true);
+    }
+    return contains(idOf(record));
+  }
+
+  boolean contains(String id) {
+    return persistenceId()
+        .map(id::equals)
+        .orElseGet(() -> type.map(EntityTypes.of(id)::equals).orElse(true));
+  }
+
+  /** Returns the persistence id of a record, or the usual one of a remembered entity. */
+  public static String idOf(BackupRecord record) {
+    return switch (record.getBodyCase()) {
+      case HISTORY -> record.getHistory().getPersistenceId();
+      case SNAPSHOT -> record.getSnapshot().getPersistenceId();
+      case STATE -> record.getState().getPersistenceId();
+      case REMEMBERED ->
+          record.getRemembered().getType() + "|" + record.getRemembered().getEntityId();
+      case RECEIPT -> record.getReceipt().getPersistenceId();
+      case DELIVERY -> record.getDelivery().getId().getPersistenceId();
+      default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
+    };
+  }
+}

@@ -1,0 +1,83 @@
+package io.troupe.sharding.internal.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.cut.BaseCut;
+import io.troupe.sharding.internal.proto.cut.CutCursor;
+import io.troupe.sharding.internal.proto.cut.CutMessage;
+import io.troupe.sharding.internal.proto.cut.CutPage;
+import io.troupe.sharding.internal.proto.cut.CutPosition;
+import io.troupe.sharding.internal.proto.cut.PagePiece;
+import io.troupe.sharding.internal.proto.cut.ReadCut;
+import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.sharding.internal.proto.ring.BackupRun;
+import io.troupe.sharding.internal.proto.ring.BackupState;
+import io.troupe.sharding.internal.proto.ring.BeginBackup;
+import io.troupe.sharding.internal.proto.ring.EndBackup;
+import io.troupe.sharding.internal.proto.ring.GoodBackup;
+import io.troupe.sharding.internal.proto.ring.RingCommand;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.MessageLite;
+
+/** {@code -Dtroupe.golden.write=true} writes the golden file if it is missing. */
+class BackupMessagesTest {
+  @Test
+  void what_nodes_send_and_store_to_take_a_backup_has_the_bytes_of_level_2() throws IOException {
+    List<String> lines =
+        Stream.concat(ofCuts(), ofTheRing())
+            .map(MessageLite.Builder::build)
+            .map(
+                it ->
+                    it.getClass().getSimpleName()
+                        + " "
+                        + HexFormat.of().formatHex(it.toByteArray()))
+            .toList();
+    Path file = Path.of("src/test/resources/golden/taking-backups-level-2.txt");
+    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(file)) {
+      Files.write(file, lines);
+    }
+
+    assertThat(lines).isEqualTo(Files.readAllLines(file));
+  }
+
+  private static Stream<MessageLite.Builder> ofCuts() {
+    CutCursor.Builder cursor =
+        CutCursor.newBuilder()
+            .setSection(CutCursor.Section.STATES)
+            .setKey(ByteString.copyFromUtf8("key"))
+            .setPart(CutCursor.Section.SNAPSHOTS)
+            .setNumber(1);
+    ReadCut.Builder read = ReadCut.newBuilder().setShard(2).setCut(3).setFrom(cursor).setSkip(4);
+    read.setBase(BaseCut.newBuilder().setCut(5).setGeneration(6));
+    ShardSummary.Builder summary = ShardSummary.newBuilder().setGeneration(7).setHasBase(true);
+    CutPage.Builder page = CutPage.newBuilder().addRecords(BackupRecord.getDefaultInstance());
+    page.setNext(cursor).setSummary(summary.setPassedOffset(8).setClockShift(9));
+    PagePiece.Builder piece = PagePiece.newBuilder().setBytes(page.build().toByteString());
+    return Stream.of(
+        CutMessage.newBuilder().setSender("a").setRequest(10).setRead(read),
+        CutMessage.newBuilder().setPiece(piece.setTotalBytes(11)),
+        CutMessage.newBuilder().setMissing("why"),
+        CutPosition.newBuilder().setCut(12).addGenerations(13));
+  }
+
+  private static Stream<MessageLite.Builder> ofTheRing() {
+    BackupRun.Builder run = BackupRun.newBuilder().setNode("a").setId(1);
+    GoodBackup.Builder good = GoodBackup.newBuilder().setMillis(2).setTookMillis(3);
+    BackupState.Builder state = BackupState.newBuilder().setRunning(run).setLastGood(good);
+    return Stream.of(
+        RingCommand.newBuilder()
+            .setBeginBackup(BeginBackup.newBuilder().setRun(run).setReplaces(run)),
+        RingCommand.newBuilder().setEndBackup(EndBackup.newBuilder().setRun(run).setGood(good)),
+        RingCommand.newBuilder().setEndBackup(EndBackup.newBuilder().setFailure("why")),
+        RingState.newBuilder().setBackups(state.setFailure("why")));
+  }
+}

@@ -1,0 +1,143 @@
+package io.troupe.sharding.internal.backup.format;
+
+import static io.troupe.sharding.internal.backup.format.WrittenBackups.at;
+import static io.troupe.sharding.internal.shard.machine.Commands.object;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.EndedDeliveries;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.SavedReceipt;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.rows.SendKey;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import troupe.shaded.protobuf.ByteString;
+
+/** The objects of backups that have receipts, sends or timers. */
+class RowsFormatTest {
+  private static final Path GOLDEN = Path.of("src/test/resources/golden/backup-2.txt");
+  private static final DeliveryId SEND =
+      DeliveryId.newBuilder().setPersistenceId("a|1").setReceiver("b|1").setNumber(70).build();
+  private static final DeliveryId TIMER = SEND.toBuilder().setTimer("t").setNumber(71).build();
+
+  private final WrittenBackups backups;
+
+  RowsFormatTest(@TempDir Path directory) {
+    this.backups = new WrittenBackups(directory);
+  }
+
+  private static BackupRecord receipt(CommandKey.Builder key, Receipt.Builder receipt) {
+    return BackupRecord.newBuilder()
+        .setReceipt(
+            SavedReceipt.newBuilder()
+                .setPersistenceId("b|1")
+                .setKey(key)
+                .setReceipt(receipt.setHasPersisted(true).setExpires(55).setOffset(72)))
+        .build();
+  }
+
+  private static BackupRecord waiting(DeliveryId id) {
+    return BackupRecord.newBuilder()
+        .setDelivery(Delivery.newBuilder().setId(id).setCommand(object("c")).setDue(44))
+        .build();
+  }
+
+  private Manifest increment(Manifest parent, List<BackupRecord> records) throws IOException {
+    BackupWriter writer = BackupWriter.increment(backups.target, parent, backups.random);
+    for (BackupRecord record : records) {
+      writer.add(record);
+    }
+    return writer.complete(at(2));
+  }
+
+  private static int formatOf(Path object) throws IOException {
+    return ByteBuffer.wrap(Files.readAllBytes(object)).getInt(8);
+  }
+
+  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  @Test
+  void a_chain_has_format_2_from_its_first_row_on_and_the_same_objects_as_ever()
+      throws IOException {
+    List<BackupRecord> rows =
+        List.of(
+            receipt(
+                CommandKey.newBuilder().setGiven("k"),
+                Receipt.newBuilder().setFingerprint(5).setReply(object("r"))),
+            receipt(
+                CommandKey.newBuilder().setAutomatic(ByteString.copyFrom(new byte[16])),
+                Receipt.newBuilder()),
+            receipt(
+                CommandKey.newBuilder().setSend(SendKey.newBuilder().setNumber(70)),
+                Receipt.newBuilder().setSenderToken(6)),
+            waiting(SEND),
+            waiting(TIMER));
+    EndedDeliveries.Builder range =
+        EndedDeliveries.newBuilder().setPersistenceId("a|1").setAfter(SEND).setTo(TIMER);
+    BackupRecord ended = BackupRecord.newBuilder().setEndedDeliveries(range.addKept(71)).build();
+    Manifest full = backups.full(1);
+    Manifest first = increment(full, rows);
+    Manifest second = increment(first, List.of(ended));
+    Manifest withoutOwnRows = backups.increment(second, 3);
+
+    assertObjectsAre(GOLDEN);
+    assertThat(formatOf(backups.manifest(full))).isEqualTo(1);
+    assertThat(formatOf(backups.manifest(first))).isEqualTo(2);
+    assertThat(formatOf(backups.piece(first))).isEqualTo(2);
+    assertThat(formatOf(backups.manifest(withoutOwnRows))).isEqualTo(2);
+    assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
+    assertThat(backups.problems()).isEmpty();
+  }
+
+  private void assertObjectsAre(Path golden) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String name : backups.objects()) {
+      byte[] object = Files.readAllBytes(backups.directory.resolve(name));
+      lines.add(name + " " + HexFormat.of().formatHex(object));
+    }
+    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+      Files.write(golden, lines);
+    }
+    assertThat(lines).isEqualTo(Files.readAllLines(golden));
+  }
+
+  @Test
+  void a_chain_has_format_3_from_its_first_digest_on() throws IOException {
+    Receipt.Builder byFields = Receipt.newBuilder();
+    byFields.getDigestBuilder().getFieldsBuilder().setValues(1).setCode(2).addClasses("a.B");
+    Receipt.Builder byFingerprint = Receipt.newBuilder();
+    byFingerprint.getDigestBuilder().setGiven(3);
+    List<BackupRecord> rows =
+        List.of(
+            receipt(CommandKey.newBuilder().setGiven("k"), byFields),
+            receipt(CommandKey.newBuilder().setGiven("l"), byFingerprint));
+
+    Manifest first = increment(backups.full(1), rows);
+    Manifest later = backups.increment(first, 3);
+
+    assertObjectsAre(GOLDEN.resolveSibling("backup-3.txt"));
+    assertThat(formatOf(backups.piece(first))).isEqualTo(3);
+    assertThat(formatOf(backups.manifest(later))).isEqualTo(3);
+    assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
+  }
+
+  @Test
+  void a_row_that_no_shard_could_store_is_damage() throws IOException {
+    increment(backups.full(1), List.of(receipt(CommandKey.newBuilder(), Receipt.newBuilder())));
+    increment(backups.full(2), List.of(waiting(SEND.toBuilder().clearNumber().build())));
+
+    assertThat(backups.problems())
+        .hasSize(2)
+        .allMatch(problem -> problem.endsWith("an impossible receipt, send or timer"));
+  }
+}

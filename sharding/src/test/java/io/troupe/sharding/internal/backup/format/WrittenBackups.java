@@ -1,0 +1,102 @@
+package io.troupe.sharding.internal.backup.format;
+
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.Backups;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.DurableState;
+import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.Moment;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Assertions;
+import troupe.shaded.protobuf.ByteString;
+
+/** Backups in a directory, written without a cluster. */
+final class WrittenBackups {
+  static final long STORE = 1_800_000_000_000L;
+
+  final Path directory;
+  final BackupTarget target;
+  final Random random = new Random(1);
+
+  WrittenBackups(Path directory) {
+    this(directory, new DirectoryTarget(directory));
+  }
+
+  WrittenBackups(Path directory, BackupTarget target) {
+    this.directory = directory;
+    this.target = target;
+  }
+
+  static BackupRecord state(String id, int bytes) {
+    StateRecord.Builder state =
+        StateRecord.newBuilder()
+            .setRevision(1)
+            .setState(Serialized.newBuilder().setPayload(ByteString.copyFrom(new byte[bytes])));
+    return BackupRecord.newBuilder()
+        .setState(DurableState.newBuilder().setPersistenceId(id).setState(state))
+        .build();
+  }
+
+  /** A moment so many hours after the store was founded. */
+  static Moment at(int hours) {
+    return Moment.newBuilder()
+        .setMillis(STORE + TimeUnit.HOURS.toMillis(hours))
+        .setShards(7)
+        .build();
+  }
+
+  Manifest full(int hours) throws IOException {
+    return full(STORE, hours);
+  }
+
+  Manifest full(long store, int hours) throws IOException {
+    return complete(BackupWriter.full(target, store, random), hours);
+  }
+
+  Manifest increment(Manifest parent, int hours) throws IOException {
+    return complete(BackupWriter.increment(target, parent, random), hours);
+  }
+
+  private Manifest complete(BackupWriter writer, int hours) throws IOException {
+    writer.add(state("id " + (100 + random.nextInt(900)), 10));
+    return writer.complete(at(hours));
+  }
+
+  /** Has a writer store a piece. */
+  static BackupWriter withPiece(BackupWriter writer) throws IOException {
+    writer.add(state("large", 4 << 20));
+    writer.add(state("small", 1));
+    return writer;
+  }
+
+  static String id(Manifest backup) {
+    return Manifests.describe(backup).id();
+  }
+
+  Path manifest(Manifest backup) {
+    return directory.resolve(BackupId.of(backup).manifest());
+  }
+
+  Path piece(Manifest backup) {
+    return directory.resolve(Manifests.attempt(backup).piece(0));
+  }
+
+  List<String> ids() throws IOException {
+    return Backups.list(directory.toUri(), Assertions::fail).stream().map(Backup::id).toList();
+  }
+
+  List<String> problems() throws IOException {
+    return Backups.verify(directory.toUri(), progress -> {});
+  }
+
+  List<String> objects() throws IOException {
+    return target.list("").stream().map(BackupTarget.Entry::name).sorted().toList();
+  }
+}

@@ -1,0 +1,78 @@
+package io.troupe.sharding.internal.backup.restore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import java.util.Collections;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import troupe.shaded.protobuf.ByteString;
+
+class BatchesTest {
+  private static final int SHARDS = 127;
+  private static final int RECORDS_OF_SHARD = 20;
+
+  /** Shards that count their records, and give no answer until they have caught up. */
+  private static final class SlowShards implements Destination {
+    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
+    private final long[] records = new long[SHARDS];
+    private long bytes;
+
+    @Override
+    public int shards() {
+      return SHARDS;
+    }
+
+    @Override
+    public int shardOf(String persistenceId) {
+      return Integer.parseInt(persistenceId) % SHARDS;
+    }
+
+    @Override
+    public int maxCommandBytes() {
+      return 16 << 20;
+    }
+
+    @Override
+    public int level() {
+      return Compatibility.NEWEST;
+    }
+
+    @Override
+    public CompletionStage<LoadStatus> status(int shard) {
+      return caughtUp.thenApply(now -> LoadStatus.newBuilder().setRecords(records[shard]).build());
+    }
+
+    @Override
+    public CompletionStage<LoadStatus> load(int shard, Load step) {
+      assertThat(step.getBatch().getAfter()).isEqualTo(records[shard]);
+      records[shard] += step.getBatch().getRecordsCount();
+      bytes += step.getSerializedSize();
+      return status(shard);
+    }
+  }
+
+  @Test
+  void many_slow_shards_get_two_megabytes_at_a_time_and_in_the_end_all_records() throws Exception {
+    SlowShards shards = new SlowShards();
+    Batches batches =
+        new Batches(
+            shards, ByteString.EMPTY, Collections.nCopies(SHARDS, LoadStatus.getDefaultInstance()));
+    History.Builder history = History.newBuilder().setPersistenceId("a".repeat(10_000));
+    BackupRecord record = BackupRecord.newBuilder().setHistory(history).build();
+
+    for (int id = 0; id < SHARDS * RECORDS_OF_SHARD; id++) {
+      batches.accept(String.valueOf(id), record, /* isOfFullBackup= */ true);
+    }
+    assertThat(shards.bytes).isBetween(2_000_000L, 2_200_000L);
+
+    shards.caughtUp.complete(null);
+    batches.finish();
+    assertThat(shards.records).containsOnly(RECORDS_OF_SHARD);
+  }
+}

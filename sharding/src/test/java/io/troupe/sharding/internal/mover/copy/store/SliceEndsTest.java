@@ -1,0 +1,98 @@
+package io.troupe.sharding.internal.mover.copy.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import io.troupe.sharding.internal.plugins.query.SliceOffsets;
+import io.troupe.sharding.internal.proto.copy.CopiedChoice;
+import io.troupe.sharding.internal.proto.copy.CopiedJournal;
+import io.troupe.sharding.internal.proto.copy.CopiedJournals;
+import io.troupe.sharding.internal.proto.copy.OtherOffset;
+import io.troupe.sharding.internal.proto.store.Slices;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import org.apache.pekko.persistence.query.TimestampOffset;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class SliceEndsTest {
+  private static final Instant EARLY = Instant.parse("2020-01-01T00:00:00.000001Z");
+  private static final Instant LATE = EARLY.plusNanos(1_000);
+  private static final long HERE = 1L << 45;
+
+  private final CopiedJournal.Builder notes = CopiedJournal.newBuilder();
+  private final SliceEnds ends = new SliceEnds();
+
+  @BeforeEach
+  void scan() {
+    ends.add("Cart|a", 3, LATE);
+    ends.add("Cart|a", 2, LATE);
+    ends.add("Cart|b", 1, EARLY);
+  }
+
+  /** Translates an offset for the slice of an id, of which the reader has seen an event. */
+  private long translate(String id, long seen, Instant time) {
+    int slice = EntityTypes.sliceOf(id);
+    return SliceOffsets.translate(
+        CopiedJournals.newBuilder().putJournals("j", notes.build()).build(),
+        Slices.newBuilder().setEntityType(EntityTypes.of(id)).setMin(slice).setMax(slice).build(),
+        new TimestampOffset(
+            time, time, new scala.collection.immutable.Map.Map1<String, Object>(id, seen)));
+  }
+
+  @Test
+  void a_reader_goes_on_only_if_it_has_seen_the_last_event_of_its_own_slices() {
+    ends.save(notes, HERE, true, 4);
+
+    assertThat(translate("Cart|a", 3, LATE)).isEqualTo(HERE);
+    assertThat(translate("Cart|b", 1, EARLY)).isEqualTo(HERE);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> translate("Cart|a", 1, EARLY))
+        .withMessageContaining("catch up");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> translate("Cart|a", 2, LATE))
+        .withMessageContaining("catch up");
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> translate("Order|a", 1, LATE))
+        .withMessageContaining("not copied");
+  }
+
+  @Test
+  void a_copy_that_brings_nothing_skips_nothing() {
+    ends.save(notes, HERE, true, 4);
+    ends.save(notes, HERE + 9, false, 4);
+
+    assertThat(translate("Cart|a", 3, LATE)).isEqualTo(HERE);
+  }
+
+  @Test
+  void nothing_is_noted_below_level_4() {
+    assertThat(ends.save(notes, HERE, true, 3)).singleElement().asString().contains("level 4");
+    assertThat(notes.getSlicesMap()).isEmpty();
+  }
+
+  @Test
+  void the_notes_of_level_4_have_the_bytes_of_the_golden_file() throws IOException {
+    Path golden = Path.of("src/test/resources/golden/copy-notes-level-4.txt");
+    ends.save(notes, HERE, true, 4);
+    notes.putChoices(
+        "Cart|Order",
+        CopiedChoice.newBuilder()
+            .putCompleteTo("", OtherOffset.newBuilder().setSequence(9).build())
+            .setHasUntaggedEvents(true)
+            .putTags("t", "Cart")
+            .putOtherTags("u", "User")
+            .build());
+
+    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+      Files.write(golden, List.of(HexFormat.of().formatHex(notes.build().toByteArray())));
+    }
+    assertThat(CopiedJournal.parseFrom(HexFormat.of().parseHex(Files.readString(golden).strip())))
+        .isEqualTo(notes.build());
+  }
+}
