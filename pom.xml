@@ -35,6 +35,7 @@
 
   <modules>
     <module>packaging/bom</module>
+    <module>dev/testing</module>
     <module>protocols</module>
     <module>packaging/leveldb</module>
     <module>persistence</module>
@@ -48,8 +49,9 @@
     <module>integrations/rocksdb</module>
     <module>integrations/projection</module>
     <module>packaging/scala3</module>
-    <module>dev/simulator</module>
     <module>app</module>
+    <module>dev/system</module>
+    <module>dev/simulator</module>
     <module>dev/demo</module>
     <module>dev/compatibility</module>
     <module>dev/fuzz</module>
@@ -113,15 +115,15 @@
     -->
     <tests.concurrent>true</tests.concurrent>
     <tests.parallelism>2</tests.parallelism>
-    <!-- What makes the directories that tests write to. -->
-    <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
+    <!-- Whether tests write to directories in memory. The longer tests have real disks. -->
+    <tests.inMemory>true</tests.inMemory>
     <!-- JVMs at a time, where test classes share something and cannot run in one. -->
     <surefire.forks>1</surefire.forks>
     <!-- Test classes that take long should not begin last, while the other JVMs have no more to do. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <!-- Which tests run, by JUnit's tags; the profiles "ci" and "soak" run the others. -->
+    <!-- Which tests run, by JUnit's tags; the profiles "lint", "ci" and "soak" run the others. -->
     <tests.tags></tests.tags>
-    <tests.excludedTags>ci,soak</tests.excludedTags>
+    <tests.excludedTags>ci,soak,structure</tests.excludedTags>
   </properties>
 
   <dependencyManagement>
@@ -364,6 +366,22 @@
         <artifactId>troupe-demo</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-sharding</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-testing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.troupe</groupId>
+        <artifactId>troupe-system-rig</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 
@@ -481,6 +499,11 @@
             <excludedGroups>${tests.excludedTags}</excludedGroups>
             <!-- Test probes, and ActorSystems that start, wait longer than usual: machines may be busy. -->
             <argLine>-Xmx2g -XX:+UseSerialGC ${tests.memory} ${tests.compiler} --add-opens=java.base/java.nio=ALL-UNNAMED -Dpekko.actor.testkit.typed.timefactor=5 -Dpekko.test.timefactor=5 -Dpekko.logger-startup-timeout=60s -Dpekko.remote.artery.bind.bind-timeout=60s</argLine>
+            <systemPropertyVariables>
+              <tests.inMemory>${tests.inMemory}</tests.inMemory>
+              <!-- The console names each exception, and target/test.log has the frames. -->
+              <tests.frames>0</tests.frames>
+            </systemPropertyVariables>
             <properties>
               <configurationParameters>
                 junit.jupiter.execution.parallel.enabled = ${tests.concurrent}
@@ -490,7 +513,6 @@
                 junit.jupiter.execution.parallel.config.executor-service = worker_thread_pool
                 junit.jupiter.execution.parallel.config.strategy = fixed
                 junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.parallelism}
-                junit.jupiter.tempdir.factory.default = ${tests.directories}
               </configurationParameters>
             </properties>
           </configuration>
@@ -622,11 +644,14 @@
       </build>
     </profile>
     <!--
-      What CI checks beside the tests: the format, and what Error Prone and NullAway find. They take
-      twice as long as all else that compiles.
+      What CI checks beside the tests: the format, what Error Prone and NullAway find, and the structure
+      of the code. They take twice as long as all else that compiles.
     -->
     <profile>
       <id>lint</id>
+      <properties>
+        <tests.excludedTags>ci,soak</tests.excludedTags>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -706,17 +731,15 @@
         </plugins>
       </build>
     </profile>
-    <!-- The short tests that start no real node, for "mvn -Pquick test". -->
+    <!-- For "mvn -Pquick test". The modules whose tests start real nodes skip them in this profile. -->
     <profile>
       <id>quick</id>
-      <properties>
-        <tests.excludedTags>ci,soak,nodes</tests.excludedTags>
-      </properties>
     </profile>
     <!-- The longer tests that protect the data, and only those. CI runs them after the others. -->
     <profile>
       <id>ci</id>
       <properties>
+        <tests.inMemory>false</tests.inMemory>
         <tests.tags>ci</tests.tags>
         <tests.excludedTags></tests.excludedTags>
       </properties>
@@ -725,6 +748,7 @@
     <profile>
       <id>soak</id>
       <properties>
+        <tests.inMemory>false</tests.inMemory>
         <tests.tags>ci,soak</tests.tags>
         <tests.excludedTags></tests.excludedTags>
         <!-- Each uses all cores, and some say how long clients waited. -->

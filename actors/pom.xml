@@ -16,7 +16,6 @@
 
   <properties>
     <javadoc.internalSources>**/internal/**,**/spi/**,**/wire/**,**/LeaderConfirmation.java,**/LeaderUser.java</javadoc.internalSources>
-    <tests.parallelism>4</tests.parallelism>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
   </properties>
@@ -80,37 +79,15 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- For the sources of the test kit, see below. -->
     <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
 
   <build>
     <plugins>
-      <!-- The test kit depends on this module, so these tests compile its cluster themselves. -->
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-testCompile</id>
-            <configuration>
-              <compileSourceRoots>
-                <root>${project.build.testSourceDirectory}</root>
-                <root>${project.basedir}/../testkit/src/main/java</root>
-              </compileSourceRoots>
-              <testIncludes>
-                <include>io/troupe/actors/**</include>
-                <include>io/troupe/testkit/cluster/*</include>
-                <include>io/troupe/testkit/multijvm/*</include>
-              </testIncludes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <!-- Generates io.troupe.actors.internal.wire.proto from src/main/proto. -->
       <plugin>
         <groupId>io.github.ascopes</groupId>

@@ -18,7 +18,6 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
-    <tests.parallelism>3</tests.parallelism>
   </properties>
 
   <dependencies>
@@ -114,14 +113,14 @@
     </dependency>
 
     <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testkit</artifactId>
       <scope>test</scope>
     </dependency>
 
     <dependency>
       <groupId>io.troupe</groupId>
-      <artifactId>troupe-testkit</artifactId>
+      <artifactId>troupe-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

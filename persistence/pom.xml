@@ -22,10 +22,6 @@
       **/GuardedReplay.java,**/Interception.java,**/Recoveries.java,**/Recovery.java,
       **/WritePlugin.java
     </javadoc.internalSources>
-    <!-- Tests of what a disk forgets watch all files that their JVM changes. -->
-    <tests.concurrent>false</tests.concurrent>
-    <surefire.forks>2</surefire.forks>
-    <tests.directories>io.troupe.persistence.disk.DirectoriesInMemory</tests.directories>
   </properties>
 
   <dependencies>
@@ -66,18 +62,6 @@
 
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-cluster-sharding-typed_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
       <scope>test</scope>
     </dependency>
@@ -107,10 +91,9 @@
       <scope>test</scope>
     </dependency>
 
-    <!-- Puts a recorder between the journal and its files; see io.troupe.persistence.disk. -->
     <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -143,12 +126,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>soak</id>
-      <properties>
-        <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
-      </properties>
-    </profile>
     <profile>
       <id>release</id>
       <build>

@@ -16,10 +16,9 @@
 
   <properties>
     <javadoc.internalSources>**/internal/**,**/spi/**,**/sharding/store/**,**/RingNode.java</javadoc.internalSources>
-    <tests.parallelism>4</tests.parallelism>
-    <tests.directories>io.troupe.persistence.disk.DirectoriesInMemory</tests.directories>
     <!-- Generated code passes -Xlint:all; only Error Prone has opinions on it. -->
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
+    <fixtures.phase>package</fixtures.phase>
   </properties>
 
   <dependencies>
@@ -110,18 +109,6 @@
 
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-projection-eventsourced_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-projection-testkit_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-testkit_${scala.binary.version}</artifactId>
       <scope>test</scope>
     </dependency>
@@ -141,6 +128,12 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -170,30 +163,35 @@
         <artifactId>maven-antrun-plugin</artifactId>
       </plugin>
       <plugin>
+        <!-- What the tests of real nodes share with the tests here. Not published. -->
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The store must work without it. The bank's pods run with it. -->
-          <classpathDependencyExcludes>
-            <exclude>org.apache.pekko:pekko-management-cluster-bootstrap_${scala.binary.version}</exclude>
-          </classpathDependencyExcludes>
-        </configuration>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>fixtures</id>
+            <phase>${fixtures.phase}</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <!-- With -Dmaven.test.skip, Maven still resolves it for other modules. -->
+              <skip>false</skip>
+              <includes>
+                <include>io/troupe/sharding/TestEngine*</include>
+                <include>io/troupe/sharding/internal/shard/machine/*Commands.class</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>
 
-  <!-- The longer tests have real disks. -->
   <profiles>
     <profile>
-      <id>ci</id>
+      <id>release</id>
       <properties>
-        <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
-      </properties>
-    </profile>
-    <profile>
-      <id>soak</id>
-      <properties>
-        <tests.directories>org.junit.jupiter.api.io.TempDirFactory$Standard</tests.directories>
+        <fixtures.phase>none</fixtures.phase>
       </properties>
     </profile>
     <!-- Tests that name no engine run on RocksDB; the processes that they start inherit it. -->

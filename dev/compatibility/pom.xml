@@ -93,9 +93,21 @@
       <artifactId>leveldb</artifactId>
       <scope>test</scope>
     </dependency>
+
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <profiles>
+    <profile>
+      <id>quick</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
     <!-- Builds the releases from the git history, and runs them beside this build. Takes minutes. -->
     <profile>
       <id>releases</id>

@@ -53,6 +53,12 @@
       <artifactId>troupe-rocksdb</artifactId>
       <scope>test</scope>
     </dependency>
+
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -17,7 +17,6 @@
 
   <properties>
     <javadoc.internalSources>**/internal/**,**/spi/**</javadoc.internalSources>
-    <tests.parallelism>3</tests.parallelism>
   </properties>
 
   <dependencies>
@@ -79,12 +78,6 @@
 
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-actor-testkit-typed_${scala.binary.version}</artifactId>
       <scope>test</scope>
     </dependency>
@@ -98,6 +91,12 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
+      <scope>test</scope>
+    </dependency>
+
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

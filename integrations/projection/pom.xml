@@ -55,35 +55,5 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-projection-eventsourced_${scala.binary.version}</artifactId>
     </dependency>
-
-    <dependency>
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-projection-testkit_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-slf4j_${scala.binary.version}</artifactId>
-      <scope>test</scope>
-    </dependency>
-
-    <dependency>
-      <groupId>ch.qos.logback</groupId>
-      <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 </project>

@@ -1,12 +1,3 @@
-<?xml version="1.0" encoding="UTF-8"?>
 <configuration>
-  <appender name="OUT" class="ch.qos.logback.core.ConsoleAppender">
-    <encoder>
-      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
-    </encoder>
-  </appender>
-
-  <root level="WARN">
-    <appender-ref ref="OUT"/>
-  </root>
+  <include resource="io/troupe/testing/logback.xml"/>
 </configuration>

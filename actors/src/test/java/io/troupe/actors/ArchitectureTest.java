@@ -18,9 +18,11 @@ import java.io.ObjectOutputStream;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What this module may know, and what of it others may. */
+@Tag("structure")
 class ArchitectureTest {
   private static final JavaClasses ACTORS =
       new ClassFileImporter()

@@ -261,7 +261,8 @@ class DocumentationTest {
   /** Returns the Java, Scala, protobuf and configuration files of the modules and the example. */
   private static List<Path> sources() throws IOException {
     List<Path> directories = new ArrayList<>(List.of(ROOT.resolve("conf")));
-    try (Stream<Path> top = Files.walk(ROOT, 2)) {
+    try (Stream<Path> top =
+        Stream.concat(Files.walk(ROOT, 2), Files.list(ROOT.resolve("dev/system")))) {
       top.map(module -> module.resolve("src")).filter(Files::isDirectory).forEach(directories::add);
     }
     List<Path> sources = new ArrayList<>();
@@ -296,16 +297,10 @@ class DocumentationTest {
   /** By class; classes of one name in several modules are taken together. */
   private static Map<String, String> testSources() throws IOException {
     Map<String, String> sources = new HashMap<>();
-    for (String module : MODULES) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
-        files
-            .filter(file -> file.toString().endsWith(".java"))
-            .forEach(
-                file ->
-                    sources.merge(
-                        file.getFileName().toString().replace(".java", ""),
-                        read(file),
-                        String::concat));
+    for (Path file : sources()) {
+      String name = file.getFileName().toString();
+      if (name.matches("\\w+(Test|Contract)\\.java")) {
+        sources.merge(name.replace(".java", ""), read(file), String::concat);
       }
     }
     return sources;

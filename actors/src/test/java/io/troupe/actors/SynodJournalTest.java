@@ -1,11 +1,11 @@
 package io.troupe.actors;
 
-import static io.troupe.testkit.multijvm.Waiting.get;
-import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome.Reason;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.junit.jupiter.api.Test;
@@ -15,6 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SynodJournalTest {
   private static final String CONFIG =
       """
+      pekko.actor.provider = local
+      troupe { node-id = node-1, data-dir = "%s", paxos.request-timeout = 60s }
       troupe.log.journal-plugin-id = broken
       broken { class = "io.troupe.actors.internal.paxos.BrokenJournal", replay-filter.mode = fail }
       troupe.synods.seats.members = [node-1]
@@ -24,7 +26,9 @@ class SynodJournalTest {
 
   @Test
   void whoever_waits_is_told_and_the_role_starts_again() {
-    ActorTestKit kit = ActorTestKit.create("test", TestNode.config(directory, CONFIG));
+    ActorTestKit kit =
+        ActorTestKit.create(
+            "test", ConfigFactory.load(ConfigFactory.parseString(CONFIG.formatted(directory))));
     try {
       // The acceptor fails as well, and only the first of the two failures is logged as an error.
       Synod<String> synod =
@@ -36,16 +40,19 @@ class SynodJournalTest {
                   () -> {
                     Synod<String> started =
                         Troupe.get(kit.system()).synod(SynodSpec.of("seats", Codec.utf8()));
-                    assertThat(get(started.propose("12A")))
+                    assertThat(started.propose("12A").toCompletableFuture().join())
                         .isEqualTo(new Decision.Unknown<String>("the proposer stopped"));
                     return started;
                   });
 
-      until(
-          "proposal that is rejected during a pause",
-          () ->
-              get(synod.propose("12B")) instanceof Decision.Rejected<String> rejected
-                  && rejected.reason() == Reason.STOPPED);
+      kit.createTestProbe()
+          .awaitAssert(
+              Duration.ofSeconds(30),
+              () ->
+                  assertThat(synod.propose("12B").toCompletableFuture().join())
+                      .isInstanceOfSatisfying(
+                          Decision.Rejected.class,
+                          rejected -> assertThat(rejected.reason()).isEqualTo(Reason.STOPPED)));
       assertThat(synod.failure().toCompletableFuture()).isNotDone();
     } finally {
       kit.shutdownTestKit();

@@ -23,9 +23,11 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftMessage;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The protocols are pure: an input and the time go in, outputs come out, nothing else happens. */
+@Tag("structure")
 class PurityTest {
   private static final JavaClasses PROTOCOLS =
       new ClassFileImporter()

@@ -26,9 +26,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What holds for all modules. Each has rules of its own beside it. */
+@Tag("structure")
 class ArchitectureTest {
   private static final JavaClasses TROUPE =
       new ClassFileImporter()

@@ -8,11 +8,13 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.time.Clock;
 import java.time.Instant;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulations of the pure protocols use nothing that would make a run depend on more than its seed.
  */
+@Tag("structure")
 class SimulationPurityTest {
   private static final JavaClasses SIMULATION =
       new ClassFileImporter()

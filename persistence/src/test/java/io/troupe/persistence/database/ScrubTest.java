@@ -5,18 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.persistence.commit.GroupCommit;
 import io.troupe.persistence.commit.JournalSettings;
 import io.troupe.persistence.commit.StoreDirectory;
-import io.troupe.persistence.commit.Workload;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import scala.jdk.javaapi.FutureConverters;
 
 /** The contract on LevelDB, and what holds for LevelDB alone. */
-@Tag("nodes")
 class ScrubTest extends ScrubContract {
   static List<TestedEngine> engines() {
     return List.of(TestedEngine.NATIVE, TestedEngine.JAVA);
@@ -27,7 +24,18 @@ class ScrubTest extends ScrubContract {
   @ValueSource(booleans = {true, false})
   void no_file_of_a_journal_has_a_deleted_value_and_it_opens_again(boolean useNative)
       throws Exception {
-    JournalSettings settings = Workload.settings(directory, useNative);
+    JournalSettings usual = JournalSettings.of(directory);
+    int smallWriteBufferBytes = 64 << 10;
+    JournalSettings settings =
+        new JournalSettings(
+            directory,
+            true,
+            true,
+            useNative,
+            usual.maxBatchBytes(),
+            usual.maxQueuedBytes(),
+            usual.maxQueuedEvents(),
+            smallWriteBufferBytes);
     int written = 0;
     try (StoreDirectory files = StoreDirectory.open(settings)) {
       GroupCommit commits = files.newGroupCommit();

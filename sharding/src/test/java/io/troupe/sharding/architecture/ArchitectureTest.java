@@ -24,11 +24,13 @@ import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorCell;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.internal.ActorRefImpl;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.PartialFunction;
 import scala.runtime.BoxedUnit;
 
 /** The rules for the packages of this module. Those for Pekko hold in {@code actors}, too. */
+@Tag("structure")
 class ArchitectureTest {
   private static final JavaClasses BOTH =
       new ClassFileImporter()
@@ -117,7 +119,8 @@ class ArchitectureTest {
   void an_internal_class_is_public_only_if_another_package_or_the_configuration_names_it()
       throws IOException {
     Set<String> lines = new HashSet<>();
-    for (String root : new String[] {"src", "../dev/simulator/src/main"}) {
+    for (String root :
+        new String[] {"src", "../dev/simulator/src/main", "../dev/system/store/src"}) {
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|conf)")).toList()) {
           Files.readAllLines(file).stream()

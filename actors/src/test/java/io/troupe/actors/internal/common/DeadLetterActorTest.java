@@ -1,6 +1,5 @@
 package io.troupe.actors.internal.common;
 
-import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
@@ -53,10 +52,11 @@ class DeadLetterActorTest {
     ActorRef<Question> other =
         kit.spawn(Behaviors.receiveMessage(any -> Behaviors.unhandled()), "other");
     Question question = new Question(new CompletableFuture<>());
-    untilAsserted(
-        () -> {
-          other.tell(question);
-          assertThat(question.answer()).isDone();
-        });
+    kit.createTestProbe()
+        .awaitAssert(
+            () -> {
+              other.tell(question);
+              return assertThat(question.answer()).isDone();
+            });
   }
 }

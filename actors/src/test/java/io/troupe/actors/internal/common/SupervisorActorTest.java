@@ -15,11 +15,9 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One supervisor has all groups of a node. What happens to one of them leaves the others alone. */
-@Tag("nodes")
 class SupervisorActorTest {
   private static final Duration PATIENCE = ofSeconds(30);
 

@@ -18,13 +18,11 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The peer's Artery is a plain socket here, which the test closes. */
 @Timeout(60)
-@Tag("nodes")
 class PeerWatchActorTest {
   private static final NodeId PEER = new NodeId("peer");
   private static final Duration SHORT_PAUSE = Duration.ofMillis(20);

@@ -10,11 +10,9 @@ import org.apache.pekko.serialization.SerializationExtension;
 import org.apache.pekko.serialization.Serializers;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An actor system that has Troupe on its class path knows the serializers. */
-@Tag("nodes")
 class RegistrationTest {
   private static final ActorSystem SYSTEM =
       ActorSystem.create(

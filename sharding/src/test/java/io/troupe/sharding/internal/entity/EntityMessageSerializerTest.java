@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import troupe.shaded.protobuf.ByteString;
 
@@ -41,7 +40,6 @@ import troupe.shaded.protobuf.ByteString;
  * These bytes are part of the wire format, whose version nodes compare when they meet. If an older
  * node could misread new ones, that version must grow.
  */
-@Tag("nodes")
 class EntityMessageSerializerTest {
   private static final Origin ORIGIN = new Origin("t", 1, new NodeId("n"), 2);
   private static final ToHost SENT = new ToHost(ORIGIN, 3, new EntityMessage("e", "m", 4, 5));

@@ -33,11 +33,9 @@ import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Roles by themselves: what they keep over their lives, and what they do when they cannot. */
-@Tag("nodes")
 class RolesTest {
   private static final RoleKit KIT = new RoleKit();
   private static final NodeId SELF = new NodeId("node-1");

@@ -1,0 +1,8 @@
+package io.troupe.persistence.leveldb;
+
+class JavaEngineContractTest extends LeveldbJournalContract {
+  @Override
+  boolean useNative() {
+    return false;
+  }
+}

@@ -1,0 +1,118 @@
+package io.troupe.sharding;
+
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.testkit.cluster.TestCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.JoinSeedNodes;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A cluster is founded once, and as most of its founders want it. A founder logs its objection only
+ * after ten seconds; {@code FounderTest} has the short forms of the tests that wait for that.
+ */
+class FoundingTest {
+  @TempDir Path directory;
+
+  @Test
+  void a_node_that_names_itself_as_founder_beside_a_cluster_founds_nothing_and_ends() {
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      Accounts.init(cluster.system("node-1"));
+      Accounts.deposit(cluster.system("node-1"), "anna", 5);
+
+      // It joins after its store has started, as the refusal ends its ActorSystem.
+      cluster.start(
+          "node-2",
+          """
+          troupe { sharding.founding-nodes = [node-2], gateway.contact-points = [] }
+          pekko.cluster.seed-nodes = []
+          """);
+      StoreNode second = StoreNode.get(cluster.system("node-2"));
+
+      LoggingTestKit.error("founding-nodes is [node-1] on one node and [node-2] on the other")
+          .withCheckExcess(false)
+          .expect(
+              cluster.system("node-1"),
+              () -> {
+                Cluster.get(cluster.system("node-2"))
+                    .manager()
+                    .tell(new JoinSeedNodes(List.of(cluster.address("node-1"))));
+                return null;
+              });
+
+      get(cluster.system("node-2").getWhenTerminated());
+      assertThat(second.ring().placement()).isEmpty();
+      assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isEqualTo(5);
+    }
+  }
+
+  /** The first node names no founding nodes, so Pekko lets the second one join. */
+  @Test
+  @Tag("ci")
+  void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
+    try (TestCluster cluster = Clusters.describe(directory, 1, "").build()) {
+      get(StoreNode.get(cluster.start("node-1", Clusters.UNNAMED)).shards().open());
+      cluster.start("node-2", "troupe.sharding.founding-nodes = [node-2]");
+
+      StoreNode second =
+          LoggingTestKit.warn("has a store already")
+              .withCheckExcess(false)
+              .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-2")));
+
+      assertThat(second.ring().placement()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("soak")
+  void a_founder_learns_of_another_store_in_untrusted_mode() {
+    String untrusted =
+        """
+        pekko.remote.artery.untrusted-mode = on
+        pekko.remote.artery.trusted-selection-paths = [
+          "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
+        """;
+    try (TestCluster cluster = Clusters.describe(directory, 1, untrusted).build()) {
+      get(StoreNode.get(cluster.start("node-1", Clusters.UNNAMED)).shards().open());
+      cluster.start("node-2", "troupe.sharding.founding-nodes = [node-2]");
+
+      StoreNode second =
+          LoggingTestKit.warn("has a store already")
+              .withCheckExcess(false)
+              .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-2")));
+
+      assertThat(second.ring().placement()).isEmpty();
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void founders_that_may_not_found_serve_their_store_and_no_empty_one() {
+    String off = "troupe.sharding.may-found = off\n";
+    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+      Accounts.init(cluster.system("node-1"));
+      Accounts.deposit(cluster.system("node-1"), "anna", 5);
+      cluster.stop("node-1");
+
+      cluster.start(
+          "node-1", off + "troupe.data-dir = \"" + directory.resolve("not-mounted") + "\"");
+      StoreNode empty =
+          LoggingTestKit.warn("may-found is off")
+              .withCheckExcess(false)
+              .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-1")));
+      assertThat(empty.ring().placement()).isEmpty();
+      cluster.stop("node-1");
+
+      cluster.start("node-1", off);
+      Accounts.init(cluster.system("node-1"));
+      assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isEqualTo(5);
+    }
+  }
+}

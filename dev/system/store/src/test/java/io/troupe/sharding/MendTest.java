@@ -1,0 +1,449 @@
+package io.troupe.sharding;
+
+import static io.troupe.sharding.Clusters.done;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.Notebook.Write;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.spi.EntityReader;
+import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.Waiting;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.pattern.Patterns;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class MendTest {
+  private static final String SETTINGS =
+      """
+      pekko.persistence.state.plugin = troupe.sharding.durable-state
+      pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 100ms }
+      """;
+  private static final Mend DROP = Mend.dropSnapshots("account", Instant.EPOCH);
+
+  private final MendedBooks books = new MendedBooks();
+  private Path directory;
+  private TestCluster cluster;
+  private Node node;
+
+  private record Node(ActorSystem<?> system) {
+    ShardingAdmin admin() {
+      return ShardingAdmin.get(system);
+    }
+
+    String ask(EntityTypeKey<Write> type, String id, String line) {
+      return get(
+          ReplicatedSharding.get(system)
+              .entityRefFor(type, id)
+              .<String>ask(replyTo -> new Write(line, replyTo), Waiting.PATIENCE));
+    }
+
+    /** Writes each letter as an event, and waits for the retention that follows. */
+    void write(String id, String letters) {
+      EntityReader reader = reader("account|" + id);
+      for (char letter : letters.toCharArray()) {
+        ask(MendedBooks.EVENTS, id, String.valueOf(letter));
+        long last = get(reader.lastSequenceNr());
+        if (last % 2 == 0) {
+          Waiting.until(
+              "the retention has ended",
+              () -> snapshots("account|" + id),
+              all ->
+                  all.contains(last)
+                      && all.get(all.size() - 1) > last - (id.startsWith("short") ? 3 : 2));
+        }
+      }
+    }
+
+    String read(String id) {
+      return ask(MendedBooks.EVENTS, id, "");
+    }
+
+    EntityReader reader(String id) {
+      return Waiting.untilPresent("the store is open", () -> EntityReader.of(system, id));
+    }
+
+    List<Long> snapshots(String id) {
+      return get(reader(id).snapshots(Long.MAX_VALUE, 10)).items().stream()
+          .map(EntityReader.Stored::number)
+          .toList();
+    }
+
+    String row(String id) {
+      return Waiting.untilPresent(
+              "the view is ready",
+              () ->
+                  get(
+                      Views.get(system)
+                          .read(MendedBooks.VIEW.all())
+                          .handle((page, failure) -> Optional.ofNullable(page))))
+          .rows()
+          .stream()
+          .filter(row -> row.entityId().equals(id))
+          .findFirst()
+          .orElseThrow()
+          .value();
+    }
+
+    Mend.Plan plan(Mend mend, String... ids) {
+      Shard first = get(StoreNode.get(system).shards().open()).all().get(0);
+      Waiting.until("the level has risen", () -> first.level() >= 4);
+      return done(admin().planMend(mend, List.of(ids), progress -> {}));
+    }
+
+    Mend.Change mend(Mend mend, String id) {
+      Mend.Plan plan = plan(mend, id);
+      assertThat(done(admin().mend(mend, plan.versions(), progress -> {})).mended())
+          .as("%s", plan)
+          .containsExactly(id);
+      return plan.changes().get(0);
+    }
+
+    /** Returns the refusal that both calls give, of the entity or of the whole call. */
+    String refusal(Mend mend, String id) {
+      String why =
+          get(admin().planMend(mend, List.of(id), progress -> {}))
+              .match(
+                  it -> it.value().refused().getOrDefault(id, it.toString()),
+                  AdminResult.Refused::message,
+                  Object::toString);
+      assertThat(get(admin().mend(mend, Map.of(id, "any"), progress -> {})).toString())
+          .contains(why);
+      return why;
+    }
+  }
+
+  @BeforeAll
+  void start(@TempDir Path temporary) {
+    directory = temporary;
+    cluster = start("first", "");
+    node = new Node(cluster.system("node-1"));
+  }
+
+  private TestCluster start(String name, String settings) {
+    return Clusters.describe(directory.resolve(name), 1, SETTINGS + settings)
+        .onStart(books::init)
+        .start();
+  }
+
+  @AfterAll
+  void stop() {
+    cluster.close();
+  }
+
+  private URI backUp(String name) {
+    URI target = directory.resolve(name).toUri();
+    done(node.admin().backup(target, false, progress -> {}));
+    return target;
+  }
+
+  private void writeWithBug(String id, String letters) {
+    books.withBug.add(id);
+    node.write(id, letters);
+    books.withBug.remove(id);
+  }
+
+  @Test
+  void an_entity_that_cannot_recover_gets_the_state_after_an_event_and_keeps_all_events() {
+    List<String> good = Collections.nCopies(41, "1");
+    books.withBug.add("anna");
+    get(
+        ReplicatedSharding.get(node.system())
+            .entityRefFor(MendedBooks.EVENTS, "anna")
+            .<String>ask(replyTo -> new Write(good, replyTo), Waiting.PATIENCE));
+    writeWithBug("anna", "2!");
+    ShardingAdmin admin = node.admin();
+
+    Mend mend = Mend.toEvent("account", 41);
+    CompletionStage<AdminResult<Mend.Plan>> planned =
+        admin.planMend(mend, List.of("anna"), progress -> {});
+    Mend.Plan plan = done(planned);
+    assertThat(plan.changes().get(0).before()).contains("cannot recover", "unknown currency");
+    assertThat(plan.changes().get(0).after()).isEqualTo("1".repeat(41));
+    assertThat(node.read("anna")).endsWith("2!");
+    CompletionStage<AdminResult<Mend.Result>> mended =
+        admin.mend(mend, plan.versions(), progress -> {});
+
+    assertThat(done(mended).mended()).containsExactly("anna");
+    assertThat(node.read("anna")).isEqualTo("1".repeat(41)).isEqualTo(node.row("anna"));
+    assertThat(get(node.reader("account|anna").events(1, 100)).items()).hasSize(43);
+  }
+
+  @Test
+  void wrong_snapshots_are_found_dropped_and_brought_back() {
+    writeWithBug("wrong", "abc");
+    node.write("right", "abc");
+    assertThat(node.plan(DROP, "wrong", "right").unchanged()).containsOnlyKeys("right");
+    assertThat(node.plan(Mend.dropSnapshots("account", Instant.MAX), "wrong").unchanged())
+        .containsOnlyKeys("wrong");
+
+    Mend.Change change = node.mend(DROP, "wrong");
+
+    assertThat(List.of(change.before(), change.after())).containsExactly("ABc", "abc");
+    Waiting.until(
+        "the remembered entity starts by itself",
+        () -> books.recoveries.getOrDefault("wrong", 0) == 2);
+    assertThat(node.read("wrong")).isEqualTo("abc").isEqualTo(node.row("wrong"));
+    node.write("wrong", "d");
+    node.mend(Mend.undo("account"), "wrong");
+    assertThat(node.read("wrong")).isEqualTo("ABcd").isEqualTo(node.row("wrong"));
+    assertThat(node.plan(Mend.undo("account"), "wrong", "right").unchanged()).hasSize(2);
+  }
+
+  @Test
+  void neither_a_repeat_nor_a_drop_of_later_snapshots_spoils_a_mend() {
+    node.write("twice", "ab@");
+    Mend mend = Mend.toEvent("account", 1);
+    Mend.Change change = node.mend(mend, "twice");
+    assertThat(change.notes())
+        .anyMatch(it -> it.contains("events 2 to 3"))
+        .anyMatch(it -> it.contains("send to absent|x"));
+    node.write("twice", "def");
+
+    assertThat(node.plan(mend, "twice").unchanged()).containsOnlyKeys("twice");
+    assertThat(
+            done(node.admin().mend(mend, Map.of("twice", change.version()), progress -> {}))
+                .unchanged())
+        .containsOnlyKeys("twice");
+    assertThat(node.snapshots("account|twice")).containsExactly(6L);
+    assertThat(node.refusal(DROP, "twice")).contains("a mend at event 3");
+    assertThat(node.refusal(Mend.toEvent("account", 5), "twice")).contains("a mend at event 3");
+    assertThat(node.read("twice")).isEqualTo("adef");
+  }
+
+  @Test
+  void a_search_for_wrong_snapshots_passes_over_the_snapshot_of_a_mend() {
+    node.write("passed", "abc");
+    node.mend(Mend.toEvent("account", 1), "passed");
+
+    assertThat(node.plan(DROP, "passed").unchanged()).containsOnlyKeys("passed");
+  }
+
+  @Test
+  void a_repeated_search_finds_new_wrong_snapshots() {
+    writeWithBug("relapsed", "ab");
+    node.mend(DROP, "relapsed");
+    node.write("relapsed", "cd");
+    assertThat(node.plan(DROP, "relapsed").unchanged()).containsOnlyKeys("relapsed");
+
+    books.withBug.add("relapsed"); // a further release computes other states
+
+    assertThat(node.plan(DROP, "relapsed").changes())
+        .extracting(Mend.Change::after)
+        .containsExactly("ABCD");
+  }
+
+  @Test
+  void an_undo_keeps_the_mend_before_it_whose_snapshots_retention_has_deleted() {
+    node.write("stacked", "abc");
+    node.mend(Mend.toEvent("account", 1), "stacked");
+    node.write("stacked", "de");
+    node.mend(Mend.toEvent("account", 4), "stacked");
+    node.write("stacked", "fgh");
+    Mend.Plan between = node.plan(Mend.toEvent("account", 3), "stacked");
+
+    node.mend(Mend.undo("account"), "stacked");
+
+    assertThat(node.read("stacked")).isEqualTo("adefgh");
+    assertThat(between.refused().get("stacked")).contains("a mend at event 3");
+  }
+
+  @Test
+  void an_import_does_not_bring_a_dropped_snapshot_back() {
+    writeWithBug("exported", "abc");
+    Path file = directory.resolve("wrong.jsonl");
+    done(node.admin().export(file, "account", "exported", progress -> {}));
+    node.mend(DROP, "exported");
+
+    var copied = done(node.admin().importFrom(file, progress -> {}));
+
+    assertThat(node.snapshots("account|exported")).isEmpty();
+    assertThat(copied.refused().toString()).contains("was mended here");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_copy_in_either_direction_does_not_lose_a_mend() {
+    CopySource journal = CopySource.empty().withJournal("pekko.persistence.journal.inmem");
+    CopySource both =
+        journal
+            .withSnapshotStore("pekko.persistence.snapshot-store.local")
+            .withIds(List.of("account|copied"));
+    String settings =
+        "pekko.persistence.snapshot-store.local.dir = \"" + directory.resolve("local") + "\"";
+    try (TestCluster own = start("copying", settings)) {
+      Node other = new Node(own.system("node-1"));
+      other.write("copied", "abc");
+      done(other.admin().copyTo(both, false, progress -> {}));
+      other.mend(Mend.toEvent("account", 1), "copied");
+
+      String out = get(other.admin().copyTo(journal, false, progress -> {})).toString();
+      String in = get(other.admin().copyFrom(both.withTags(List.of()), progress -> {})).toString();
+
+      assertThat(out + in).contains("were mended, so they need their snapshots", "was mended here");
+      assertThat(other.snapshots("account|copied")).contains(3L);
+    }
+  }
+
+  @Test
+  void a_late_snapshot_of_the_old_actor_does_not_replace_the_mended_one() {
+    writeWithBug("late", "a");
+    ReplicatedSharding.get(node.system())
+        .entityRefFor(MendedBooks.EVENTS, "late")
+        .tell(new Write("b", node.system().ignoreRef()));
+    Waiting.until(
+        "the snapshot is on its way", () -> books.lateSnapshot.getNumberOfDependents() > 0);
+    node.mend(Mend.toEvent("account", 1), "late");
+    StoreNode store = StoreNode.get(node.system());
+    Query asOwner =
+        Query.newBuilder()
+            .setEvents(
+                ReadEvents.newBuilder().setPersistenceId("account|late").setRun(store.run().id()))
+            .build();
+    Shard shard = get(store.shards().open()).of("account|late");
+    Waiting.until(
+        "this node has claimed the id again",
+        () -> get(shard.read(asOwner).handle((page, refusal) -> refusal == null)));
+
+    books.lateSnapshot.complete(true);
+
+    node.write("late", "c");
+    assertThat(node.read("late")).isEqualTo("ac");
+    assertThat(get(node.reader("account|late").snapshots(2, 1)).items().get(0).value().get())
+        .isEqualTo("v2:a");
+  }
+
+  @Test
+  void a_chain_of_backups_serves_deleted_events_and_durable_states() {
+    node.write("short", "ab");
+    backUp("chain");
+    node.write("short", "c");
+    node.ask(MendedBooks.STATES, "sheet", "good");
+    URI target = backUp("chain");
+    node.write("short", "def");
+    node.ask(MendedBooks.STATES, "sheet", "bad");
+    node.write("young", "a");
+    Mend fromBackup = Mend.fromBackup("account", target, Instant.MAX);
+    assertThat(node.refusal(DROP, "short")).contains("are deleted");
+    assertThat(node.refusal(Mend.toEvent("account", 3), "short")).contains("are deleted");
+    assertThat(node.refusal(Mend.toEvent("page", 1), "sheet")).contains("durable state");
+    assertThat(node.refusal(fromBackup, "young")).contains("is not in backup");
+
+    node.mend(fromBackup, "short");
+    node.mend(Mend.fromBackup("page", target, Instant.MAX), "sheet");
+
+    assertThat(node.read("short")).isEqualTo("abc");
+    assertThat(node.row("sheet")).isEqualTo("good");
+    assertThat(node.ask(MendedBooks.STATES, "sheet", "+")).isEqualTo("good+");
+    assertThat(node.mend(Mend.undo("page"), "sheet").notes().get(0)).contains("are lost: 1");
+    assertThat(node.ask(MendedBooks.STATES, "sheet", "")).isEqualTo("goodbad");
+  }
+
+  @Test
+  void what_cannot_be_mended_is_refused_and_stays_as_it_is() {
+    List.of("busy", "ignoring", "unserializable").forEach(id -> node.write(id, "a"));
+    Mend mend = Mend.toEvent("account", 0);
+    Mend.Plan plan = node.plan(mend, "busy");
+    assertThat(
+            done(node.admin().mend(Mend.toEvent("account", 1), plan.versions(), progress -> {}))
+                .refused()
+                .get("busy"))
+        .contains("another mend");
+    node.write("busy", "b");
+
+    assertThat(done(node.admin().mend(mend, plan.versions(), progress -> {})).refused().get("busy"))
+        .contains("written since the plan");
+    assertThat(node.refusal(mend, "nobody")).contains("check the type and the id");
+    assertThat(node.refusal(Mend.toEvent("acount", 1), "busy"))
+        .contains("has not started the entity type");
+    assertThat(node.refusal(Mend.toEvent("account", 3), "busy")).contains("its last event is 2");
+    assertThat(node.refusal(mend, "ignoring")).contains("ignores some or all snapshots");
+    assertThat(node.refusal(mend, "unserializable")).contains("a serializer");
+    assertThat(Stream.of("busy", "ignoring", "unserializable").map(node::read))
+        .containsExactly("ab", "a", "a");
+  }
+
+  @Test
+  void a_classic_actor_can_only_lose_its_snapshots() {
+    ActorRef region =
+        ClassicReplicatedSharding.get(node.system().classicSystem())
+            .shardRegion(MendedBooks.CLASSIC);
+    region.tell("a", ActorRef.noSender());
+    Waiting.until("it has a snapshot", () -> !node.snapshots("classic|one").isEmpty());
+
+    assertThat(node.refusal(Mend.toEvent("classic", 1), "one")).contains("classic actors");
+    assertThat(node.mend(Mend.dropSnapshots("classic", Instant.EPOCH), "one").before())
+        .contains("snapshot at 1: wrong");
+
+    assertThat(get(Patterns.ask(region, "", Waiting.PATIENCE))).isEqualTo("a");
+  }
+
+  @Test
+  @Tag("ci")
+  void an_erasure_reaches_what_a_mend_has_saved_and_no_mend_brings_it_back() {
+    node.ask(MendedBooks.STATES, "erased", "good");
+    Mend mend = Mend.fromBackup("page", backUp("erased"), Instant.MAX);
+    node.ask(MendedBooks.STATES, "erased", "Rumpelstiltskin");
+    node.mend(mend, "erased");
+
+    done(node.admin().erase("page", "erased", progress -> {}));
+
+    assertThat(FileSearch.filesWith("Rumpelstiltskin", directory.resolve("first"))).isEmpty();
+    assertThat(node.refusal(Mend.undo("page"), "erased")).contains("was erased");
+    node.ask(MendedBooks.STATES, "erased", "anew");
+    assertThat(node.refusal(mend, "erased")).contains("was erased");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_mend_survives_an_increment_and_an_export_which_both_need_level_4() {
+    node.write("restored", "abc");
+    backUp("moved");
+    node.mend(Mend.toEvent("account", 1), "restored");
+    URI target = backUp("moved");
+    node.write("imported", "abc");
+    node.mend(Mend.toEvent("account", 1), "imported");
+    Path file = directory.resolve("export.jsonl");
+    done(node.admin().export(file, "account", "imported", progress -> {}));
+
+    try (TestCluster second = start("second", "troupe.sharding.await-restore = on")) {
+      Node other = new Node(second.system("node-1"));
+      done(other.admin().restore(target, progress -> {}));
+      done(other.admin().importFrom(file, progress -> {}));
+      for (String id : List.of("restored", "imported")) {
+        other.write(id, "def");
+        assertThat(other.read(id)).isEqualTo("adef");
+        assertThat(other.refusal(DROP, id)).contains("a mend at event 3");
+      }
+      assertThat(other.refusal(Mend.fromBackup("account", target, Instant.MAX), "restored"))
+          .contains("another store");
+    }
+    try (TestCluster older = start("older", "troupe.compatibility.max-level = 3")) {
+      Node other = new Node(older.system("node-1"));
+      other.write("early", "a");
+      assertThat(other.refusal(DROP, "early")).contains("level 4");
+      assertThat(get(other.admin().importFrom(file, progress -> {})).toString())
+          .contains("Refused", "level 4");
+    }
+  }
+}

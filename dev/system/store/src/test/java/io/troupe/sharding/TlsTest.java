@@ -1,0 +1,115 @@
+package io.troupe.sharding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.testkit.cluster.TestCluster;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Nodes whose Artery uses TLS, with the settings of the manual. */
+class TlsTest {
+  @TempDir static Path keys;
+  @TempDir Path directory;
+
+  @BeforeAll
+  static void makeKeys() throws IOException, InterruptedException, GeneralSecurityException {
+    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
+    String arguments =
+        "-J-XX:TieredStopAtLevel=1 -genkeypair -alias node -keyalg EC -dname CN=node"
+            + " -ext san=ip:127.0.0.1 -storepass changeit -keystore node.p12";
+    List<String> command =
+        Stream.concat(Stream.of(keytool), Stream.of(arguments.split(" ", -1))).toList();
+    assertThat(new ProcessBuilder(command).directory(keys.toFile()).start().waitFor()).isZero();
+    char[] password = "changeit".toCharArray();
+    KeyStore trusted = KeyStore.getInstance("PKCS12");
+    trusted.load(null, password);
+    trusted.setCertificateEntry(
+        "node",
+        KeyStore.getInstance(keys.resolve("node.p12").toFile(), password).getCertificate("node"));
+    try (OutputStream out = Files.newOutputStream(keys.resolve("ca.p12"))) {
+      trusted.store(out, password);
+    }
+    Files.writeString(keys.resolve("node.pem"), "-----BEGIN CERTIFICATE-----\n");
+  }
+
+  @Test
+  void entities_answer_across_nodes_and_are_replicated() {
+    assertEntitiesAnswer("");
+  }
+
+  @Test
+  @Tag("soak")
+  void they_do_so_through_artery_alone() {
+    assertEntitiesAnswer("troupe.gateway.direct.enabled = off");
+  }
+
+  /** A write needs both nodes, and one of the two calls for each account comes from afar. */
+  private void assertEntitiesAnswer(String settings) {
+    try (TestCluster cluster = Clusters.withAccounts(directory, 2, tls("") + settings)) {
+
+      assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(1);
+      assertThat(Accounts.deposit(cluster.system("node-2"), "anna", 1)).isEqualTo(2);
+      assertThat(
+              StoreNode.get(cluster.system("node-1"))
+                  .ring()
+                  .placement()
+                  .orElseThrow()
+                  .isReplicated())
+          .isTrue();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          key-store = "KEYS/none.p12"     | key-store = KEYS/none.p12: there is no such file
+          key-store = "KEYS/node.pem"     | is no PKCS #12 or JKS file
+          key-store = "KEYS/ca.p12"       | has no private key
+          key-store-password = secret     | key-store-password does not open
+          key-password = secret           | key-password does not open
+          trust-store-password = secret   | trust-store-password does not open
+          protocol = TLSv9                | TLS cannot be set up
+          """)
+  void keys_that_cannot_be_used_are_refused_before_a_file_is_written(String line, String words) {
+    String settings = tls(line.replace("KEYS", keys.toString()));
+
+    assertThatExceptionOfType(TroupeConfigurationException.class)
+        .isThrownBy(() -> Clusters.start(directory, 1, settings).close())
+        .withMessageContainingAll("pekko.remote.artery.ssl", words.replace("KEYS", keys.toString()))
+        .withMessageNotContaining("secret");
+    assertThat(directory).isEmptyDirectory();
+  }
+
+  private static String tls(String line) {
+    return """
+    troupe.sharding.shards = 2
+    pekko.remote.artery {
+      transport = tls-tcp
+      ssl.config-ssl-engine {
+        key-store = "%1$s/node.p12", key-store-password = changeit, key-password = changeit
+        trust-store = "%1$s/ca.p12", trust-store-password = changeit
+        protocol = "TLSv1.3", require-mutual-authentication = on, hostname-verification = on
+        %2$s
+      }
+    }
+    """
+        .formatted(keys, line);
+  }
+}

@@ -1,0 +1,54 @@
+package io.troupe.sharding;
+
+import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.ring.LocalNode;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.testkit.cluster.TestCluster;
+import java.nio.file.Path;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Nodes that hold no shards are upgraded last. One that is held at level 1 stands for 58752d80. */
+class UpgradeOfGuestsTest {
+  @Test
+  void an_upgraded_front_end_does_not_cut_off_an_older_one_that_it_has_not_met(
+      @TempDir Path directory) {
+    try (TestCluster cluster = Clusters.start(directory, 1, "troupe.sharding.shards = 2")) {
+      ActorSystem<?> holder = cluster.system("node-1");
+      LocalNode.join(holder);
+      cluster.start("older", GUEST + "troupe.compatibility.max-level = 1");
+      StoreNode olderStore = StoreNode.get(cluster.system("older"));
+      NodeId olderId = olderStore.run().self();
+      until("they have met", () -> Troupe.get(holder).addressOf(olderId).isPresent());
+      get(StoreNode.get(holder).shards().open());
+
+      // It reaches the store before it has joined the Pekko Cluster.
+      ActorSystem<?> upgraded =
+          cluster.start(
+              "upgraded",
+              GUEST
+                  + "pekko.cluster.seed-nodes = [], troupe.gateway.contact-points = [\"%s\"]"
+                      .formatted(cluster.address("node-1")));
+      get(get(StoreNode.get(upgraded).shards().open()).of("a").newest("a", 0));
+
+      assertThat(levelOf(upgraded)).isOne();
+      assertThat(levelOf(holder)).isOne();
+      get(get(olderStore.shards().open()).of("a").newest("a", 0));
+
+      cluster.stop("older");
+      until("the level rises", () -> levelOf(holder) > 1 && levelOf(upgraded) > 1);
+    }
+  }
+
+  private static int levelOf(ActorSystem<?> system) {
+    return ReplicaHost.get(system).compatibility().level();
+  }
+}

@@ -1,0 +1,111 @@
+package io.troupe.sharding.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.history.Adversary.Trouble;
+import io.troupe.testkit.multijvm.Disruption;
+import io.troupe.testkit.multijvm.RandomDisruptions;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Clients in three JVMs read, write and compare-and-set a hundred entities, also in those that are
+ * paused and cut off.
+ */
+class EntityHistoryTest {
+  /**
+   * What was lost is tried again soon, while others do not know yet of it. A leader that is cut off
+   * believes for a whole second that it leads, while the others, if they feel that its connections
+   * are reset, elect another at once.
+   */
+  private static final String STUBBORN_LEADERS =
+      """
+      troupe.raft.election-timeout = 1s
+      troupe.client.request-timeout = 1s
+      """;
+
+  private static final int FAULT_MILLIS_MIN = 500;
+  private static final int FAULT_MILLIS_MAX = 5_000;
+  private static final int CALM_MILLIS_MAX = 2_000;
+
+  /** The clients write to all entities in this time; the fault comes when some are done. */
+  private static final int WARNING_MILLIS_MAX = 100;
+
+  private final long seed =
+      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final int seconds = Integer.getInteger("troupe.soak.seconds", 300);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory = Path.of("");
+
+  @Test
+  @Tag("soak")
+  void what_clients_see_of_entities_is_linearizable_whatever_is_done_to_the_nodes() {
+    try {
+      Findings findings = run();
+      System.out.println("Entities, seed " + seed);
+
+      findings.assertLinearizable(directory);
+      assertThat(Turns.ofReplacedActors(directory)).isEmpty();
+      assertThat(findings.answersByNode()).containsOnlyKeys(HistoryNodes.FOUNDERS);
+      assertThat(findings.readsInTrouble()).isPositive();
+    } catch (IOException | RuntimeException | AssertionError e) {
+      throw new AssertionError(howToRepeat(), e);
+    }
+  }
+
+  private Findings run() {
+    try (HistoryNodes nodes =
+        new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, STUBBORN_LEADERS)) {
+      Notebooks notebooks = new Notebooks(directory);
+      nodes.start(HistoryNodes.FOUNDERS);
+      notebooks.awaitWrites(nodes.jvms());
+      List<Trouble> troubles = breakAnything(nodes, notebooks);
+      nodes.end();
+      return new Findings(notebooks.all(), troubles);
+    }
+  }
+
+  /**
+   * Causes one fault after another. After each fault, clients on every node must write again. The
+   * seed decides what happens to which node for how long; the rest is up to the machine.
+   */
+  private List<Trouble> breakAnything(HistoryNodes nodes, Notebooks notebooks) {
+    Adversary adversary = new Adversary(nodes);
+    Random random = new Random(seed);
+    RandomDisruptions faults = nodes.randomFaults(random);
+    long untilNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+    while (System.nanoTime() - untilNanos < 0) {
+      Disruption fault = faults.next();
+      Duration length = Duration.ofMillis(random.nextInt(FAULT_MILLIS_MIN, FAULT_MILLIS_MAX));
+      // Only nodes that lead a shard can do much wrong.
+      notebooks.awaitAnswersOf(
+          nodes.jvms().stream().filter(jvm -> fault.victims().contains(jvm.name())).toList());
+      nodes.say(NodeMain.FAULT_COMES);
+      Waiting.pause(Duration.ofMillis(random.nextInt(WARNING_MILLIS_MAX)).toNanos());
+      adversary.cause(List.of(fault), length);
+      nodes.unsay(NodeMain.FAULT_COMES);
+      notebooks.awaitWrites(nodes.jvms());
+      Waiting.pause(Duration.ofMillis(random.nextInt(CALM_MILLIS_MAX)).toNanos());
+    }
+    return adversary.troubles();
+  }
+
+  private String howToRepeat() {
+    return String.format(
+        "seed %d; logs of the nodes, notes of their clients, and perhaps history.html are kept in"
+            + " %s; the same again, as far as a seed decides: mvn -B -ntp -pl sharding -am verify"
+            + " -Dtest=EntityHistoryTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
+            + " -Dtroupe.soak.seconds=%d -Dtroupe.seed=%d",
+        seed, directory, seconds, seed);
+  }
+}

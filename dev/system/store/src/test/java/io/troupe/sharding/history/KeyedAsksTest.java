@@ -1,0 +1,129 @@
+package io.troupe.sharding.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.AskInterruptedException;
+import io.troupe.sharding.history.Adversary.Trouble;
+import io.troupe.sharding.history.FailedAsks.Failure;
+import io.troupe.testkit.multijvm.Disruption;
+import io.troupe.testkit.multijvm.JvmProcess;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Clients in three JVMs ask with keys and a timeout of ten seconds, while one node after another is
+ * killed or paused. Each node also has plain asks under way when a fault begins.
+ */
+class KeyedAsksTest {
+  private static final String SETTINGS = "history { keys = on, bursts = off }\n";
+  private static final int FAULT_MILLIS_MIN = 1_000;
+  private static final int FAULT_MILLIS_MAX = 5_000;
+
+  /** Plain asks begin so long before a fault. */
+  private static final Duration WARNING = Duration.ofMillis(300);
+
+  private final long seed =
+      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final int faults = Integer.getInteger("troupe.faults", 50);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path directory = Path.of("");
+
+  @Test
+  @Tag("soak")
+  void no_ask_with_a_key_fails_or_counts_twice_and_plain_asks_to_a_killed_node_fail_soon() {
+    try {
+      Findings findings = run();
+      List<Failure> failures = new FailedAsks(directory).all();
+      List<Failure> keyed = failures.stream().filter(Failure::hasKey).toList();
+      long longestMillis =
+          findings
+              .waitsMillis(
+                  HistoryNodes.FOUNDERS, findings.notes().get(0).atNanos(), System.nanoTime())
+              .stream()
+              .filter(millis -> millis != Findings.UNANSWERED)
+              .reduce(0L, Math::max);
+      System.out.printf(
+          "Asks with a key, seed %d: %d failed; the longest took %,d ms%n",
+          seed, keyed.size(), longestMillis);
+
+      findings.assertLinearizable(directory);
+      assertThat(findings.entitiesWithTooManyVersions()).isEmpty();
+      assertInterrupted(failures, findings.troubles());
+      assertThat(keyed).isEmpty();
+    } catch (IOException | RuntimeException | AssertionError e) {
+      throw new AssertionError(howToRepeat(), e);
+    }
+  }
+
+  /**
+   * Every other fault is a kill. The next one waits until the clients of all nodes have written.
+   */
+  private Findings run() {
+    try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, SETTINGS)) {
+      Notebooks notebooks = new Notebooks(directory);
+      Adversary adversary = new Adversary(nodes);
+      Random random = new Random(seed);
+      nodes.start(HistoryNodes.FOUNDERS);
+      notebooks.awaitWrites(nodes.jvms());
+      for (int fault = 0; fault < faults; fault++) {
+        List<JvmProcess> victim = List.of(nodes.jvms().get(random.nextInt(nodes.jvms().size())));
+        notebooks.awaitAnswersOf(victim);
+        nodes.say(NodeMain.FAULT_COMES);
+        Waiting.pause(WARNING.toNanos());
+        adversary.cause(
+            List.of(fault % 2 == 0 ? Disruption.kill(victim) : Disruption.pause(victim)),
+            Duration.ofMillis(random.nextInt(FAULT_MILLIS_MIN, FAULT_MILLIS_MAX)));
+        nodes.unsay(NodeMain.FAULT_COMES);
+        notebooks.awaitWrites(nodes.jvms());
+      }
+      nodes.end();
+      return new Findings(notebooks.all(), adversary.troubles());
+    }
+  }
+
+  /** No plain ask that has met a kill has waited for its timeout. */
+  private static void assertInterrupted(List<Failure> failures, List<Trouble> troubles) {
+    List<Failure> met = new ArrayList<>();
+    List<Long> millis = new ArrayList<>();
+    for (Trouble kill : troubles) {
+      for (Failure failure : failures) {
+        if (kill.fault().kind() == Disruption.Kind.KILL
+            && !failure.hasKey()
+            && kill.fromNanos() - failure.askedNanos() < WARNING.toNanos()
+            && kill.toNanos() - failure.askedNanos() > 0) {
+          met.add(failure);
+          millis.add(TimeUnit.NANOSECONDS.toMillis(failure.failedNanos() - kill.fromNanos()));
+        }
+      }
+    }
+    assertThat(met).as("plain asks that were under way at a kill").isNotEmpty();
+    Collections.sort(millis);
+    System.out.printf(
+        "%,d plain asks failed after a kill: half of them within %,d ms, and all within %,d ms%n",
+        millis.size(), millis.get(millis.size() / 2), millis.get(millis.size() - 1));
+    assertThat(met)
+        .filteredOn(it -> !it.exception().equals(AskInterruptedException.class.getSimpleName()))
+        .isEmpty();
+  }
+
+  private String howToRepeat() {
+    return String.format(
+        "seed %d; logs of the nodes, faults.txt and failed-asks.txt are kept in %s; the same again,"
+            + " as far as a seed decides: mvn -B -ntp -pl sharding -am verify -Dtest=KeyedAsksTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Psoak -Dtroupe.faults=%d -Dtroupe.seed=%d",
+        seed, directory, faults, seed);
+  }
+}

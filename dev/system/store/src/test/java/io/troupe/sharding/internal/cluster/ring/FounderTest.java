@@ -1,0 +1,121 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.until;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.testkit.cluster.TestCluster;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Join;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node founds no store if there may be one already. */
+class FounderTest {
+  private static final String ALONE = "troupe.sharding.founding-nodes = [node-1]\n";
+
+  @TempDir Path directory;
+
+  /** A node has no seed nodes if Cluster Bootstrap finds them. */
+  @ParameterizedTest
+  @ValueSource(strings = {"[]", "[${other}]", "[${other}, ${self}]", "[${self}, ${other}]"})
+  void a_founder_waits_until_it_has_joined_if_it_may_meet_strangers(String seeds) {
+    try (TestCluster cluster = TestCluster.in(directory).size(2).settings(ALONE).build()) {
+      String settings =
+          """
+          self = "%s", other = "%s"
+          pekko.cluster { seed-nodes = %s, seed-node-timeout = 1h }
+          troupe.sharding.may-found-until = "3000-01-01T00:00:00Z"
+          """
+              .formatted(cluster.address("node-1"), cluster.address("node-2"), seeds);
+      ActorSystem<?> system = cluster.start("node-1", settings);
+      Founder founder = founder(system);
+      assertObjects(founder, "has not joined");
+
+      until(
+          "the node has joined",
+          () -> {
+            Cluster.get(system).manager().tell(Join.create(system.address()));
+            return get(founder.objection()).isEmpty();
+          });
+    }
+  }
+
+  @Test
+  void a_founder_proposes_nothing_beside_a_member_that_has_a_store() {
+    try (TestCluster cluster = TestCluster.in(directory).size(1).start()) {
+      OtherStores.mark(cluster.start("stranger"));
+      Founder founder = founder(cluster.system("node-1"));
+
+      untilAsserted(() -> assertObjects(founder, "has a store already"));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cluster", "remote"})
+  void a_sole_founder_waits_until_it_has_heard_from_each_seed_node(String provider) {
+    String settings =
+        ALONE
+            + "pekko { actor.provider = %s, cluster.seed-node-timeout = 100ms }"
+                .formatted(provider);
+    try (TestCluster cluster = TestCluster.in(directory).size(2).settings(settings).build()) {
+      Founder founder = founder(cluster.start("node-1"));
+      untilAsserted(
+          () -> assertObjects(founder, "has not heard from [" + cluster.address("node-2")));
+
+      cluster.start("node-2");
+      until("the seed node has answered", () -> get(founder.objection()).isEmpty());
+    }
+  }
+
+  @Test
+  void a_founder_that_may_not_found_proposes_nothing() {
+    try (TestCluster cluster = TestCluster.in(directory).size(1).build()) {
+      Founder founder = founder(cluster.start("node-1", "troupe.sharding.may-found = off"));
+
+      assertObjects(founder, "may-found is off");
+    }
+  }
+
+  @Test
+  void a_founder_proposes_only_until_its_time_has_passed() {
+    String until = "troupe.sharding.may-found-until = \"%d-01-01T00:00:00Z\"";
+    try (TestCluster cluster = TestCluster.in(directory).size(1).build()) {
+      assertObjects(founder(cluster.start("node-1", until.formatted(2000))), "has passed");
+      cluster.kill("node-1");
+
+      assertThat(get(founder(cluster.start("node-1", until.formatted(3000))).objection()))
+          .isEmpty();
+    }
+  }
+
+  @Test
+  void a_founder_proposes_nothing_beside_a_peer_that_has_a_store_and_has_not_joined() {
+    try (TestCluster cluster = TestCluster.in(directory).size(1).start()) {
+      OtherStores.mark(cluster.start("stranger", "pekko.cluster.seed-nodes = []"));
+      Founder founder = founder(cluster.system("node-1"));
+
+      untilAsserted(() -> assertObjects(founder, "has a store already"));
+    }
+  }
+
+  private static Founder founder(ActorSystem<?> system) {
+    RingSettings settings =
+        RingSettings.read(system.settings().config(), LocalNode.join(system), true);
+    return new Founder(system, new NodeId("node-1"), settings);
+  }
+
+  private static void assertObjects(Founder founder, String reason) {
+    Optional<String> objection = get(founder.objection());
+    assertThat(objection).get().asString().contains(reason);
+    assertThat(founder.propose(objection, RingState.getDefaultInstance())).isEmpty();
+  }
+}

@@ -1,0 +1,272 @@
+package io.troupe.sharding.once;
+
+import static io.troupe.sharding.once.OnceTest.failureOf;
+import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.AlreadyHandledException;
+import io.troupe.sharding.AskFailure;
+import io.troupe.sharding.AskInterruptedException;
+import io.troupe.sharding.AskRefusedException;
+import io.troupe.sharding.CommandComparison;
+import io.troupe.sharding.CommandFailedException;
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.KeyReusedException;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.InvalidObjectException;
+import java.io.Serializable;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.pattern.AskTimeoutException;
+import org.apache.pekko.pattern.StatusReply;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A true repeat gets the first reply, and that reply is the same as without a key. */
+class RepeatsTest {
+  private static final EntityTypeKey<Ask> EVENTS = EntityTypeKey.create(Ask.class, "Events");
+  private static final EntityTypeKey<Ask> STATE = EntityTypeKey.create(Ask.class, "State");
+
+  private static TestCluster cluster;
+  private static ReplicatedSharding sharding;
+
+  /** Is answered with the entity's sequence number, unless the content is a reply itself. */
+  private record Ask(Object content, ActorRef<Object> replyTo) implements Serializable {}
+
+  private record Unreadable() implements Serializable {
+    private Object readResolve() throws InvalidObjectException {
+      throw new InvalidObjectException("its class is gone");
+    }
+  }
+
+  /** Has the fields that Kotlin makes for {@code by lazy}. */
+  private static final class Basket implements Serializable {
+    private final int items;
+    private final Object[] label$delegate = {null};
+
+    Basket(int items) {
+      this.items = items;
+    }
+
+    @Override
+    public String toString() {
+      label$delegate[0] = items + " items";
+      return (String) label$delegate[0];
+    }
+  }
+
+  @BeforeAll
+  static void start(@TempDir Path directory) {
+    cluster = TestCluster.in(directory).size(1).settings(OnceTest.SETTINGS).start();
+    sharding = ReplicatedSharding.get(cluster.system("node-1"));
+    sharding.init(
+        Entity.of(EVENTS, it -> Behaviors.setup(context -> new Events(it.getEntityId(), context))),
+        DurableEffects.none(EVENTS));
+    sharding.init(
+        Entity.of(STATE, it -> Behaviors.setup(context -> new State(it.getEntityId(), context))),
+        DurableEffects.none(STATE));
+    Waiting.until(
+        "the newest level",
+        () ->
+            ReplicaHost.get(cluster.system("node-1")).compatibility().level()
+                == Compatibility.NEWEST);
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static CompletionStage<Object> ask(EntityRef<Ask> entity, Object content) {
+    return entity.ask(replyTo -> new Ask(content, replyTo), PATIENCE);
+  }
+
+  /** The first command of each entity is handled at the end of its recovery. */
+  @ParameterizedTest
+  @CsvSource({"Events, 2", "State, 1"})
+  void a_reply_has_the_same_sequence_number_with_a_key_as_without(String name, long step) {
+    EntityTypeKey<Ask> type = EntityTypeKey.create(Ask.class, name);
+    for (long command = 1; command <= 3; command++) {
+      EntityRef<Ask> withKey = sharding.entityRefOnce(type, "keyed", "key-" + command);
+
+      assertThat(get(ask(sharding.entityRefFor(type, "plain"), ""))).isEqualTo(command * step);
+      assertThat(get(ask(withKey, ""))).isEqualTo(command * step);
+      assertThat(get(ask(withKey, ""))).isEqualTo(command * step);
+    }
+  }
+
+  @Test
+  void a_lazy_value_that_the_handler_has_read_makes_no_difference() {
+    EntityRef<Ask> entity = sharding.entityRefOnce(STATE, "lazy", "key");
+    Basket basket = new Basket(3);
+    Object first = get(ask(entity, basket));
+
+    assertThat(get(ask(entity, basket))).isEqualTo(first);
+    assertThat(failureOf(ask(entity, new Basket(4)))).isInstanceOf(KeyReusedException.class);
+  }
+
+  @Test
+  void a_stored_reply_that_cannot_be_read_says_that_the_command_was_handled() {
+    EntityRef<Ask> entity = sharding.entityRefOnce(STATE, "unreadable", "key");
+    get(ask(entity, new Unreadable()));
+
+    Throwable failure = failureOf(ask(entity, new Unreadable()));
+
+    assertThat(failure)
+        .isInstanceOf(AlreadyHandledException.class)
+        .hasRootCauseMessage("its class is gone");
+    assertThat(AskFailure.of(failure))
+        .isEqualTo(new AskFailure(AskFailure.Effect.YES, AskFailure.Repeat.NEVER));
+  }
+
+  @Test
+  void a_command_of_other_classes_is_refused_while_those_of_the_first_are_unchanged() {
+    EntityRef<Ask> entity =
+        sharding.entityRefOnce(STATE, "classes", "tenant|aB3dE6gH9jK2mN5pQ8sT1vW4");
+    get(ask(entity, new Basket(1)));
+
+    assertThat(failureOf(ask(entity, "text")))
+        .isInstanceOf(KeyReusedException.class)
+        .hasMessageContaining("would count twice");
+  }
+
+  @Test
+  void a_caller_may_give_the_fingerprint_or_have_nothing_compared() {
+    Object first = get(ask(compared(CommandComparison.byFingerprint("pay 30")), "id 1"));
+
+    assertThat(get(ask(compared(CommandComparison.byFingerprint("pay 30")), "id 2")))
+        .isEqualTo(first);
+    assertThat(failureOf(ask(compared(CommandComparison.byFingerprint("pay 31")), "id 1")))
+        .isInstanceOf(KeyReusedException.class);
+    assertThat(get(ask(compared(CommandComparison.none()), "id 3"))).isEqualTo(first);
+    assertThat(get(ask(compared(CommandComparison.byFields()), "id 4"))).isEqualTo(first);
+  }
+
+  private static EntityRef<Ask> compared(CommandComparison comparison) {
+    return sharding.entityRefOnce(STATE, "compared", "key", comparison);
+  }
+
+  @Test
+  void a_failure_that_an_entity_passes_on_does_not_say_that_its_own_command_may_be_repeated() {
+    Object ofInnerAsk = StatusReply.error(new AskRefusedException("overloaded"));
+
+    Throwable failure =
+        failureOf(
+            sharding
+                .entityRefFor(STATE, "forwarding")
+                .askWithStatus(replyTo -> new Ask(ofInnerAsk, replyTo.unsafeUpcast()), PATIENCE));
+
+    assertThat(failure).isInstanceOf(AskRefusedException.class);
+    assertThat(AskFailure.of(failure))
+        .isEqualTo(new AskFailure(AskFailure.Effect.UNKNOWN, AskFailure.Repeat.NEVER));
+  }
+
+  @Test
+  void each_failure_says_whether_its_command_took_effect_and_may_be_repeated() {
+    Map<Throwable, String> meanings =
+        Map.of(
+            new AskTimeoutException(""),
+            "UNKNOWN ONLY_WITH_SAME_KEY",
+            new AskInterruptedException(""),
+            "UNKNOWN ONLY_WITH_SAME_KEY",
+            new IllegalStateException(new AskRefusedException("of another ask")),
+            "UNKNOWN ONLY_WITH_SAME_KEY",
+            new AskRefusedException(""),
+            "NO SAFE",
+            new ExecutionException(new CompletionException(new CommandFailedException(""))),
+            "NO SAFE",
+            new AlreadyHandledException("", false),
+            "NO NEVER",
+            new KeyReusedException(""),
+            "UNKNOWN NEVER",
+            StatusReply.error("no money").getError(),
+            "UNKNOWN NEVER");
+
+    meanings.forEach(
+        (failure, meaning) ->
+            assertThat(AskFailure.of(failure))
+                .as(failure.toString())
+                .extracting(it -> it.effect() + " " + it.repeat())
+                .isEqualTo(meaning));
+  }
+
+  private static final class Events extends EventSourcedBehavior<Ask, String, String> {
+    private final ActorContext<Ask> context;
+
+    Events(String id, ActorContext<Ask> context) {
+      super(PersistenceId.of(EVENTS.name(), id));
+      this.context = context;
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<Ask, String, String> commandHandler() {
+      return (state, ask) ->
+          Effect()
+              .persist(List.of("a", "b"))
+              .thenReply(ask.replyTo(), now -> lastSequenceNumber(context));
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return String::concat;
+    }
+  }
+
+  private static final class State extends DurableStateBehavior<Ask, String> {
+    private final ActorContext<Ask> context;
+
+    State(String id, ActorContext<Ask> context) {
+      super(PersistenceId.of(STATE.name(), id));
+      this.context = context;
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Ask, String>
+        commandHandler() {
+      return (state, ask) ->
+          Effect()
+              .persist(ask.content().toString())
+              .thenReply(
+                  ask.replyTo(),
+                  now ->
+                      (ask.content() instanceof Unreadable || ask.content() instanceof StatusReply)
+                          ? ask.content()
+                          : lastSequenceNumber(context));
+    }
+  }
+}
