@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Carries out the procedures of docs/operate/operations.md on a copy of examples/bank outside the checkout,
+# Carries out the procedures of operations.md and recovery.md in docs/operate on a copy of examples/bank outside the checkout,
 # with the shipped jar alone, and fails at the first surprise. It needs Linux, for its loopback
 # addresses, and Troupe in the local Maven repository:
 #

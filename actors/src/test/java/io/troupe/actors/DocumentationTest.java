@@ -105,6 +105,7 @@ class DocumentationTest {
   @ParameterizedTest
   @CsvSource({
     "docs/operations.md, A broken replica",
+    "docs/operate/operations.md, A broken replica",
     "docs/operations.md, Nodes that come and leave",
     "docs/management.md, Management",
     "docs/kubernetes.md, Kubernetes"

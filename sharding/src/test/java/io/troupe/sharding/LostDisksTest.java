@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The procedures of docs/operate/operations.md for lost disks, on real nodes. */
+/** The procedures of docs/operate/recovery.md for lost disks, on real nodes. */
 @Tag("ci")
 class LostDisksTest {
   private static final int ACCOUNTS = 12;
