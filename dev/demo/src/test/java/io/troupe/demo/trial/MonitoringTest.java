@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringTest {
   private static final Path RULES = Path.of("../../integrations/monitoring/alerts.yml");
   private static final Path BOARD = Path.of("../../integrations/monitoring/grafana.json");
-  private static final Path MANUAL = Path.of("../../docs/operate/monitoring.md");
+  private static final Path MANUAL = Path.of("../../docs/reference/alerts.md");
   private static final Path METRICS = Path.of("../../docs/reference/metrics.md");
 
   private final Deque<AutoCloseable> running = new ArrayDeque<>();
