@@ -14,8 +14,9 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @interface Case {
   /**
-   * The keys, as docs/build/entities.md lists them, whose lack of effect the case shows. With any,
-   * the observations must differ, and each of Troupe's nodes must have logged each key once.
+   * The keys, as docs/reference/differences.md lists them, whose lack of effect the case shows.
+   * With any, the observations must differ, and each of Troupe's nodes must have logged each key
+   * once.
    */
   String[] differs() default {};
 

@@ -44,8 +44,8 @@ class ListOfDifferencesTest {
   @Test
   void the_manual_lists_exactly_the_differences_that_cases_declare() throws IOException {
     List<String> listed =
-        Files.readAllLines(Path.of("../docs/build/entities.md")).stream()
-            .dropWhile(line -> !line.equals("## What is different from Cluster Sharding"))
+        Files.readAllLines(Path.of("../docs/reference/differences.md")).stream()
+            .dropWhile(line -> !line.equals("## Keys and methods"))
             .skip(1)
             .takeWhile(line -> !line.startsWith("#"))
             .filter(line -> line.startsWith("|"))

@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.entity;
 
 /**
- * The things that Cluster Sharding does and Troupe does not. docs/build/entities.md lists their
- * keys, and the conformance suite shows each.
+ * The things that Cluster Sharding does and Troupe does not. docs/reference/differences.md lists
+ * their keys, and the conformance suite shows each.
  */
 public enum Difference {
   SHARDS(
