@@ -19,10 +19,10 @@ import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
 
 /**
- * The example of docs/build/testkit.md: it compiles, it runs, and the page shows this very code.
+ * The example of docs/parts/test-tools.md: it compiles, it runs, and the page shows this very code.
  */
 class DocumentedExampleTest {
-  private static final Path PAGE = Path.of("../docs/build/testkit.md");
+  private static final Path PAGE = Path.of("../docs/parts/test-tools.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/testkit/certifier/DocumentedExampleTest.java");
   private static final String MARK = "  // #example\n";

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The example of docs/build/testkit.md: it compiles, it runs, and the page shows this very code.
+ * The example of docs/parts/test-tools.md: it compiles, it runs, and the page shows this very code.
  */
 class HistoryExampleTest {
-  private static final Path PAGE = Path.of("../docs/build/testkit.md");
+  private static final Path PAGE = Path.of("../docs/parts/test-tools.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/testkit/linearizability/HistoryExampleTest.java");
   private static final String MARK = "  // #example\n";

@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The example of docs/build/testkit.md: it compiles, it runs, and the page shows this very code.
+ * The example of docs/parts/test-tools.md: it compiles, it runs, and the page shows this very code.
  */
 @Timeout(120)
 @Tag("nodes")
 class MultiJvmExampleTest {
-  private static final Path PAGE = Path.of("../docs/build/testkit.md");
+  private static final Path PAGE = Path.of("../docs/parts/test-tools.md");
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/testkit/multijvm/MultiJvmExampleTest.java");
   private static final String MARK = "  // #example\n";
