@@ -503,6 +503,8 @@
               <tests.inMemory>${tests.inMemory}</tests.inMemory>
               <!-- The console names each exception, and target/test.log has the frames. -->
               <tests.frames>0</tests.frames>
+              <!-- Before the phase package, the class path has the test resources of other modules too. -->
+              <logback.configurationFile>${project.build.testOutputDirectory}/logback-test.xml</logback.configurationFile>
             </systemPropertyVariables>
             <properties>
               <configurationParameters>
