@@ -17,9 +17,10 @@ import java.util.Collection;
 public interface Compatibility {
   /**
    * The highest level that this release understands. Level 1 is that of release 58752d80, level 2
-   * that of release 2c5f7b03, and level 3 that of release b4105cb2.
+   * that of release 2c5f7b03, level 3 that of release b4105cb2, and level 4 that of release
+   * 7ac2d377.
    */
-  int NEWEST = 4;
+  int NEWEST = 5;
 
   /** Returns the level that this node may use, which is durable. Does not block. */
   int level();
