@@ -15,9 +15,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The simulations find bugs that are planted in Troupe's own classes: each is a call that is left
- * out. Each stands with the seed that found it last, where the search begins.
+ * out. Each stands with the seed that found it last, where the search begins. The cases with
+ * the tag {@code ci} are a sample for each commit; {@code .ci/full} runs all.
  */
-@Tag("ci")
+@Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 class PlantedBugsTest {
   static Stream<Arguments> inActors() {
@@ -101,6 +102,7 @@ class PlantedBugsTest {
   }
 
   @Test
+  @Tag("ci")
   void two_histories_of_a_shard_of_the_store_are_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Replication", "durableOnQuorum", "equals", "true");
     requireFound(bug, "violationOfEntities", 11, 60, "I28");
@@ -123,6 +125,7 @@ class PlantedBugsTest {
   }
 
   @Test
+  @Tag("ci")
   void a_late_deletion_that_deletes_newer_data_is_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("ShardWrites", "write", "isAtLevel2");
     requireFound(bug, "violationOfPlugins", 11, 30, "I3[23]");
@@ -163,6 +166,7 @@ class PlantedBugsTest {
 
   @ParameterizedTest
   @MethodSource("inRows")
+  @Tag("ci")
   void a_command_that_takes_effect_wrongly_is_found(
       List<OmittedCall> bug, int firstSeed, String invariant) throws ReflectiveOperationException {
     requireFound(bug, "violationOfTransfers", firstSeed, 30, invariant);
@@ -211,6 +215,7 @@ class PlantedBugsTest {
 
   @ParameterizedTest
   @MethodSource("inDowning")
+  @Tag("ci")
   void a_bug_in_downing_is_found(OmittedCall bug, int firstSeed, String invariant)
       throws ReflectiveOperationException {
     requireFound(bug, "violationOfDowning", firstSeed, 1_000, invariant);
@@ -288,6 +293,7 @@ class PlantedBugsTest {
 
   @ParameterizedTest
   @MethodSource("inReplicasWithoutAState")
+  @Tag("ci")
   void a_lost_state_that_does_not_come_back_is_found(OmittedCall bug, int firstSeed)
       throws ReflectiveOperationException {
     requireFound(bug, "violationOfLocalFaults", firstSeed, 400);
