@@ -35,11 +35,8 @@ record TableReads(
         fragments);
   }
 
-  /** Passes on each id with its history, or returns false if only the plugin can read events. */
-  boolean scanEvents(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
-    if (events.isEmpty()) {
-      return false;
-    }
+  /** Passes on each id with its history. There must be a table of events. */
+  void scanEvents(TypeFilter types, Job job, Consumer<StagedId.Builder> each) {
     Counter done = new Counter(job::report, "reading events", 0);
     Consumer<Rows> end =
         rows ->
@@ -48,7 +45,7 @@ record TableReads(
                     .setHasEventsInSource(true));
     Deque<Rows> open = new ArrayDeque<>();
     events
-        .get()
+        .orElseThrow()
         .readAll(
             types.beginnings(),
             (id, event, isDeleted) -> {
@@ -62,7 +59,6 @@ record TableReads(
               open.forEach(rows -> rows.add(event, isDeleted));
             });
     open.forEach(end);
-    return true;
   }
 
   /** Passes on each id with its newest snapshot, or returns false. Call it after the events. */
