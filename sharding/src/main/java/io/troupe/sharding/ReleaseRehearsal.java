@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.admin.job.GuardedProgress;
 import io.troupe.sharding.internal.backup.rehearsal.BackupPart;
 import io.troupe.sharding.internal.backup.rehearsal.Release;
 import io.troupe.sharding.internal.backup.rehearsal.ReleaseRun;
+import io.troupe.sharding.internal.backup.rehearsal.Report;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -231,6 +232,28 @@ public final class ReleaseRehearsal {
    * @throws IllegalArgumentException if no behavior was added
    */
   public Result run(Consumer<Progress> progress) throws IOException {
-    return ReleaseRun.run(release, part, new GuardedProgress(progress));
+    Report report = ReleaseRun.run(release, part, new GuardedProgress(progress));
+    return new Result(
+        report.backup(),
+        report.entities(),
+        report.sends(),
+        report.timers(),
+        report.replies(),
+        report.findings().stream().map(ReleaseRehearsal::findingOf).toList(),
+        report.warnings());
+  }
+
+  private static Finding findingOf(Report.Finding found) {
+    Kind kind =
+        switch (found.kind()) {
+          case TYPE -> Kind.TYPE;
+          case RECOVERY -> Kind.RECOVERY;
+          case OLD_EVENT -> Kind.OLD_EVENT;
+          case SEND -> Kind.SEND;
+          case TIMER -> Kind.TIMER;
+          case REPLY -> Kind.REPLY;
+          case VIEW -> Kind.VIEW;
+        };
+    return new Finding(kind, found.type(), found.cause(), found.count(), found.ids());
   }
 }

@@ -3,10 +3,10 @@ package io.troupe.sharding.internal.backup.rehearsal;
 import static io.troupe.sharding.internal.backup.saved.UnreadableObjectException.reading;
 
 import io.troupe.persistence.Printable;
-import io.troupe.sharding.ReleaseRehearsal.Kind;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.backup.rehearsal.Release.Code;
+import io.troupe.sharding.internal.backup.rehearsal.Report.Kind;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.backup.saved.SavedRecoveries;
 import io.troupe.sharding.internal.backup.saved.UnreadableObjectException;

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.backup.rehearsal;
 
-import io.troupe.sharding.ReleaseRehearsal.Finding;
-import io.troupe.sharding.ReleaseRehearsal.Kind;
+import io.troupe.sharding.internal.backup.rehearsal.Report.Finding;
+import io.troupe.sharding.internal.backup.rehearsal.Report.Kind;
 import io.troupe.sharding.internal.backup.saved.UnreadableObjectException;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.util.ArrayList;

@@ -2,13 +2,12 @@ package io.troupe.sharding.internal.backup.rehearsal;
 
 import com.typesafe.config.Config;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.ReleaseRehearsal.Kind;
-import io.troupe.sharding.ReleaseRehearsal.Result;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.rehearsal.Release.Code;
+import io.troupe.sharding.internal.backup.rehearsal.Report.Kind;
 import io.troupe.sharding.internal.backup.restore.ChainReader;
 import io.troupe.sharding.internal.backup.saved.SavedEntities;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
@@ -62,7 +61,7 @@ public final class ReleaseRun {
     this.entities = new EntityChecks(system, findings);
   }
 
-  public static Result run(Release release, BackupPart part, Consumer<Progress> progress)
+  public static Report run(Release release, BackupPart part, Consumer<Progress> progress)
       throws IOException {
     if (release.allCode().findAny().isEmpty()) {
       throw new IllegalArgumentException("the rehearsal has no behavior: add one with withEntity");
@@ -94,7 +93,7 @@ public final class ReleaseRun {
     return new InterruptedIOException("the rehearsal was interrupted");
   }
 
-  private Result check(ChainReader chain, SavedEntities saved)
+  private Report check(ChainReader chain, SavedEntities saved)
       throws IOException, InterruptedException {
     chain.readInto(
         (id, record, isOfFullBackup) -> {
@@ -118,7 +117,7 @@ public final class ReleaseRun {
         });
     long tried = entities.end();
     report(total);
-    return new Result(
+    return new Report(
         Manifests.describe(backup),
         tried,
         rows.tried(Kind.SEND),

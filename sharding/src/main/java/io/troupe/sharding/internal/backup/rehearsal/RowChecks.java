@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.backup.rehearsal;
 
 import static io.troupe.sharding.internal.backup.saved.UnreadableObjectException.reading;
 
-import io.troupe.sharding.ReleaseRehearsal.Kind;
+import io.troupe.sharding.internal.backup.rehearsal.Report.Kind;
 import io.troupe.sharding.internal.backup.saved.UnreadableObjectException;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
