@@ -77,6 +77,18 @@ class ArchitectureTest {
         .check(ACTORS);
   }
 
+  /** The node implements the spi. */
+  @Test
+  void the_spi_does_not_use_the_node() {
+    noClasses()
+        .that()
+        .resideInAPackage("io.troupe.actors.spi")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.troupe.actors.internal.node")
+        .check(ACTORS);
+  }
+
   @Test
   void only_its_actor_holds_a_replica() {
     noClasses()

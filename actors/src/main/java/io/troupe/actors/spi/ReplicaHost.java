@@ -3,7 +3,6 @@ package io.troupe.actors.spi;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.actors.internal.node.Node;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
@@ -29,7 +28,7 @@ import org.apache.pekko.actor.typed.Scheduler;
 public interface ReplicaHost {
   /** Returns the node of {@code system}. */
   static ReplicaHost get(ActorSystem<?> system) {
-    return Node.get(system);
+    return (ReplicaHost) NodeExtension.ID.apply(system);
   }
 
   /**

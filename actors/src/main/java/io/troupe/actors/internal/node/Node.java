@@ -51,7 +51,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class Node implements ReplicaHost, Extension {
   private static final Logger LOG = LoggerFactory.getLogger(Node.class);
-  private static final ExtensionId<Node> ID =
+
+  /** {@link ReplicaHost#get} finds this field and this class by their names. */
+  public static final ExtensionId<Node> ID =
       new ExtensionId<>() {
         @Override
         public Node createExtension(ActorSystem<?> system) {

@@ -179,6 +179,7 @@ class HostRulesTest {
             "Classes",
             "CommandDigests",
             "CommandFields",
+            "NodeExtension",
             "NodeModules",
             "OpenTelemetryAgent",
             "PayloadView",
