@@ -4,10 +4,13 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.ProxiedNetwork;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +25,11 @@ class ClusterExampleTest {
       pekko.persistence.journal.plugin = troupe.sharding.journal
       pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
       """;
+
+  @BeforeAll
+  static void requireAddresses() {
+    ProxiedNetwork.whyUnavailable(3).ifPresent(Assumptions::abort);
+  }
 
   @Test
   void a_deposit_outlasts_the_loss_of_any_one_node(@TempDir Path directory) {

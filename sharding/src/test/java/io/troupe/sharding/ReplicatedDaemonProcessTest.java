@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.ProxiedNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,6 +77,7 @@ class ReplicatedDaemonProcessTest {
   @Test
   void the_workers_of_a_node_that_is_cut_off_wait_until_it_has_stopped_them(
       @TempDir Path directory) {
+    ProxiedNetwork.whyUnavailable(3).ifPresent(Assumptions::abort);
     try (TestCluster cluster = Clusters.describe(directory, 3, SHARDS).withProxies().start()) {
       startAll(cluster);
 

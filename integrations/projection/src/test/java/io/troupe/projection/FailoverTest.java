@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.spi.ProjectionStatus.State;
 import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.testkit.multijvm.ProxiedNetwork;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +20,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class FailoverTest {
   private final Map<ActorSystem<?>, Seen> seen = new ConcurrentHashMap<>();
+
+  @BeforeAll
+  static void requireAddresses() {
+    ProxiedNetwork.whyUnavailable(3).ifPresent(Assumptions::abort);
+  }
 
   /** Nothing downs the node, so a worker that waited for its predecessor would wait for ever. */
   @Test

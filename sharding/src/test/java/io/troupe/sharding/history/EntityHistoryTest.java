@@ -51,6 +51,7 @@ class EntityHistoryTest {
   @Test
   @Tag("soak")
   void what_clients_see_of_entities_is_linearizable_whatever_is_done_to_the_nodes() {
+    HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     try {
       Findings findings = run();
       System.out.println("Entities, seed " + seed);

@@ -24,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * JVMs with entities and clients, and the network between them. The first three found the cluster.
@@ -57,6 +58,7 @@ final class HistoryNodes implements AutoCloseable {
       long seed,
       UnaryOperator<String> settings,
       Function<String, Map<String, String>> environment) {
+    assumeAddressesFor(names);
     this.directory = directory;
     this.network = ProxiedNetwork.between(names);
     this.jvms =
@@ -141,6 +143,11 @@ final class HistoryNodes implements AutoCloseable {
   /** Returns the JVMs that were started and have not left. */
   List<JvmProcess> jvms() {
     return List.copyOf(present);
+  }
+
+  /** Skips the test on a machine that lacks the loopback addresses of these nodes. */
+  static void assumeAddressesFor(List<String> names) {
+    ProxiedNetwork.whyUnavailable(names.size()).ifPresent(Assumptions::abort);
   }
 
   ProxiedNetwork network() {

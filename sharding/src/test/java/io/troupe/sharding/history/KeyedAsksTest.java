@@ -45,6 +45,7 @@ class KeyedAsksTest {
   @Test
   @Tag("soak")
   void no_ask_with_a_key_fails_or_counts_twice_and_plain_asks_to_a_killed_node_fail_soon() {
+    HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     try {
       Findings findings = run();
       List<Failure> failures = new FailedAsks(directory).all();

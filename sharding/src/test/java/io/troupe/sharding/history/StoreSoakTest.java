@@ -51,6 +51,7 @@ class StoreSoakTest {
 
   @Test
   void nothing_is_lost_or_wrong_with_one_node_of_each_engine() throws IOException {
+    HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     FileFaults files = new FileFaults(directory, "node-3");
     String run = "-Dtroupe.seed=%d -Dtroupe.faults=%d".formatted(seed, faults);
     System.out.println(run + "; logs and faults.txt are in " + directory);

@@ -106,8 +106,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Puts a proxy in front of each node, so that the network can be broken. Proxies need Linux,
-     * and a cluster with proxies cannot get further nodes.
+     * Puts a proxy in front of each node, so that the network can be broken. Proxies need
+     * {@linkplain ProxiedNetwork#whyUnavailable loopback addresses} that Linux has, and a cluster
+     * with proxies cannot get further nodes.
      */
     public Builder withProxies() {
       this.hasProxies = true;

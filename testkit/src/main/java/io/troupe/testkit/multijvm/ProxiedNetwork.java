@@ -2,13 +2,17 @@ package io.troupe.testkit.multijvm;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +23,7 @@ import java.util.stream.Stream;
  * itself listens on a port of its own. A proxy tells nodes apart by the source address of their
  * connections, so every node must bind its outgoing connections to a loopback address of its own.
  * {@link Endpoint#config} says that to a node of Troupe; it has a second port behind a proxy, for
- * its direct connections.
+ * its direct connections. Linux has these addresses; see {@link #whyUnavailable} for other systems.
  *
  * <p>A {@link Link} from a to b governs every byte that a sends to b, on connections that either
  * has opened. Bytes are never lost, repeated or reordered within a connection, as TCP promises;
@@ -85,14 +89,47 @@ public final class ProxiedNetwork implements AutoCloseable {
   }
 
   /**
+   * Says why this machine cannot have a network of so many nodes, and how to change that. The nodes
+   * need the addresses from 127.0.0.11 upward, and macOS has only 127.0.0.1 by default. To skip a
+   * test of JUnit there, call {@code whyUnavailable(3).ifPresent(Assumptions::abort)}.
+   *
+   * @param nodes from 0 to 200
+   * @return empty if all addresses can be bound
+   */
+  public static Optional<String> whyUnavailable(int nodes) {
+    if (nodes < 0 || nodes > NODES_MAX) {
+      throw new IllegalArgumentException("a network takes 0 to 200 nodes, not " + nodes);
+    }
+    for (int i = 0; i < nodes; i++) {
+      try (Socket probe = new Socket()) {
+        probe.bind(new InetSocketAddress(clientAddress(i), 0));
+      } catch (BindException e) {
+        return Optional.of(
+            ("the proxies tell nodes apart by the addresses 127.0.0.%s to 127.0.0.%s, and this"
+                    + " machine cannot bind 127.0.0.%s (%s): add each of them to the loopback"
+                    + " interface, on macOS as in `sudo ifconfig lo0 alias 127.0.0.%3$s`")
+                .formatted(
+                    FIRST_CLIENT, FIRST_CLIENT + nodes - 1, FIRST_CLIENT + i, e.getMessage()));
+      } catch (IOException e) {
+        throw new TrialFailure("cannot open a socket: " + e.getMessage(), e);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /**
    * Returns a network of these nodes, in which nothing is broken yet.
    *
-   * @throws TrialFailure if its ports cannot be bound
+   * @throws TrialFailure if its ports or {@linkplain #whyUnavailable addresses} cannot be bound
    */
   public static ProxiedNetwork between(List<String> nodes) {
     if (nodes.size() > NODES_MAX || new HashSet<>(nodes).size() < nodes.size()) {
       throw new IllegalArgumentException(
           "a network takes at most 200 nodes, with different names: " + nodes);
+    }
+    Optional<String> obstacle = whyUnavailable(nodes.size());
+    if (obstacle.isPresent()) {
+      throw new TrialFailure(obstacle.get());
     }
     try {
       ProxiedNetwork network = new ProxiedNetwork(ProxyLoop.start());

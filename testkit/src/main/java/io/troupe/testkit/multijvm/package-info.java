@@ -6,8 +6,9 @@
  * io.troupe.testkit.multijvm.ProxiedNetwork} for what is between them. Both are closed by whoever
  * opened them, and work with any test framework or none; nothing here knows Troupe or Pekko.
  *
- * <p>It takes a POSIX system with {@code sh} and {@code kill}; the network takes Linux, where every
- * address of 127.0.0.0/8 is a loopback address.
+ * <p>It takes a POSIX system with {@code sh} and {@code kill}. The network takes a loopback address
+ * for each node: Linux has them, and {@link
+ * io.troupe.testkit.multijvm.ProxiedNetwork#whyUnavailable} says what another system lacks.
  */
 @NullMarked
 package io.troupe.testkit.multijvm;

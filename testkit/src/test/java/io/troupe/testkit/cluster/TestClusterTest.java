@@ -11,6 +11,7 @@ import io.troupe.actors.RegisterSpec;
 import io.troupe.actors.ReplicatedRegister;
 import io.troupe.actors.Troupe;
 import io.troupe.protocols.NodeId;
+import io.troupe.testkit.multijvm.ProxiedNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,6 +35,7 @@ class TestClusterTest {
 
   @Test
   void a_node_that_is_cut_off_reaches_nobody_until_the_network_is_healed_and_can_be_ended() {
+    ProxiedNetwork.whyUnavailable(3).ifPresent(Assumptions::abort);
     String settings =
         """
         pekko.actor.provider = remote

@@ -19,6 +19,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +33,11 @@ class ByteStreamTest {
   private final ProxiedNetwork network = ProxiedNetwork.between(List.of("a", "b"));
   private final Link there = network.link("a", "b");
   private final Link back = network.link("b", "a");
+
+  @BeforeAll
+  static void requireAddresses() {
+    ProxiedNetwork.whyUnavailable(2).ifPresent(Assumptions::abort);
+  }
 
   @Test
   void nothing_is_lost_repeated_or_reordered_whatever_is_done_to_the_links() throws Exception {

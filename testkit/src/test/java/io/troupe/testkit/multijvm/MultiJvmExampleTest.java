@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -24,6 +26,11 @@ class MultiJvmExampleTest {
   private static final Path SOURCE =
       Path.of("src/test/java/io/troupe/testkit/multijvm/MultiJvmExampleTest.java");
   private static final String MARK = "  // #example\n";
+
+  @BeforeAll
+  static void requireAddresses() {
+    ProxiedNetwork.whyUnavailable(2).ifPresent(Assumptions::abort);
+  }
 
   // #example
   @Test

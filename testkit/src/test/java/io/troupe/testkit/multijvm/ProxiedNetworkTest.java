@@ -16,6 +16,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -30,6 +32,11 @@ class ProxiedNetworkTest {
   private final Socket b = accept();
 
   ProxiedNetworkTest() throws IOException {}
+
+  @BeforeAll
+  static void requireAddresses() {
+    ProxiedNetwork.whyUnavailable(3).ifPresent(Assumptions::abort);
+  }
 
   @AfterEach
   void close() throws IOException {

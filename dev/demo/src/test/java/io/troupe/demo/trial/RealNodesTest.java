@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -100,6 +101,7 @@ class RealNodesTest {
   }
 
   private void check(Trial trial, String... settings) throws IOException {
+    ProxiedNetwork.whyUnavailable(NODES.size()).ifPresent(Assumptions::abort);
     try (ProxiedNetwork network = ProxiedNetwork.between(NODES);
         LocalCluster cluster = LocalCluster.behind(network, HOME, directory, settings)) {
       cluster.startAll();

@@ -15,6 +15,7 @@ import io.troupe.protocols.NodeId;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -36,6 +37,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -113,6 +115,7 @@ class DirectPortTest {
   void a_node_is_reached_when_its_name_has_got_another_address() throws IOException {
     TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
     InetAddress oldAddress = InetAddress.getByName("127.0.0.2");
+    Assumptions.assumeTrue(canBind(oldAddress), "this machine has no loopback address 127.0.0.2");
     Queue<CompletionStage<InetAddress>> answers = new ConcurrentLinkedQueue<>();
     answers.add(CompletableFuture.completedStage(oldAddress));
     answers.add(CompletableFuture.failedStage(new UnknownHostException("there")));
@@ -133,6 +136,15 @@ class DirectPortTest {
             connection.send(envelope(1));
             probe.expectMessage(Duration.ofMillis(20), envelope(1));
           });
+    }
+  }
+
+  private static boolean canBind(InetAddress address) throws IOException {
+    try {
+      new ServerSocket(0, 1, address).close();
+      return true;
+    } catch (BindException e) {
+      return false;
     }
   }
 
