@@ -34,6 +34,7 @@
             </goals>
             <configuration>
               <outputFile>${project.build.directory}/service.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>reference.conf</resource>
