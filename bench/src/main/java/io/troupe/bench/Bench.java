@@ -14,12 +14,9 @@ import io.troupe.bench.events.LatencyBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
-import io.troupe.bench.group.GroupsBenchmark;
-import io.troupe.bench.group.SingleBenchmark;
 import io.troupe.bench.journal.JournalBenchmark;
 import io.troupe.bench.once.KeysBenchmark;
 import io.troupe.bench.once.OnceBenchmark;
-import io.troupe.bench.register.RegisterBenchmark;
 import io.troupe.bench.ring.RingBenchmark;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -31,10 +28,7 @@ import picocli.CommandLine.Command;
     mixinStandardHelpOptions = true,
     subcommands = {
       GroupBenchmark.class,
-      GroupsBenchmark.class,
-      SingleBenchmark.class,
       JournalBenchmark.class,
-      RegisterBenchmark.class,
       RingBenchmark.class,
       EntityBenchmark.class,
       SingletonBenchmark.class,

@@ -216,16 +216,6 @@ public final class ClosedLoop {
       this.send = send;
     }
 
-    /** Returns which caller this is, from 0. */
-    public int index() {
-      return index;
-    }
-
-    /** Returns how many of its requests have succeeded. */
-    public int number() {
-      return number;
-    }
-
     /** Records the latency, and sends the next request. */
     public void succeeded() {
       record(System.nanoTime() - sentNanos);

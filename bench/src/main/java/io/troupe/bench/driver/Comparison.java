@@ -43,11 +43,6 @@ public abstract class Comparison extends ForkingBenchmark {
   /** Returns the plan, which must depend only on the options. */
   protected abstract Plan plan();
 
-  /** Returns whether a failed run of this contestant is only reported, and the others go on. */
-  protected boolean mayFail(String contestant) {
-    return false;
-  }
-
   /**
    * Runs a warm-up, unless {@code --warmup} is 0. Its data is in a directory beside the run's, and
    * is deleted so that nothing compacts it during the measurement.
@@ -94,20 +89,11 @@ public abstract class Comparison extends ForkingBenchmark {
     Results results = new Results();
     for (int number = 0; number < turns.size(); number++) {
       Turn turn = turns.get(number);
-      if (results.hasFailed(turn)) {
-        continue;
-      }
       System.err.printf("[%d/%d] %s ... ", number + 1, turns.size(), turn);
       try (ForkedJvm jvm = fork(forks, turn)) {
         MeasuredRun run = jvm.ask(String.valueOf(number));
         System.err.println(run);
         results.add(turn, run);
-      } catch (RunFailed failed) {
-        if (!mayFail(turn.name())) {
-          throw failed;
-        }
-        System.err.println(failed.getMessage());
-        results.addFailure(turn, String.valueOf(failed.getMessage()).split("\n", 2)[0]);
       }
     }
     return "%s A fresh JVM (`%s`) for each run, %s s of warm-up, %s s measured,"
@@ -117,8 +103,7 @@ public abstract class Comparison extends ForkingBenchmark {
         + " round(s).\n\n"
         + results.settings()
         + "\n"
-        + results.table(plan.heads(), plan.figures(), plan.ratios())
-        + results.failures();
+        + results.table(plan.heads(), plan.figures(), plan.ratios());
   }
 
   private ForkedJvm fork(ForkedJvm.Options forks, Turn turn) throws IOException {

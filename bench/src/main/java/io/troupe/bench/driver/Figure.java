@@ -40,14 +40,6 @@ public enum Figure {
   IDLE_PERCENT("% of a core idle", "%.1f"),
   /** Live objects on the Java heap of all nodes. */
   USED_MEBIBYTES("heap MiB", "%,.0f"),
-  /** The same after the load. */
-  LOADED_MEBIBYTES("heap MiB after load", "%,.0f"),
-  /** The time that one node took to stop under load. */
-  STOP_SECONDS("stop s", "%.1f"),
-  /** Groups that it led, and saw no other node take over. */
-  NOT_HANDED_OVER("not handed over", "%,.0f"),
-  /** Groups led by the node that leads most. */
-  MOST_LED("most led", "%,.0f"),
   /** The CPU time of a contestant with its database, as a share of all cores. */
   CPU_PERCENT("% CPU", "%.0f"),
   /** The measured time. */

@@ -7,36 +7,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** The figures of all runs of a {@link Comparison}, and the table of their medians. */
 final class Results {
   /** The runs of all rounds, by load in the order measured, then by the name of the contender. */
   private final Map<Cell, Map<String, List<MeasuredRun>>> all = new LinkedHashMap<>();
 
-  private final Map<Turn, String> failed = new LinkedHashMap<>();
-
   void add(Turn turn, MeasuredRun run) {
     all.computeIfAbsent(turn.cell(), load -> new LinkedHashMap<>())
         .computeIfAbsent(turn.name(), name -> new ArrayList<>())
         .add(run);
-  }
-
-  void addFailure(Turn turn, String why) {
-    failed.put(turn, why);
-  }
-
-  /** Returns whether the same contender has failed under the same load, in any round. */
-  boolean hasFailed(Turn turn) {
-    return failed.keySet().stream()
-        .anyMatch(other -> other.name().equals(turn.name()) && other.cell().equals(turn.cell()));
-  }
-
-  /** Returns a sentence for each run that failed. */
-  String failures() {
-    return failed.values().stream()
-        .map(why -> "\n" + why + ". It was not repeated.\n")
-        .collect(Collectors.joining());
   }
 
   /** Returns the settings of each, as a list. */

@@ -3,15 +3,12 @@ package io.troupe.bench.jgroups;
 import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Completion;
 import io.troupe.bench.group.AppliedValues;
-import io.troupe.bench.group.ReplicatedGroups;
 import io.troupe.bench.group.ReplicatedSystem;
-import io.troupe.bench.group.RivalGroups;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -21,13 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.jgroups.JChannel;
-import org.jgroups.fork.ForkChannel;
-import org.jgroups.protocols.raft.ELECTION;
-import org.jgroups.protocols.raft.FileBasedLog;
-import org.jgroups.protocols.raft.RAFT;
-import org.jgroups.protocols.raft.REDIRECT;
 import org.jgroups.raft.RaftHandle;
-import org.jgroups.util.ExtendedUUID;
 
 /**
  * Three nodes of jgroups-raft on its TCP stack ({@code jgroups-raft.xml}), with {@code
@@ -58,7 +49,7 @@ public final class JGroupsRaftGroup implements ReplicatedSystem {
     List<Member> members = new ArrayList<>();
     try {
       for (int node = 0; node < ClusterSpec.NODES; node++) {
-        members.add(connect(channel(spec, node, stack())));
+        members.add(connect(channel(spec, node)));
       }
     } catch (Exception failed) {
       throw new IllegalStateException("a node of jgroups-raft did not start", failed);
@@ -66,63 +57,13 @@ public final class JGroupsRaftGroup implements ReplicatedSystem {
     return new JGroupsRaftGroup(members);
   }
 
-  /**
-   * Starts groups as forks of one channel on each node, so that they share transport and
-   * membership.
-   */
-  public static ReplicatedGroups startMany(ClusterSpec spec, int count) {
-    List<JChannel> channels = new ArrayList<>();
-    List<List<Member>> groups = new ArrayList<>();
-    try {
-      for (int node = 0; node < ClusterSpec.NODES; node++) {
-        channels.add(sharedChannel(spec, node));
-      }
-      for (int group = 0; group < count; group++) {
-        String id = CLUSTER + "-" + group;
-        List<Member> members = new ArrayList<>();
-        for (int node = ClusterSpec.NODES - 1; node >= 0; node--) { // the first begins the election
-          members.add(connect(fork(channels.get(node), id, spec.directoryOf(node).resolve(id))));
-        }
-        groups.add(members);
-      }
-    } catch (Exception failed) {
-      throw new IllegalStateException("a group of jgroups-raft did not start", failed);
-    }
-    return new RivalGroups(
-        groups.stream().map(JGroupsRaftGroup::new).toList(),
-        () -> channels.forEach(JChannel::close));
-  }
-
-  private static JChannel sharedChannel(ClusterSpec spec, int node) throws Exception {
-    JChannel channel =
-        channel(
-            spec, node, stack().replaceFirst("(?s)<raft.ELECTION/>.*<raft.REDIRECT/>", "<FORK/>"));
-    String name = NAMES.get(node);
-    channel.addAddressGenerator(
-        () ->
-            ExtendedUUID.randomUUID(name)
-                .put(RAFT.raft_id_key, name.getBytes(StandardCharsets.UTF_8)));
-    return channel.connect(CLUSTER);
-  }
-
-  private static JChannel fork(JChannel shared, String id, Path directory) throws Exception {
-    RAFT raft =
-        new RAFT()
-            .members(NAMES)
-            .raftId(shared.name())
-            .logDir(directory.toString())
-            .logClass(FileBasedLog.class.getName())
-            .logUseFsync(true);
-    return new ForkChannel(shared, id, id, new ELECTION(), raft, new REDIRECT());
-  }
-
-  private static JChannel channel(ClusterSpec spec, int node, String stack) throws Exception {
+  private static JChannel channel(ClusterSpec spec, int node) throws Exception {
     String hosts =
         spec.ports().stream()
             .map(port -> ClusterSpec.HOST + "[" + port + "]")
             .collect(Collectors.joining(","));
     String filled =
-        stack
+        stack()
             .replace("PORT", String.valueOf(spec.ports().get(node)))
             .replace("HOSTS", hosts)
             .replace("NODE", NAMES.get(node))

@@ -9,17 +9,11 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
-import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
-import com.alipay.sofa.jraft.rpc.RpcServer;
-import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
-import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import com.google.protobuf.Message;
 import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Completion;
 import io.troupe.bench.group.AppliedValues;
-import io.troupe.bench.group.ReplicatedGroups;
 import io.troupe.bench.group.ReplicatedSystem;
-import io.troupe.bench.group.RivalGroups;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -31,7 +25,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.IntStream;
 
 /**
  * Three SOFAJRaft nodes with its default log storage, RocksDB, and {@code sync} on: its {@code
@@ -50,15 +43,6 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
   private static final String GROUP_ID = "bench";
   private static final long ELECTION_SECONDS_MAX = 30;
 
-  /**
-   * Each replica fills four disruptors at its start. With the default size a thousand groups exceed
-   * the heap.
-   */
-  private static final int SHORT_DISRUPTOR = 2048;
-
-  /** With the default of a second, busy leaders step down. A start takes this much longer. */
-  private static final int BUSY_ELECTION_MILLIS = 5_000;
-
   private final List<Member> members;
   private volatile Member leader;
 
@@ -75,50 +59,9 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
     List<Member> members = new ArrayList<>();
     for (int node = 0; node < peers.size(); node++) {
       NodeOptions options = options(spec.directoryOf(node), peers);
-      members.add(startMember(new RaftGroupService(GROUP_ID, peers.get(node), options), true));
+      members.add(startMember(new RaftGroupService(GROUP_ID, peers.get(node), options)));
     }
     return new SofaJRaftGroup(members);
-  }
-
-  /** Starts groups that share the RPC server of their node, and their timers. */
-  public static ReplicatedGroups startMany(ClusterSpec spec, int count) {
-    // With its 100 threads the pool rejects tasks of a hundred groups, and their logs break.
-    System.setProperty("jraft.closure.threadpool.size.max", "4096");
-    // Each replica would reserve 140 MB of disk.
-    StorageOptionsFactory.releaseAllOptions();
-    StorageOptionsFactory.registerRocksDBOptions(
-        RocksDBLogStorage.class,
-        StorageOptionsFactory.getDefaultRocksDBOptions().setAllowFAllocate(false));
-    List<PeerId> peers = peersOf(spec);
-    List<RpcServer> servers =
-        peers.stream()
-            .map(peer -> RaftRpcServerFactory.createAndStartRaftRpcServer(peer.getEndpoint()))
-            .toList();
-    List<List<Member>> groups = new ArrayList<>();
-    for (int group = 0; group < count; group++) {
-      String id = GROUP_ID + "-" + group;
-      groups.add(
-          IntStream.range(0, peers.size())
-              .parallel()
-              .mapToObj(node -> startShared(spec, node, id, servers.get(node)))
-              .toList());
-    }
-    return new RivalGroups(
-        groups.stream().map(SofaJRaftGroup::new).toList(),
-        () -> servers.forEach(RpcServer::shutdown));
-  }
-
-  private static Member startShared(ClusterSpec spec, int node, String id, RpcServer server) {
-    List<PeerId> peers = peersOf(spec);
-    NodeOptions options = options(spec.directoryOf(node).resolve(id), peers);
-    options.setElectionTimeoutMs(BUSY_ELECTION_MILLIS);
-    options.setSharedTimerPool(true);
-    options.setSharedElectionTimer(true);
-    options.setSharedVoteTimer(true);
-    options.setSharedStepDownTimer(true);
-    options.setSharedSnapshotTimer(true);
-    options.getRaftOptions().setDisruptorBufferSize(SHORT_DISRUPTOR);
-    return startMember(new RaftGroupService(id, peers.get(node), options, server, true), false);
   }
 
   private static List<PeerId> peersOf(ClusterSpec spec) {
@@ -172,8 +115,8 @@ public final class SofaJRaftGroup implements ReplicatedSystem {
     }
   }
 
-  private static Member startMember(RaftGroupService service, boolean hasOwnServer) {
-    Node node = service.start(hasOwnServer);
+  private static Member startMember(RaftGroupService service) {
+    Node node = service.start();
     return new Member(service, node, (CountingStateMachine) node.getOptions().getFsm());
   }
 

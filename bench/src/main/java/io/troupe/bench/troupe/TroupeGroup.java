@@ -26,7 +26,7 @@ public final class TroupeGroup implements ReplicatedSystem {
   public static final String NAME = "troupe";
 
   /** The setting that makes it a group of three. */
-  static final String VOTERS = "troupe.groups.bench.voters = [node-0, node-1, node-2]";
+  private static final String VOTERS = "troupe.groups.bench.voters = [node-0, node-1, node-2]";
 
   private final List<AppliedValues> applied = new ArrayList<>();
   private final List<Group<ByteBuffer, ByteBuffer, ByteBuffer>> groups = new ArrayList<>();
@@ -63,7 +63,7 @@ public final class TroupeGroup implements ReplicatedSystem {
     leader.write(ByteBuffer.wrap(value)).thenAccept(outcome -> complete(outcome, completion));
   }
 
-  static void complete(Outcome<ByteBuffer> outcome, Completion completion) {
+  private static void complete(Outcome<ByteBuffer> outcome, Completion completion) {
     if (outcome instanceof Outcome.Committed) {
       completion.succeeded();
     } else if (outcome instanceof Outcome.Rejected<ByteBuffer> rejected) {
@@ -84,11 +84,8 @@ public final class TroupeGroup implements ReplicatedSystem {
   }
 
   /** Returns which of these replicas leads, and has committed all it has. */
-  static int awaitLeader(List<? extends Group<?, ?, ?>> replicas) {
-    return awaitLeader(replicas, System.nanoTime() + TimeUnit.SECONDS.toNanos(30));
-  }
-
-  static int awaitLeader(List<? extends Group<?, ?, ?>> replicas, long deadlineNanos) {
+  private static int awaitLeader(List<? extends Group<?, ?, ?>> replicas) {
+    long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
     while (System.nanoTime() - deadlineNanos < 0) {
       List<CompletableFuture<GroupStatus>> asked =
           replicas.stream().map(it -> it.status().toCompletableFuture()).toList();

@@ -36,18 +36,9 @@ class ResultsTest {
     results.add(new Turn(CELL, "sofajraft", 1), run(300, 5));
 
     assertThat(
-            results.table(List.of("value", "outstanding"), List.of(Figure.STOP_SECONDS), List.of()))
+            results.table(
+                List.of("value", "outstanding"), List.of(Figure.START_SECONDS), List.of()))
         .contains("| sofajraft |  |");
-  }
-
-  @Test
-  void a_failure_is_reported_and_counts_only_for_its_contender_and_load() {
-    results.addFailure(new Turn(CELL, "sofajraft", 1), "it lost a write");
-
-    assertThat(results.failures()).contains("it lost a write");
-    assertThat(results.hasFailed(new Turn(CELL, "sofajraft", 2))).isTrue();
-    assertThat(results.hasFailed(new Turn(CELL, "troupe", 2))).isFalse();
-    assertThat(results.hasFailed(new Turn(cell(16, 1), "sofajraft", 2))).isFalse();
   }
 
   @Test
