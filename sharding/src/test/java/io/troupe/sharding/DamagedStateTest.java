@@ -132,7 +132,8 @@ class DamagedStateTest {
       accounts.cluster.stop("node-1");
       accounts.cluster.stop("node-2");
       Files.move(first.resolve("db"), first.resolve("damaged-1"));
-      StateDatabase.setAside(second, "damaged-1");
+      Files.move(second.resolve("db"), second.resolve("damaged-1"));
+      Files.createFile(second.resolve("new")); // this node has also noted that its files are gone
 
       accounts.cluster.start("node-1");
       accounts.cluster.start("node-2");
@@ -334,7 +335,7 @@ class DamagedStateTest {
             }
             return true;
           });
-      assertThat(changes.size()).isPositive();
+      assertThat(changes.bytes()).isPositive();
       database.write(changes);
       long mark = database.mark();
       while (!database.isDurable(mark)) {

@@ -139,10 +139,7 @@ public interface ReplicaHost {
   <C, Q, R> HostedGroup<C, Q, R> call(
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> members);
 
-  /** Returns all groups that were started or called here, also the application's, by name. */
-  List<HostedGroup<?, ?, ?>> hostedGroups();
-
-  /** Returns the {@link #hostedGroups} without those that are only called, by name. */
+  /** Returns the groups that have a replica here, also the application's, by name. */
   List<HostedGroup<?, ?, ?>> groupsWithReplica();
 
   /**

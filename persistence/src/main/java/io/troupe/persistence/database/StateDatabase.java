@@ -49,16 +49,6 @@ public interface StateDatabase extends AutoCloseable {
   }
 
   /**
-   * Moves the files of a closed database into a subdirectory, so that the next {@link #open} finds
-   * an empty one. To undo that, give the subdirectory the name {@code db} again.
-   *
-   * @param name of the subdirectory, which must not exist
-   */
-  static void setAside(Path path, String name) throws IOException {
-    StateDirectory.setAside(path, name);
-  }
-
-  /**
    * Reads all entries under a prefix from the files of a database, which may be open, or too
    * damaged to be opened. Damage under other prefixes does not count, unless it shares a block of a
    * table with this prefix. A missing table counts for all keys between its first and its last, and
@@ -146,11 +136,6 @@ public interface StateDatabase extends AutoCloseable {
       for (int i = 0; i < keys.size(); i++) {
         consumer.accept(keys.get(i), values.get(i));
       }
-    }
-
-    /** Returns how many values are set or deleted. */
-    public int size() {
-      return keys.size();
     }
 
     /** Returns about how many bytes they take. */

@@ -128,20 +128,6 @@ final class StateDirectory {
     }
   }
 
-  /**
-   * See {@link StateDatabase#setAside}. After a crash between its two steps the files are missing,
-   * which is damage, and leads here again.
-   */
-  static void setAside(Path path, String name) throws IOException {
-    try (DataDirectory directory = DataDirectory.openToFill(path, OWNER)) {
-      if (!directory.isNew() && Files.exists(directory.resolve(FILES))) {
-        Files.move(directory.resolve(FILES), directory.resolve(name));
-      }
-      Directories.sync(directory.path());
-      directory.emptied();
-    }
-  }
-
   /** See {@link StateDatabase#verify}. */
   static boolean verify(Path path, byte[] prefix) throws IOException {
     Path files = path.resolve(FILES);

@@ -25,16 +25,8 @@ record StockKey(int id, long sequenceNr, int mapping) {
   private static final int USED_BYTES = 16;
   private static final int BYTES = 20;
 
-  static StockKey name(int id) {
-    return new StockKey(NAMES, 0, id);
-  }
-
   static StockKey counter(int id) {
     return new StockKey(id, 0, 0);
-  }
-
-  static StockKey event(int id, long sequenceNr) {
-    return new StockKey(id, sequenceNr, 0);
   }
 
   /** Returns whether a key may be one of the plugin's at all. */

@@ -263,7 +263,8 @@ public abstract class StateDatabaseContract {
     Path state = directory.resolve("state");
     writeTable(engine);
 
-    StateDatabase.setAside(state, "old");
+    Files.move(state.resolve("db"), state.resolve("old"));
+    Files.createFile(state.resolve("new"));
     try (StateDatabase database = open(engine)) {
       assertThat(numbers(database)).isEmpty();
     }

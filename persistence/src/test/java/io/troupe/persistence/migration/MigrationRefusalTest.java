@@ -153,7 +153,7 @@ class MigrationRefusalTest {
   @Test
   void a_last_event_that_is_missing_ends_the_migration() throws IOException {
     stock.fill(true);
-    stock.alter(db -> db.delete(StockKey.event(StockJournal.idOf("b", db), 3).encode()));
+    stock.alter(db -> db.delete(StockJournal.eventKey(StockJournal.idOf("b", db), 3).encode()));
 
     damaged("the last event of persistence id b is 2, but 3 was written");
   }
@@ -169,8 +169,8 @@ class MigrationRefusalTest {
     }
     stock.alter(
         db -> {
-          byte[] first = StockKey.event(StockJournal.idOf("$$$red", db), 1).encode();
-          byte[] second = StockKey.event(StockJournal.idOf("$$$red", db), 2).encode();
+          byte[] first = StockJournal.eventKey(StockJournal.idOf("$$$red", db), 1).encode();
+          byte[] second = StockJournal.eventKey(StockJournal.idOf("$$$red", db), 2).encode();
           byte[] moved = db.get(first);
           db.put(first, db.get(second));
           db.put(second, moved);

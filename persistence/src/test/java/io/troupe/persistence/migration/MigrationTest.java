@@ -212,7 +212,7 @@ class MigrationTest {
   @Test
   void an_event_that_is_missing_in_between_is_counted() throws IOException {
     stock.fill(true);
-    stock.alter(db -> db.delete(StockKey.event(StockJournal.idOf("b", db), 2).encode()));
+    stock.alter(db -> db.delete(StockJournal.eventKey(StockJournal.idOf("b", db), 2).encode()));
 
     assertThat(stock.migrate().missing()).isEqualTo(1);
     try (JournalDriver journal = stock.openMigrated()) {

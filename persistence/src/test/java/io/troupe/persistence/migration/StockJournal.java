@@ -87,9 +87,13 @@ public record StockJournal(Path directory) {
 
   static int idOf(String name, DB db) {
     for (int id = StockKey.FIRST_ID; ; id++) {
-      if (new String(db.get(StockKey.name(id).encode()), UTF_8).equals(name)) {
+      if (new String(db.get(new StockKey(1, 0, id).encode()), UTF_8).equals(name)) {
         return id;
       }
     }
+  }
+
+  static StockKey eventKey(int id, long sequenceNr) {
+    return new StockKey(id, sequenceNr, 0);
   }
 }

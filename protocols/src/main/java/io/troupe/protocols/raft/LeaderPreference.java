@@ -48,11 +48,6 @@ public final class LeaderPreference {
     }
   }
 
-  /** Returns whether this node leads the group. */
-  public boolean isLeader() {
-    return isLeader;
-  }
-
   /** Returns when the next offer is due: never, unless this node leads in another's place. */
   public long dueNanos() {
     return successor().isPresent() ? nextOfferNanos : Long.MAX_VALUE;

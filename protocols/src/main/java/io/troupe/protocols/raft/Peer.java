@@ -80,11 +80,6 @@ final class Peer {
     return Math.max(0, commitIndex - (heldIndex() > 0 ? heldIndex() : joinedIndex));
   }
 
-  /** Returns the latest round that the follower answered. */
-  long round() {
-    return round;
-  }
-
   long heardNanos() {
     return heardNanos;
   }

@@ -22,18 +22,6 @@ public record ProjectionStatus(
     Optional<Lag> lag,
     Optional<Next> next) {
 
-  /** Creates a status that names no next event. */
-  public ProjectionStatus(
-      String name,
-      String key,
-      State state,
-      Optional<Object> offset,
-      Optional<String> node,
-      Optional<String> failure,
-      Optional<Lag> lag) {
-    this(name, key, state, offset, node, failure, lag, Optional.empty());
-  }
-
   /**
    * The first event or change after the stored offset.
    *

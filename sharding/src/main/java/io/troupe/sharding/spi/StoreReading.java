@@ -36,24 +36,4 @@ public record StoreReading(
     entities = Map.copyOf(entities);
     heldMessages = Map.copyOf(heldMessages);
   }
-
-  /** Creates the levels of a node that has no sends or timers. */
-  public StoreReading(
-      Optional<Placement> placement,
-      Map<Integer, NodeId> leaders,
-      Set<NodeId> unreachable,
-      Map<NodeId, Long> lag,
-      Map<String, Integer> entities,
-      Map<String, Integer> heldMessages,
-      Optional<Duration> backupAge) {
-    this(
-        placement,
-        leaders,
-        unreachable,
-        lag,
-        entities,
-        heldMessages,
-        backupAge,
-        DeliveryLevels.NONE);
-  }
 }

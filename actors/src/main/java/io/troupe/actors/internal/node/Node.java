@@ -318,11 +318,6 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
-  public List<HostedGroup<?, ?, ?>> hostedGroups() {
-    return List.copyOf(groups.all());
-  }
-
-  @Override
   public List<HostedGroup<?, ?, ?>> groupsWithReplica() {
     return List.copyOf(groups.withReplica());
   }

@@ -31,28 +31,6 @@ public record Envelope(
   /** Bytes that an envelope takes beyond its items, at most. */
   public static final int OVERHEAD_BYTES = 224;
 
-  /** Makes one without a round. */
-  public Envelope(
-      NodeId from,
-      long fromIncarnation,
-      NodeId to,
-      List<Item> items,
-      Optional<Beat> beat,
-      int level) {
-    this(from, fromIncarnation, to, items, beat, level, SharedRound.NONE);
-  }
-
-  /** Makes one of level 1. */
-  public Envelope(
-      NodeId from, long fromIncarnation, NodeId to, List<Item> items, Optional<Beat> beat) {
-    this(from, fromIncarnation, to, items, beat, 1);
-  }
-
-  /** Makes one of level 1 without a beat. */
-  public Envelope(NodeId from, long fromIncarnation, NodeId to, List<Item> items) {
-    this(from, fromIncarnation, to, items, Optional.empty());
-  }
-
   public Envelope {
     items = List.copyOf(items);
     if (fromIncarnation < 0) {

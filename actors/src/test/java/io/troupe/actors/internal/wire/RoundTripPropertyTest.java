@@ -106,7 +106,8 @@ class RoundTripPropertyTest {
   private record Drawn(RandomGenerator random) {
 
     Envelope envelope(Item item) {
-      return new Envelope(node(), counter(0), node(), List.of(item, item));
+      return new Envelope(
+          node(), counter(0), node(), List.of(item, item), Optional.empty(), 1, SharedRound.NONE);
     }
 
     RaftHeader header() {

@@ -104,7 +104,9 @@ public final class Samples {
     all.put(
         "Envelope-with-round",
         new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 3, new SharedRound(12, 34, 56)));
-    all.put("Envelope-level-2", new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 2));
+    all.put(
+        "Envelope-level-2",
+        new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 2, SharedRound.NONE));
     all.put(
         "Hello-guest",
         new Hello(
@@ -128,8 +130,13 @@ public final class Samples {
             List.of(
                 new RaftItem(GROUP, HEADER, new TimeoutNow(9)),
                 new ClientRequest(-1, GROUP, ClientRequest.Kind.READ, bytes("get")),
-                new ClientReply(12, GROUP, new Unknown("")))));
-    all.put("Envelope-empty", new Envelope(NODE, 5, PEER, List.of()));
+                new ClientReply(12, GROUP, new Unknown(""))),
+            Optional.empty(),
+            1,
+            SharedRound.NONE));
+    all.put(
+        "Envelope-empty",
+        new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 1, SharedRound.NONE));
     messages()
         .forEach(
             (name, message) -> all.put(name, inEnvelope(new RaftItem(GROUP, HEADER, message))));
@@ -140,7 +147,7 @@ public final class Samples {
   }
 
   public static Envelope inEnvelope(Item item) {
-    return new Envelope(NODE, 5, PEER, List.of(item));
+    return new Envelope(NODE, 5, PEER, List.of(item), Optional.empty(), 1, SharedRound.NONE);
   }
 
   static Bytes bytes(String text) {

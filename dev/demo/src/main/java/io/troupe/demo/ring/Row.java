@@ -16,10 +16,6 @@ record Row(double share, List<NodeId> before, List<NodeId> after) {
     after = List.copyOf(after);
   }
 
-  boolean changes() {
-    return copies() > 0 || firstChanges();
-  }
-
   boolean firstChanges() {
     return !before.get(0).equals(after.get(0));
   }

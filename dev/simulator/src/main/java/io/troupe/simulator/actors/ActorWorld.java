@@ -452,10 +452,6 @@ abstract class ActorWorld<P> implements FaultyWorld {
     return trace;
   }
 
-  final long horizonNanos() {
-    return setup.horizonNanos();
-  }
-
   final List<ActorNode<P>> all() {
     return nodes;
   }

@@ -17,9 +17,6 @@ interface Check {
   /** A life begins with {@code state}, folded from what the disk held. */
   default void started(ObservedNode node, PersistentState state) {}
 
-  /** A message is about to reach the replica. */
-  default void receiving(ObservedNode node, RaftInput.Received input) {}
-
   /** The node decided on {@code event}, because of {@code cause}; its view is as before. */
   default void deciding(ObservedNode node, RaftInput cause, LogEvent event) {}
 

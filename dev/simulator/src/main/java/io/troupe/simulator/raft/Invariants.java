@@ -146,11 +146,6 @@ final class Invariants {
     checks.forEach(check -> check.readServed(group.node(id), index, floor));
   }
 
-  /** Returns whether {@code proposal} is committed. */
-  boolean isCommitted(long proposal) {
-    return group.history.containsProposal(proposal);
-  }
-
   /** Returns the log that the disk of {@code id} holds. */
   ObservedLog durableLog(NodeId id) {
     return group.node(id).durableLog;

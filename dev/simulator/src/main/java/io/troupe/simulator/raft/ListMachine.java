@@ -44,10 +44,6 @@ final class ListMachine {
     return Mix.mix(digest, ids.hashCode());
   }
 
-  boolean contains(long id) {
-    return ids.get((int) id);
-  }
-
   /** Returns the commands of proposal {@code id}, {@code size} bytes long, at least 8. */
   static Bytes commands(long id, int size) {
     byte[] bytes = new byte[size];

@@ -80,10 +80,6 @@ final class ObservedLog {
     return links.get(links.size() - 1);
   }
 
-  Optional<Frame> firstFrame() {
-    return links.isEmpty() ? Optional.empty() : Optional.of(links.get(0).frame);
-  }
-
   /** Returns the links whose frames start at {@code index} or after. */
   List<Link> from(long index) {
     return links.subList(firstNotBefore(index), links.size());

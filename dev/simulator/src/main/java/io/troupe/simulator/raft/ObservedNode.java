@@ -26,7 +26,6 @@ final class ObservedNode {
   /** The incarnation in which it began its log. */
   long logName;
 
-  long durableIncarnation;
   final Map<Long, NodeId> durableVotes = new HashMap<>();
   final Set<LogPosition> durableSnapshots = new HashSet<>();
 

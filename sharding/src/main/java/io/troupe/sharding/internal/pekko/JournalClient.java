@@ -125,13 +125,11 @@ public final class JournalClient {
         });
   }
 
-  /** Replays events between inclusive bounds, and returns the highest sequence number. */
-  public CompletionStage<Long> replay(
-      String id, long from, long to, Consumer<PersistentRepr> each) {
-    return replay(id, from, to, Optional.empty(), each);
-  }
-
-  /** Replays events, in the name of an actor if one is given. That actor gets no message. */
+  /**
+   * Replays events between inclusive bounds, and returns the highest sequence number.
+   *
+   * @param sender the actor in whose name the journal is asked. That actor gets no message
+   */
   public CompletionStage<Long> replay(
       String id, long from, long to, Optional<ActorRef> sender, Consumer<PersistentRepr> each) {
     return ask(

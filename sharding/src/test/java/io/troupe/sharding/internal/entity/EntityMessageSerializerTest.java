@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.EntityMessageSerializer.Reply;
 import io.troupe.sharding.internal.entity.link.Batch;
@@ -44,7 +45,8 @@ import troupe.shaded.protobuf.ByteString;
 @Tag("nodes")
 class EntityMessageSerializerTest {
   private static final Origin ORIGIN = new Origin("t", 1, new NodeId("n"), 2);
-  private static final ToHost SENT = new ToHost(ORIGIN, 3, new EntityMessage("e", "m", 4, 5));
+  private static final ToHost SENT =
+      new ToHost(ORIGIN, 3, new EntityMessage("e", "m", 4, 5, null, null, false, null, Trace.NONE));
 
   private record Golden(RegionMessage message, String manifest, String hex) {}
 
@@ -206,7 +208,9 @@ class EntityMessageSerializerTest {
       EntityMessageSerializer serializer = new EntityMessageSerializer(system);
       ToHost closed =
           new ToHost(
-              ORIGIN, 3, new EntityMessage("e", "m", 4, 5, system.guardian(), "m", true, null));
+              ORIGIN,
+              3,
+              new EntityMessage("e", "m", 4, 5, system.guardian(), "m", true, null, Trace.NONE));
       byte[] bytes =
           HexFormat.of()
               .parseHex(GOLDEN.get(2).hex() + "7a0e70656b6b6f3a2f2f732f75736572800101880101");

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
@@ -44,7 +45,11 @@ class RegionActorTest {
       int shard = store.shards().open().toCompletableFuture().join().numberOf("type|a");
 
       Origin origin = new Origin("type", shard, store.run().self(), 1);
-      region.tell(new ToHost(origin, -1, new EntityMessage("a", "old", 1, 0)));
+      region.tell(
+          new ToHost(
+              origin,
+              -1,
+              new EntityMessage("a", "old", 1, 0, null, null, false, null, Trace.NONE)));
       region.tell(new ShardingEnvelope<>("a", "next"));
 
       got.expectMessage("next");

@@ -347,7 +347,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   }
 
   private ReplyTo replyTo(Caller<Outcome<R>> caller) {
-    return new LocalReply<>(group.id(), group.replies(), caller);
+    return new LocalReply<>(group.replies(), caller);
   }
 
   private record Outcomes<R>() implements Callers.Outcomes<Outcome<R>> {

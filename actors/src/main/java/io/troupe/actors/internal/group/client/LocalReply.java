@@ -5,13 +5,11 @@ import io.troupe.actors.Outcome;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.internal.common.Caller;
 import io.troupe.protocols.Bytes;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 
 /** A client of this node waits. */
-public record LocalReply<R>(GroupId group, Codec<R> replies, Caller<Outcome<R>> caller)
-    implements ReplyTo {
+public record LocalReply<R>(Codec<R> replies, Caller<Outcome<R>> caller) implements ReplyTo {
   @Override
   @SuppressWarnings("unchecked") // the group's own state machine made it
   public void committed(Object reply, long index) {

@@ -4,7 +4,6 @@ import io.troupe.actors.Codec;
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.actors.internal.wire.CarriedOutcome;
 import io.troupe.protocols.Bytes;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 
@@ -12,11 +11,6 @@ import java.util.Optional;
 public record RemoteReply(Forwarder forwarder, Codec<Object> replies) implements ReplyTo {
   /** The largest reply: it fits into an Artery frame of 256 KiB with room to spare. */
   private static final int MAX_BYTES = 200 << 10;
-
-  @Override
-  public GroupId group() {
-    return forwarder.group();
-  }
 
   @Override
   public void committed(Object reply, long index) {

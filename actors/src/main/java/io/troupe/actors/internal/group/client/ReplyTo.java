@@ -2,14 +2,11 @@ package io.troupe.actors.internal.group.client;
 
 import io.troupe.actors.Outcome.Reason;
 import io.troupe.protocols.Bytes;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.util.Optional;
 
 /** The caller of one request. Exactly one method is called, once, by any thread. */
 public interface ReplyTo {
-  GroupId group();
-
   /**
    * The request is committed and was applied.
    *

@@ -7,7 +7,6 @@ import io.troupe.actors.internal.group.client.Request;
 import io.troupe.actors.internal.group.machine.MachineCommand;
 import io.troupe.actors.internal.group.machine.ReplicaMachine;
 import io.troupe.protocols.Bytes;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftReplica;
 import java.util.ArrayList;
@@ -88,11 +87,6 @@ final class FollowerReads {
     private Batch(List<Request.Read> reads, long askedNanos) {
       this.reads = reads;
       this.askedNanos = askedNanos;
-    }
-
-    @Override
-    public GroupId group() {
-      return context.group();
     }
 
     @Override

@@ -7,7 +7,6 @@ import io.troupe.actors.internal.group.client.ClientCommand;
 import io.troupe.actors.internal.group.client.ReplyTo;
 import io.troupe.actors.internal.group.client.Request;
 import io.troupe.protocols.Bytes;
-import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftReplica;
@@ -75,11 +74,6 @@ final class MemberCheck {
 
     private Answer(int heardBefore) {
       this.heardBefore = heardBefore;
-    }
-
-    @Override
-    public GroupId group() {
-      return context.group();
     }
 
     @Override

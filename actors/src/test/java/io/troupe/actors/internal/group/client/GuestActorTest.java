@@ -63,7 +63,7 @@ class GuestActorTest {
   }
 
   /** Its caller does not care what becomes of the request. */
-  private record Nobody(GroupId group) implements ReplyTo {
+  private record Nobody() implements ReplyTo {
     @Override
     public void committed(Object reply, long index) {}
 
@@ -109,7 +109,7 @@ class GuestActorTest {
 
   @Test
   void a_leader_that_is_silent_is_not_asked_again_because_others_still_name_it() {
-    guest.run(new Request.ReadIndex(new Nobody(GROUP), clock.nanoTime()));
+    guest.run(new Request.ReadIndex(new Nobody(), clock.nanoTime()));
     answer(sent(), notLeader(C));
     assertThat(sent().to()).isEqualTo(C);
 
@@ -139,7 +139,7 @@ class GuestActorTest {
   void a_group_that_has_moved_is_found_through_any_other_node() {
     NodeId other = new NodeId("other");
     peers.set(other, true);
-    guest.run(new Request.ReadIndex(new Nobody(GROUP), clock.nanoTime()));
+    guest.run(new Request.ReadIndex(new Nobody(), clock.nanoTime()));
 
     for (NodeId voter : List.of(A, B, C)) {
       GatewayCommand.Send asked = sent();

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -68,7 +69,7 @@ class DirectPortTest {
   }
 
   private static Envelope envelope(long number) {
-    return new Envelope(HERE, number, THERE, List.of());
+    return new Envelope(HERE, number, THERE, List.of(), Optional.empty(), 1, SharedRound.NONE);
   }
 
   /** A connection takes nothing before it is made. */
@@ -174,7 +175,17 @@ class DirectPortTest {
           });
 
       IntStream.range(0, sent)
-          .forEach(i -> connection.send(new Envelope(HERE, i, THERE, List.of(request))));
+          .forEach(
+              i ->
+                  connection.send(
+                      new Envelope(
+                          HERE,
+                          i,
+                          THERE,
+                          List.of(request),
+                          Optional.empty(),
+                          1,
+                          SharedRound.NONE)));
       thawed.complete(Done.getInstance());
 
       untilAsserted(

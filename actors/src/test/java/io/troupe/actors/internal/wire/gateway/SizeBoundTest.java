@@ -15,6 +15,7 @@ import io.troupe.actors.internal.wire.PaxosItem;
 import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.actors.internal.wire.RegisterItem;
 import io.troupe.actors.internal.wire.Samples;
+import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
@@ -130,8 +131,12 @@ class SizeBoundTest {
   @ParameterizedTest
   @MethodSource("items")
   void an_item_takes_no_more_bytes_than_its_bound(Item item) {
-    Envelope empty = new Envelope(LONGEST_NODE, MAX, LONGEST_NODE, List.of());
-    Envelope full = new Envelope(LONGEST_NODE, MAX, LONGEST_NODE, List.of(item));
+    Envelope empty =
+        new Envelope(
+            LONGEST_NODE, MAX, LONGEST_NODE, List.of(), Optional.empty(), 1, SharedRound.NONE);
+    Envelope full =
+        new Envelope(
+            LONGEST_NODE, MAX, LONGEST_NODE, List.of(item), Optional.empty(), 1, SharedRound.NONE);
 
     int taken = Encoded.of(full).bytes().length - Encoded.of(empty).bytes().length;
 
@@ -143,7 +148,11 @@ class SizeBoundTest {
     List<Item> items = items().toList();
     int bound = items.stream().mapToInt(Item::encodedBytesAtMost).sum() + Envelope.OVERHEAD_BYTES;
 
-    byte[] bytes = Encoded.of(new Envelope(LONGEST_NODE, MAX, LONGEST_NODE, items)).bytes();
+    byte[] bytes =
+        Encoded.of(
+                new Envelope(
+                    LONGEST_NODE, MAX, LONGEST_NODE, items, Optional.empty(), 1, SharedRound.NONE))
+            .bytes();
 
     assertThat(bytes.length).isLessThanOrEqualTo(bound);
   }

@@ -35,15 +35,6 @@ public final class Catalog {
     this.target = target;
   }
 
-  /**
-   * Returns the backup on which the next increment of a store builds. Empty if a full backup is
-   * needed: there is none, or the newest chain has an unreadable manifest, or a piece that is
-   * missing or has another size. This reads all manifests of that chain.
-   */
-  public Optional<Manifest> newest(long store) throws IOException {
-    return NewestChain.once(store).look(target, damage -> {}).map(NewestChain.Ends::last);
-  }
-
   /** Returns the first piece of some backups that a listing lacks, or has with another size. */
   static Optional<String> firstLost(List<Manifest> backups, List<BackupTarget.Entry> listing) {
     Map<String, Long> sizes = sizesIn(listing);

@@ -43,10 +43,6 @@ final class DirectoryTarget implements BackupTarget {
   private final Path root;
   private final FileAccess access;
 
-  DirectoryTarget(Path root) {
-    this(root, FileAccess.OWNER);
-  }
-
   DirectoryTarget(Path root, FileAccess access) {
     this.access = access;
     this.root = root;

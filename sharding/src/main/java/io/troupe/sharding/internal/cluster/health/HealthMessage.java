@@ -30,11 +30,7 @@ sealed interface HealthMessage extends DeadLetterSuppression {
    * @param edition answers a routine question. If the asker has it, the report has no replicas
    */
   record Answer(long number, NodeReport report, int otherReplicas, OptionalLong edition)
-      implements HealthMessage {
-    Answer(long number, NodeReport report, int otherReplicas) {
-      this(number, report, otherReplicas, OptionalLong.empty());
-    }
-  }
+      implements HealthMessage {}
 
   /** Ends the reservation that a question has made. */
   record Release(Origin origin) implements HealthMessage {}

@@ -31,24 +31,6 @@ public record EntityMessage(
     Trace trace)
     implements WrappedMessage {
 
-  /** Makes a message outside any trace. */
-  public EntityMessage(
-      String entityId,
-      Object content,
-      long number,
-      long sinceNanos,
-      @Nullable ActorRef sender,
-      @Nullable Object envelope,
-      boolean isUnderLease,
-      @Nullable OpenAsk ask) {
-    this(entityId, content, number, sinceNanos, sender, envelope, isUnderLease, ask, Trace.NONE);
-  }
-
-  /** Makes a message without a sender and an envelope. */
-  public EntityMessage(String entityId, Object content, long number, long sinceNanos) {
-    this(entityId, content, number, sinceNanos, null, null, false, null);
-  }
-
   /** Returns what travels between nodes. This is how Artery's instruments find it. */
   @Override
   public Object message() {

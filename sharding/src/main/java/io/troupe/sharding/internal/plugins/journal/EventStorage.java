@@ -55,11 +55,6 @@ public final class EventStorage {
     return new EventStorage(system);
   }
 
-  /** Returns the storage for a writer that uses no journal. */
-  public static EventStorage direct(ActorSystem system) {
-    return new EventStorage(system);
-  }
-
   /**
    * Stores the events of a persistent actor, and answers it.
    *

@@ -233,13 +233,13 @@ class BackupFormatTest {
       for (Path file : List.of(backups.piece(backup), backups.manifest(backup))) {
         byte[] whole = Files.readAllBytes(file);
         Files.write(file, new byte[1]);
-        assertThat(catalog.newest(STORE)).as("with %s cut off", file).isEmpty();
+        assertThat(WrittenBackups.newestIn(backups.target)).as("with %s cut off", file).isEmpty();
         Files.write(file, whole);
       }
     }
-    assertThat(catalog.newest(STORE)).contains(last);
+    assertThat(WrittenBackups.newestIn(backups.target)).contains(last);
     Files.delete(backups.piece(full));
-    assertThat(catalog.newest(STORE)).isEmpty();
+    assertThat(WrittenBackups.newestIn(backups.target)).isEmpty();
   }
 
   @Test
@@ -250,7 +250,7 @@ class BackupFormatTest {
 
     Files.delete(backups.manifest(full));
     assertThat(backups.problems()).singleElement().asString().endsWith("0.manifest is missing");
-    assertThat(catalog.newest(STORE)).isEmpty();
+    assertThat(WrittenBackups.newestIn(backups.target)).isEmpty();
 
     Files.copy(backups.manifest(increment), backups.manifest(full));
     assertThat(backups.problems())
@@ -296,7 +296,7 @@ class BackupFormatTest {
         .asString()
         .contains("has format 5, but this release reads formats 1 to 4");
     assertThatThrownBy(() -> catalog.lastBefore(Instant.MAX)).hasMessage(unreadable.get(0));
-    assertThat(catalog.newest(STORE)).isEmpty();
+    assertThat(WrittenBackups.newestIn(backups.target)).isEmpty();
   }
 
   @Test
@@ -378,7 +378,7 @@ class BackupFormatTest {
     assertThatThrownBy(() -> catalog.lastBefore(Instant.MAX))
         .hasMessageContainingAll("2 clusters", id(one), id(other));
     assertThat(catalog.lastBefore(Instant.ofEpochMilli(at(2).getMillis()))).isEqualTo(one);
-    assertThat(catalog.newest(STORE)).contains(one);
+    assertThat(WrittenBackups.newestIn(backups.target)).contains(one);
   }
 
   @Test
@@ -391,7 +391,7 @@ class BackupFormatTest {
     assertThatThrownBy(() -> slow.complete(at(2)))
         .hasMessageStartingWith("another backup ran at the same time");
     slow.abandon();
-    assertThat(catalog.newest(STORE)).contains(fast);
+    assertThat(WrittenBackups.newestIn(backups.target)).contains(fast);
     assertThat(backups.objects()).hasSize(2);
     assertThat(backups.problems()).isEmpty();
   }

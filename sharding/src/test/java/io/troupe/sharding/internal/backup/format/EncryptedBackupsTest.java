@@ -76,9 +76,10 @@ class EncryptedBackupsTest {
     for (String line : Files.readAllLines(GOLDEN)) {
       stored.create(line.split(" ")[0], HexFormat.of().parseHex(line.split(" ")[1]));
     }
-    Catalog catalog = new Catalog(new EncryptedTarget(stored, KeyFile.read(GOLDEN_KEYS)));
+    BackupTarget opened = new EncryptedTarget(stored, KeyFile.read(GOLDEN_KEYS));
+    Catalog catalog = new Catalog(opened);
 
-    assertThat(catalog.records(catalog.newest(STORE).orElseThrow(), 0))
+    assertThat(catalog.records(WrittenBackups.newestIn(opened).orElseThrow(), 0))
         .containsExactly(state("two segments", 4_200));
   }
 
@@ -141,7 +142,7 @@ class EncryptedBackupsTest {
 
       Files.write(file, new Catalog(backups.target).read(name, whole.length));
       assertThat(problems(backups)).singleElement().asString().contains(name + " is not encrypted");
-      assertThat(new Catalog(backups.target).newest(STORE)).isEmpty();
+      assertThat(WrittenBackups.newestIn(backups.target)).isEmpty();
 
       Files.write(file, Files.readAllBytes(directory.resolve(names.get(names.indexOf(name) ^ 2))));
       assertThat(problems(backups)).singleElement().asString().contains(name + " is not authentic");
@@ -173,9 +174,9 @@ class EncryptedBackupsTest {
     Manifest last = backups.increment(backups.full(1), 2);
     Files.write(backups.manifest(last), new byte[1]);
 
-    assertThatThrownBy(() -> new Catalog(clear.target).newest(STORE))
+    assertThatThrownBy(() -> WrittenBackups.newestIn(clear.target))
         .hasMessageContainingAll("0.manifest is encrypted", "troupe.sharding.backup.key-file");
-    assertThatThrownBy(() -> new Catalog(with(otherKeys).target).newest(STORE))
+    assertThatThrownBy(() -> WrittenBackups.newestIn(with(otherKeys).target))
         .hasMessageContainingAll("key " + firstKey, otherKeys.toString());
 
     for (WrittenBackups other : List.of(with(otherKeys), clear)) {

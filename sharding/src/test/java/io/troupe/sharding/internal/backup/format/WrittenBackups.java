@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.format;
 
+import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Backups;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -12,6 +13,7 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Assertions;
@@ -26,12 +28,17 @@ final class WrittenBackups {
   final Random random = new Random(1);
 
   WrittenBackups(Path directory) {
-    this(directory, new DirectoryTarget(directory));
+    this(directory, new DirectoryTarget(directory, FileAccess.OWNER));
   }
 
   WrittenBackups(Path directory, BackupTarget target) {
     this.directory = directory;
     this.target = target;
+  }
+
+  /** Returns the backup on which the next increment of {@link #STORE} builds. */
+  static Optional<Manifest> newestIn(BackupTarget target) throws IOException {
+    return NewestChain.once(STORE).look(target, damage -> {}).map(NewestChain.Ends::last);
   }
 
   static BackupRecord state(String id, int bytes) {

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -190,7 +191,7 @@ class HealthCheckTest {
         List.of(
             new HealthMessage.Question(origin, Optional.empty()),
             new HealthMessage.Question(origin, Optional.of(stop)),
-            new HealthMessage.Answer(2, reports.report("a"), 0),
+            new HealthMessage.Answer(2, reports.report("a"), 0, OptionalLong.empty()),
             new HealthMessage.Release(origin))) {
       byte[] bytes = serializer.toBinary(message);
       assertThat(serializer.fromBinary(bytes, serializer.manifest(message))).isEqualTo(message);

@@ -8,6 +8,7 @@ import io.troupe.actors.spi.ReplicaReport.Condition;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -110,7 +111,8 @@ class StateEvidenceTest {
   void the_whole_shards_keep_their_bytes() {
     reports.node("a").isDamaged = true;
     reports.node("a").wholeShards = List.of(1);
-    HealthMessage answer = new HealthMessage.Answer(2, reports.report("a"), 0);
+    HealthMessage answer =
+        new HealthMessage.Answer(2, reports.report("a"), 0, OptionalLong.empty());
     HealthSerializer serializer = new HealthSerializer();
 
     byte[] bytes = serializer.toBinary(answer);

@@ -10,6 +10,7 @@ import io.troupe.sharding.ring.Health;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,7 +60,8 @@ class SurvivorLogsTest {
   @Test
   void a_report_without_the_ring_group_keeps_its_bytes() {
     reports.with("d", d -> d.hasReplicas = false).node("d").lacksRing = true;
-    HealthMessage answer = new HealthMessage.Answer(2, reports.report("d"), 0);
+    HealthMessage answer =
+        new HealthMessage.Answer(2, reports.report("d"), 0, OptionalLong.empty());
     HealthSerializer serializer = new HealthSerializer();
 
     byte[] bytes = serializer.toBinary(answer);

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.hosting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
@@ -65,7 +66,9 @@ class ConfirmationRoundsTest implements ConfirmationRounds.Host, HostTasks {
 
   private static ToHost message(String entityId, String content) {
     return new ToHost(
-        new Origin("type", 0, new NodeId("n"), 1), 1, new EntityMessage(entityId, content, 0, 0));
+        new Origin("type", 0, new NodeId("n"), 1),
+        1,
+        new EntityMessage(entityId, content, 0, 0, null, null, false, null, Trace.NONE));
   }
 
   @Override

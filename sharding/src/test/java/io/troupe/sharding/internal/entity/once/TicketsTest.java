@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.once;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
@@ -42,7 +43,10 @@ class TicketsTest {
   private static ToHost command(CommandKey.Builder key) {
     Keying keying =
         Keying.newBuilder().setKey(key).setTimeoutMillis(1_000).setIsFirst(true).build();
-    return new ToHost(ORIGIN, 1, new EntityMessage("a", new Keyed(keying, "m"), 0, 0));
+    return new ToHost(
+        ORIGIN,
+        1,
+        new EntityMessage("a", new Keyed(keying, "m"), 0, 0, null, null, false, null, Trace.NONE));
   }
 
   private static ToHost command(String key) {
@@ -63,7 +67,15 @@ class TicketsTest {
             ORIGIN,
             1,
             new EntityMessage(
-                "a", reminder, 0, 0, Adapter.toClassic(asker.ref()), null, false, null));
+                "a",
+                reminder,
+                0,
+                0,
+                Adapter.toClassic(asker.ref()),
+                null,
+                false,
+                null,
+                Trace.NONE));
     Receipt replied = Receipt.newBuilder().setReply(Serialized.getDefaultInstance()).build();
 
     for (Receipt receipt : List.of(Receipt.getDefaultInstance(), replied)) {
@@ -172,7 +184,11 @@ class TicketsTest {
   private static ToHost send(long number, boolean isFirst) {
     Keying.Builder keying = Keying.newBuilder().setTimeoutMillis(1_000).setIsFirst(isFirst);
     keying.getKeyBuilder().getSendBuilder().setNumber(number);
-    return new ToHost(ORIGIN, 1, new EntityMessage("a", new Keyed(keying.build(), "m"), 0, 0));
+    return new ToHost(
+        ORIGIN,
+        1,
+        new EntityMessage(
+            "a", new Keyed(keying.build(), "m"), 0, 0, null, null, false, null, Trace.NONE));
   }
 
   private boolean isLookedUp(ToHost sent) {
@@ -276,7 +292,9 @@ class TicketsTest {
     ActorRef asker = Adapter.toClassic(KIT.system().ignoreRef());
     ToHost repeat =
         new ToHost(
-            ORIGIN, 1, new EntityMessage("a", other.content(), 1, 0, asker, null, false, null));
+            ORIGIN,
+            1,
+            new EntityMessage("a", other.content(), 1, 0, asker, null, false, null, Trace.NONE));
     assertThat(tickets.admit(repeat)).isFalse();
     deliver(command("2"));
     assertThat(tickets.admit(command("3"))).isFalse();

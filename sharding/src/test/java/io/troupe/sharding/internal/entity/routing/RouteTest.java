@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.routing;
 import static io.troupe.sharding.internal.entity.routing.RegionMessage.NO_HOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
@@ -257,7 +258,8 @@ class RouteTest {
   @Test
   void a_plain_ask_fails_only_when_its_node_is_unreachable_and_another_leads() {
     OpenAsks.Made made = OpenAsks.in(KIT.system());
-    route.send(new EntityMessage("a", "ask", ++lastNumber, 0, null, null, false, made.ask()));
+    route.send(
+        new EntityMessage("a", "ask", ++lastNumber, 0, null, null, false, made.ask(), Trace.NONE));
 
     reachable.remove(OLD);
     route.leaderIs(Optional.empty());
@@ -336,7 +338,8 @@ class RouteTest {
             Adapter.toClassic(KIT.system().ignoreRef()),
             null,
             false,
-            OpenAsks.in(KIT.system()).ask()));
+            OpenAsks.in(KIT.system()).ask(),
+            Trace.NONE));
   }
 
   @AfterAll
@@ -362,7 +365,16 @@ class RouteTest {
   private void send(String... texts) {
     for (String text : texts) {
       route.send(
-          new EntityMessage(text.substring(0, text.indexOf('-')), text, ++lastNumber, clock.get()));
+          new EntityMessage(
+              text.substring(0, text.indexOf('-')),
+              text,
+              ++lastNumber,
+              clock.get(),
+              null,
+              null,
+              false,
+              null,
+              Trace.NONE));
     }
   }
 

@@ -124,7 +124,7 @@ class CopyFromPluginsTest {
 
   private static List<PersistentRepr> recovered(String pluginId, String id) {
     List<PersistentRepr> events = new ArrayList<>();
-    await(store.journal(pluginId).replay(id, 1, Long.MAX_VALUE, events::add));
+    await(store.journal(pluginId).replay(id, 1, Long.MAX_VALUE, Optional.empty(), events::add));
     return events;
   }
 

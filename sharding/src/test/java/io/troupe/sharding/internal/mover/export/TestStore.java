@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -95,7 +96,7 @@ final class TestStore implements AutoCloseable {
   }
 
   long highest(String pluginId, String id) {
-    return await(journal(pluginId).replay(id, 1, 0, event -> {}));
+    return await(journal(pluginId).replay(id, 1, 0, Optional.empty(), event -> {}));
   }
 
   /** Returns each event as its number, a colon and its payload. */
@@ -107,6 +108,7 @@ final class TestStore implements AutoCloseable {
                 id,
                 1,
                 Long.MAX_VALUE,
+                Optional.empty(),
                 event -> events.add(event.sequenceNr() + ":" + event.payload())));
     return events;
   }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.format;
 
 import io.troupe.fuzz.Decoder;
 import io.troupe.fuzz.Inputs;
+import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.BackupRecords;
 import io.troupe.sharding.internal.proto.backup.History;
@@ -38,7 +39,7 @@ public final class BackupDecoder implements Decoder {
           .build();
 
   private final Path directory = Inputs.newDirectory();
-  private final BackupTarget target = new DirectoryTarget(directory);
+  private final BackupTarget target = new DirectoryTarget(directory, FileAccess.OWNER);
   private final Manifest increment;
 
   public BackupDecoder() {

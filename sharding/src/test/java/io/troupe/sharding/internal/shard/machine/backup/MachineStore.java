@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Catalog;
+import io.troupe.sharding.internal.backup.format.NewestChain;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.backup.restore.ChainReader;
 import io.troupe.sharding.internal.backup.restore.Destination;
@@ -223,7 +224,11 @@ final class MachineStore implements Destination, AutoCloseable {
   /** Takes a cut, and writes it after the store's newest backup unless it is to be full. */
   Manifest backUp(BackupTarget target, boolean isFull, long millis, Random random)
       throws IOException {
-    Optional<Manifest> parent = new Catalog(target).newest(founded).filter(any -> !isFull);
+    Optional<Manifest> parent =
+        NewestChain.once(founded)
+            .look(target, damage -> {})
+            .map(NewestChain.Ends::last)
+            .filter(any -> !isFull);
     BackupWriter writer =
         parent.isPresent()
             ? BackupWriter.increment(target, parent.get(), random)
