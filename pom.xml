@@ -885,6 +885,15 @@
       </modules>
     </profile>
 
+    <!-- Tests with databases, and under OpenTelemetry's agent; see docs/internals/testing.md. -->
+    <profile>
+      <id>mover-and-traces</id>
+      <modules>
+        <module>dev/mover</module>
+        <module>dev/traces</module>
+      </modules>
+    </profile>
+
     <!-- The benchmarks bring their rivals with them, so the default build leaves them out. -->
     <profile>
       <id>bench</id>

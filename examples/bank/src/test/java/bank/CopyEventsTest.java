@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy;
 import io.troupe.sharding.EventCopy.Copied;
@@ -11,6 +12,7 @@ import io.troupe.sharding.ShardingAdmin;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -107,8 +109,12 @@ class CopyEventsTest {
       CopySource source =
           CopySource.empty().withJournal(journal).withTags(List.of("deposit", "withdrawal"));
 
-      assertEquals(2, BothStores.whole(admin.copyFrom(source, progress -> {})).events());
+      AdminResult<Copied> result =
+          admin.copyFrom(source, progress -> {}).toCompletableFuture().join();
 
+      Copied copied = ((AdminResult.Done<Copied>) result).value();
+      assertEquals(Map.of(), copied.refused());
+      assertEquals(2, copied.events());
       assertEquals(70, balance(now, "anna"));
       assertEquals(
           Set.of("deposit", "withdrawal"),

@@ -1,10 +1,10 @@
-package bank;
+package io.troupe.mover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bank.Histories.Written;
-import bank.Ledgers.Kind;
+import io.troupe.mover.Histories.Written;
+import io.troupe.mover.Ledgers.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

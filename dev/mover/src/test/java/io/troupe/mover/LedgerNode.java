@@ -1,9 +1,9 @@
-package bank;
+package io.troupe.mover;
 
-import bank.Ledgers.Action;
-import bank.Ledgers.Command;
-import bank.Ledgers.Kind;
-import bank.Ledgers.Ledger;
+import io.troupe.mover.Ledgers.Action;
+import io.troupe.mover.Ledgers.Command;
+import io.troupe.mover.Ledgers.Kind;
+import io.troupe.mover.Ledgers.Ledger;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

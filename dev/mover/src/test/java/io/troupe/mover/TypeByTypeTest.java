@@ -1,15 +1,14 @@
-package bank;
+package io.troupe.mover;
 
-import static bank.BothStores.DATABASE;
-import static bank.BothStores.refusal;
-import static bank.LedgerNode.await;
+import static io.troupe.mover.BothStores.DATABASE;
+import static io.troupe.mover.BothStores.refusal;
+import static io.troupe.mover.LedgerNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bank.Ledgers.Kind;
+import io.troupe.mover.Ledgers.Kind;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.ReplicatedSharding;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -36,7 +35,7 @@ class TypeByTypeTest {
   private BothStores stores;
 
   @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
+  void start(@TempDir Path directory) {
     stores = new BothStores(SERVER.postgres(), directory);
   }
 

@@ -1,4 +1,4 @@
-package bank;
+package io.troupe.mover;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;

@@ -1,4 +1,4 @@
-package bank;
+package io.troupe.mover;
 
 import java.nio.file.Path;
 import java.util.Optional;

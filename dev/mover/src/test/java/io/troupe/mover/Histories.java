@@ -1,7 +1,7 @@
-package bank;
+package io.troupe.mover;
 
-import bank.Ledgers.Action;
-import bank.Ledgers.Kind;
+import io.troupe.mover.Ledgers.Action;
+import io.troupe.mover.Ledgers.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
-package bank;
+package io.troupe.mover;
 
-import static bank.LedgerNode.await;
+import static io.troupe.mover.LedgerNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -13,8 +13,6 @@ import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -30,6 +28,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.cluster.typed.Cluster;
+import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
 import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
 
@@ -52,15 +52,14 @@ final class BothStores implements AutoCloseable {
    * @param postgres without it, the database is an H2 in memory
    * @param directory for Troupe's data
    */
-  BothStores(Optional<PostgresServer> postgres, Path directory) throws IOException {
+  BothStores(Optional<PostgresServer> postgres, Path directory) {
     this(postgres, directory, url -> "");
   }
 
   /**
    * @param more gives further settings of Troupe's node for the URL of the database
    */
-  BothStores(Optional<PostgresServer> postgres, Path directory, UnaryOperator<String> more)
-      throws IOException {
+  BothStores(Optional<PostgresServer> postgres, Path directory, UnaryOperator<String> more) {
     this.directory = directory;
     String name = "ledgers" + UUID.randomUUID().toString().replace("-", "");
     this.url =
@@ -92,19 +91,17 @@ final class BothStores implements AutoCloseable {
                 url,
                 postgres.isPresent() ? "org.postgresql.Driver" : "org.h2.Driver",
                 Ledgers.ADAPTERS.strip());
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      this.ofTroupe =
-          """
-          pekko.remote.artery.canonical.port = %1$d
-          pekko.cluster.seed-nodes = ["pekko://ledgers@127.0.0.1:%1$d"]
-          pekko.persistence.state.plugin = troupe.sharding.durable-state
-          troupe { node-id = only, data-dir = "%2$s" }
-          troupe.sharding { founding-nodes = [only], shards = 3, replicas = 1 }
-          """
-                  .formatted(free.getLocalPort(), directory.resolve("data"))
-              + more.apply(url);
-    }
-    this.troupe = start(ofTroupe, ReplicatedReadJournal.IDENTIFIER);
+    this.ofTroupe =
+        """
+        pekko.remote.artery.canonical.port = 0
+        pekko.cluster.seed-nodes = []
+        pekko.persistence.state.plugin = troupe.sharding.durable-state
+        troupe { node-id = only, data-dir = "%s" }
+        troupe.sharding { founding-nodes = [only], shards = 3, replicas = 1 }
+        """
+                .formatted(directory.resolve("data"))
+            + more.apply(url);
+    this.troupe = startTroupe();
     this.database =
         start(
             """
@@ -117,6 +114,13 @@ final class BothStores implements AutoCloseable {
             """,
             JdbcReadJournal.Identifier());
     await(SchemaUtils.createIfNotExists(database.system()));
+  }
+
+  private LedgerNode startTroupe() {
+    LedgerNode node = start(ofTroupe, ReplicatedReadJournal.IDENTIFIER);
+    Cluster cluster = Cluster.get(node.system());
+    cluster.manager().tell(Join.create(cluster.selfMember().address()));
+    return node;
   }
 
   private LedgerNode start(String settings, String readJournal) {
@@ -143,7 +147,7 @@ final class BothStores implements AutoCloseable {
 
   void restartTroupe() {
     troupe.close();
-    troupe = start(ofTroupe, ReplicatedReadJournal.IDENTIFIER);
+    troupe = startTroupe();
   }
 
   /** Copies from the database, and fails if anything is refused. */

@@ -1,7 +1,8 @@
-package bank;
+package io.troupe.traces;
 
-import static bank.TracedNode.seen;
+import static io.troupe.traces.TracedNode.seen;
 
+import bank.CborSerializable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;

@@ -1,5 +1,6 @@
-package bank;
+package io.troupe.traces;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -20,6 +22,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -28,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three nodes on a minimal runtime under OpenTelemetry's agent; run it with {@code -Pagent}. The
- * traces are read from the nodes' logs. Only the node that asks has OpenTelemetry's API.
+ * traces are read from the nodes' logs. Only the node that asks has OpenTelemetry's API. All else
+ * that the nodes print goes to {@code target/nodes.log}.
  */
 @EnabledIfSystemProperty(named = "agent.jar", matches = ".+")
 class TracesTest {
@@ -54,6 +58,7 @@ class TracesTest {
   private final List<Seen> log = new ArrayList<>();
   private final List<Executable> checks = new ArrayList<>();
   private long nextNumber = 1_000_000;
+  @AutoClose private PrintStream otherLines;
 
   @AfterEach
   void kill() {
@@ -182,7 +187,7 @@ class TracesTest {
     while (!unread.isEmpty() || !isThere.getAsBoolean()) {
       Seen next = unread.poll(TracedNode.PATIENCE.toSeconds(), TimeUnit.SECONDS);
       assertNotNull(next, "the logs lack " + what);
-      assertNotEquals("failure", next.step(), next::toString);
+      assertNotEquals("failure", next.step(), () -> next + "; see target/nodes.log");
       log.add(next);
     }
   }
@@ -200,6 +205,7 @@ class TracesTest {
   }
 
   private void launch(Path directory) throws IOException {
+    otherLines = new PrintStream("target/nodes.log", UTF_8);
     Path runtime = directory.resolve("runtime");
     AgentProcess.link(runtime);
     List<Integer> ports = freePorts();
@@ -214,7 +220,7 @@ class TracesTest {
           pekko.persistence.state.plugin = troupe.sharding.durable-state
           # Entities wait for one another's permits, as many do after a failover.
           pekko.persistence.max-concurrent-recoveries = 4
-          untraced-snapshots.class = bank.UntracedSnapshots
+          untraced-snapshots.class = io.troupe.traces.UntracedSnapshots
           troupe.data-dir = "%s"
           troupe.sharding.shards = 3
           troupe.sharding.entities.max-held-time = 3m
@@ -232,7 +238,7 @@ class TracesTest {
     if (line.startsWith("seen ")) {
       unread.add(new Seen(node, words[1], Long.parseLong(words[2]), words[3]));
     } else {
-      System.out.println("node " + node + ": " + line);
+      otherLines.println("node " + node + ": " + line);
     }
   }
 

@@ -1,12 +1,13 @@
-package bank;
+package io.troupe.mover;
 
-import static bank.LedgerNode.await;
+import static io.troupe.mover.LedgerNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
@@ -21,20 +23,19 @@ import org.apache.pekko.persistence.query.TimestampOffset;
 import org.apache.pekko.persistence.query.typed.javadsl.CurrentEventsBySliceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Copies from tables that are filled by SQL, as the DAOs of {@code pekko-persistence-r2dbc} fill
  * them. The plugin itself does not run.
  */
-@EnabledIfSystemProperty(named = "postgres", matches = "true")
+@Tag("postgres")
 class R2dbcTablesTest {
-  @RegisterExtension private static final DatabaseServer SERVER = new DatabaseServer();
-
   private static final CopySource R2DBC =
       CopySource.empty()
           .withJournal("pekko.persistence.r2dbc.journal")
@@ -75,11 +76,18 @@ class R2dbcTablesTest {
       create table wishes (like durable_state)
       """;
 
+  @AutoClose private static PostgresServer postgres;
+
   private BothStores stores;
+
+  @BeforeAll
+  static void startServer() throws IOException {
+    postgres = new PostgresServer();
+  }
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
-    stores = new BothStores(SERVER.postgres(), directory, R2dbcTablesTest::settings);
+    stores = new BothStores(Optional.of(postgres), directory, R2dbcTablesTest::settings);
     stores.execute(TABLES);
   }
 

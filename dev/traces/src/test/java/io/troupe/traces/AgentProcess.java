@@ -1,4 +1,4 @@
-package bank;
+package io.troupe.traces;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;

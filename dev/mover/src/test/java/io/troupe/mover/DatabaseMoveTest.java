@@ -1,20 +1,19 @@
-package bank;
+package io.troupe.mover;
 
-import static bank.BothStores.DATABASE;
-import static bank.BothStores.done;
-import static bank.LedgerNode.await;
+import static io.troupe.mover.BothStores.DATABASE;
+import static io.troupe.mover.BothStores.done;
+import static io.troupe.mover.LedgerNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import bank.Ledgers.Action;
-import bank.Ledgers.Kind;
-import bank.Ledgers.Ledger;
+import io.troupe.mover.Ledgers.Action;
+import io.troupe.mover.Ledgers.Kind;
+import io.troupe.mover.Ledgers.Ledger;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.ShardingAdmin;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
@@ -38,7 +37,7 @@ class DatabaseMoveTest {
   private LedgerNode troupe;
 
   @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
+  void start(@TempDir Path directory) {
     stores = new BothStores(SERVER.postgres(), directory);
     database = stores.database();
     troupe = stores.troupe();

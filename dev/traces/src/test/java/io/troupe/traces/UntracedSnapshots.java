@@ -1,4 +1,4 @@
-package bank;
+package io.troupe.traces;
 
 import java.util.Optional;
 import org.apache.pekko.persistence.SelectedSnapshot;

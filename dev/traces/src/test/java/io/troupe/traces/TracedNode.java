@@ -1,8 +1,8 @@
-package bank;
+package io.troupe.traces;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import bank.TracedEntities.Request;
+import bank.Wallet;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.opentelemetry.api.baggage.Baggage;
@@ -12,6 +12,7 @@ import io.opentelemetry.api.trace.TraceFlags;
 import io.opentelemetry.api.trace.TraceState;
 import io.opentelemetry.context.Context;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.traces.TracedEntities.Request;
 import java.time.Duration;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;

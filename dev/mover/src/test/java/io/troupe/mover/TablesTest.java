@@ -1,14 +1,15 @@
-package bank;
+package io.troupe.mover;
 
-import static bank.BothStores.DATABASE;
-import static bank.BothStores.refusal;
+import static io.troupe.mover.BothStores.DATABASE;
+import static io.troupe.mover.BothStores.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import bank.Ledgers.Action;
-import bank.Ledgers.Kind;
-import bank.Ledgers.Ledger;
+import bank.CborSerializable;
 import com.typesafe.config.Config;
+import io.troupe.mover.Ledgers.Action;
+import io.troupe.mover.Ledgers.Kind;
+import io.troupe.mover.Ledgers.Ledger;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import java.nio.charset.StandardCharsets;
@@ -18,12 +19,13 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import org.apache.pekko.persistence.jdbc.journal.JdbcAsyncWriteJournal;
 import org.apache.pekko.persistence.query.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -280,9 +282,10 @@ class TablesTest {
   }
 
   @Test
-  @EnabledIfSystemProperty(named = "postgres", matches = "true")
+  @Tag("postgres")
   void a_copy_names_a_restart_of_the_database_and_the_next_one_goes_on() throws Exception {
-    try (BothStores stores = new BothStores(SERVER.postgres(), directory)) {
+    try (PostgresServer postgres = new PostgresServer();
+        BothStores stores = new BothStores(Optional.of(postgres), directory)) {
       stores.execute(
           """
           insert into event_journal (persistence_id, sequence_number, writer, event_ser_id,
@@ -297,7 +300,7 @@ class TablesTest {
                       DATABASE,
                       progress -> {
                         if (progress.step().equals("reading events") && progress.done() == 500) {
-                          SERVER.postgres().orElseThrow().restart();
+                          postgres.restart();
                         }
                       }));
 

@@ -1,9 +1,11 @@
-package bank;
+package io.troupe.mover;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import bank.BankAccount;
+import bank.CopyEvents;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.EventCopy.Copied;
@@ -30,7 +32,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,12 +55,9 @@ class ThereAndBackTest {
           .replace("TEXT", "{\"serializer\":20,\"text\":\"note\"}");
 
   private final List<ActorTestKit> systems = new ArrayList<>();
-  private PostgresServer postgres;
 
-  @BeforeEach
-  void startServer() throws IOException {
-    postgres = Boolean.getBoolean("postgres") ? new PostgresServer() : null;
-  }
+  /** Null on H2. */
+  private PostgresServer postgres;
 
   @AfterEach
   void stop() {
@@ -93,9 +92,7 @@ class ThereAndBackTest {
             .formatted(database);
     systems.add(
         ActorTestKit.create(
-            ConfigFactory.parseString(config + more)
-                .withFallback(ConfigFactory.load())
-                .resolve()));
+            ConfigFactory.parseString(config + more).withFallback(ConfigFactory.load()).resolve()));
     return systems.get(systems.size() - 1);
   }
 
@@ -160,6 +157,17 @@ class ThereAndBackTest {
 
   @Test
   void events_tags_and_balances_are_the_same_on_each_side(@TempDir Path files) throws IOException {
+    moveThereAndBack(files);
+  }
+
+  @Test
+  @Tag("postgres")
+  void they_are_the_same_on_postgresql_too(@TempDir Path files) throws IOException {
+    postgres = new PostgresServer();
+    moveThereAndBack(files);
+  }
+
+  private void moveThereAndBack(Path files) throws IOException {
     String old = database("former");
     String empty = database("fresh");
     ActorTestKit onOld = onDatabase(old);

@@ -1,4 +1,4 @@
-package bank;
+package io.troupe.mover;
 
 import java.io.IOException;
 import java.util.Optional;
@@ -6,7 +6,7 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
-/** Runs a PostgreSQL for the tests of a class, if {@code -Dpostgres} asks for one. */
+/** Runs a PostgreSQL for the tests of a class, if {@code -Ppostgres} asks for one. */
 final class DatabaseServer implements BeforeAllCallback, AfterAllCallback {
   private Optional<PostgresServer> postgres = Optional.empty();
 

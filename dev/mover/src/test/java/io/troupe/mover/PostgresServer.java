@@ -1,4 +1,4 @@
-package bank;
+package io.troupe.mover;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,5 +1,6 @@
-package bank;
+package io.troupe.mover;
 
+import bank.CborSerializable;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
@@ -36,15 +37,15 @@ public final class Ledgers {
   static final String ADAPTERS =
       """
       {
-        event-adapters.booked = "bank.Ledgers$BookedAdapter"
-        event-adapter-bindings { "bank.Ledgers$Booked" = booked }
+        event-adapters.booked = "io.troupe.mover.Ledgers$BookedAdapter"
+        event-adapter-bindings { "io.troupe.mover.Ledgers$Booked" = booked }
       }
       """;
 
   static final String SERIALIZERS =
       """
-      pekko.actor.serializers.former = "bank.Ledgers$FormerSerializer"
-      pekko.actor.serialization-bindings { "bank.Ledgers$Former" = former }
+      pekko.actor.serializers.former = "io.troupe.mover.Ledgers$FormerSerializer"
+      pekko.actor.serialization-bindings { "io.troupe.mover.Ledgers$Former" = former }
       """;
 
   /** Amounts from here on have the tag "late". */

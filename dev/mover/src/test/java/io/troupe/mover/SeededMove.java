@@ -1,13 +1,13 @@
-package bank;
+package io.troupe.mover;
 
-import static bank.BothStores.DATABASE;
-import static bank.BothStores.whole;
-import static bank.LedgerNode.await;
+import static io.troupe.mover.BothStores.DATABASE;
+import static io.troupe.mover.BothStores.whole;
+import static io.troupe.mover.LedgerNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import bank.Ledgers.Kind;
-import bank.Ledgers.Ledger;
+import io.troupe.mover.Ledgers.Kind;
+import io.troupe.mover.Ledgers.Ledger;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
