@@ -33,6 +33,7 @@
               <goal>shade</goal>
             </goals>
             <configuration>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
               <outputFile>${project.build.directory}/service.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <transformers>
