@@ -5,12 +5,14 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  schedule:
+    - cron: '17 3 * * 1'
 
 permissions:
   contents: read
 
 concurrency:
-  group: ${{ github.workflow }}-${{ github.ref }}
+  group: ${{ github.workflow }}-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
@@ -30,7 +32,15 @@ jobs:
             25
             17
           cache: maven
+      - name: Keep the jars of the releases
+        uses: actions/cache@v4
+        with:
+          path: ~/.cache/troupe/releases
+          key: releases-${{ hashFiles('dev/compatibility/build-releases', 'dev/compatibility/src/test/resources/offered/*/scope.txt') }}
       - run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/run
+      - name: Once a week, and when started by hand, run the rest too
+        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+        run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/full
       - name: Keep Troupe's own artifacts out of the cache
         run: rm -rf ~/.m2/repository/io/troupe
       - name: Keep the test reports, which have the seeds
@@ -38,4 +48,6 @@ jobs:
         uses: actions/upload-artifact@v6
         with:
           name: test-reports
-          path: '**/target/surefire-reports'
+          path: |
+            **/target/surefire-reports
+            **/target/test.log

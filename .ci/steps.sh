@@ -1,0 +1,59 @@
+# Runs the steps of .ci/run and .ci/full. Each step has its output in target/ci/NAME.log.
+# shellcheck shell=bash
+
+logs=$PWD/target/ci
+# Names the commit on which this script has passed last. dev/release/stage reads it.
+passed=$PWD/target/passed/$(basename "$0")
+
+# Forgets the logs of earlier runs.
+begin() {
+  rm -rf "$logs" "$passed"
+  mkdir -p "$logs" "$(dirname "$passed")"
+  commit=$(git describe --always --dirty --abbrev=40 --exclude='*')
+  find . -path '*/target/test.log' -delete
+  # An interrupted run ends its lanes too.
+  trap 'trap - INT TERM; kill 0' INT TERM
+}
+
+# step NAME COMMAND...: notes the command's result and times. A failure ends neither lane nor run.
+step() {
+  local name=$1 result=passed TIMEFORMAT='%R %U %S' LC_NUMERIC=C
+  shift
+  echo "$name begins: $*"
+  { time "$@" > "$logs/$name.log" 2>&1 < /dev/null; } 2> "$logs/$name.time" || result=FAILED
+  awk -v name="$name" -v result="$result" \
+    'END { printf "%-16s %s %5d s, %5d s of CPU\n", name, result, $1, $2 + $3 }' "$logs/$name.time" |
+    tee -a "$logs/summary"
+}
+
+has_failed() {
+  grep -q ' FAILED ' "$logs/summary"
+}
+
+# Prints the output of each step, that of failed steps last, and then the times. Exits with the result.
+finish() {
+  local name
+  for name in $(awk '$2 == "passed" { print $1 }' "$logs/summary") $(awk '$2 == "FAILED" { print $1 }' "$logs/summary"); do
+    printf '\n===== %s =====\n' "$name"
+    cat "$logs/$name.log"
+  done
+  printf '\n===== the steps =====\n'
+  cat "$logs/summary"
+  printf 'All took %d:%02d.\n' $((SECONDS / 60)) $((SECONDS % 60))
+  if has_failed; then exit 1; fi
+  echo "$commit" > "$passed"
+  exit 0
+}
+
+# tests MODULES OPTION...: runs compiled tests against the installed jars. It builds nothing, so
+# several of these may run side by side.
+tests() {
+  local modules=$1
+  shift
+  mvn -B -ntp -T 1 --fail-at-end -pl "$modules" "$@" surefire:test
+}
+
+# Lets a lane use only the CPU that the other lanes leave.
+in_spare_time() {
+  renice -n 19 -p "$BASHPID" > /dev/null
+}
