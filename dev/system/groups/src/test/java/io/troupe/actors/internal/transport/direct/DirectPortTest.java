@@ -9,12 +9,14 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -36,6 +38,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +67,7 @@ class DirectPortTest {
   }
 
   private static Envelope envelope(long number) {
-    return new Envelope(HERE, number, THERE, List.of());
+    return new Envelope(HERE, number, THERE, List.of(), Optional.empty(), 1, SharedRound.NONE);
   }
 
   /** A connection takes nothing before it is made. */
@@ -111,6 +114,7 @@ class DirectPortTest {
   void a_node_is_reached_when_its_name_has_got_another_address() throws IOException {
     TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
     InetAddress oldAddress = InetAddress.getByName("127.0.0.2");
+    Assumptions.assumeTrue(canBind(oldAddress), "this machine has no loopback address 127.0.0.2");
     Queue<CompletionStage<InetAddress>> answers = new ConcurrentLinkedQueue<>();
     answers.add(CompletableFuture.completedStage(oldAddress));
     answers.add(CompletableFuture.failedStage(new UnknownHostException("there")));
@@ -131,6 +135,15 @@ class DirectPortTest {
             connection.send(envelope(1));
             probe.expectMessage(Duration.ofMillis(20), envelope(1));
           });
+    }
+  }
+
+  private static boolean canBind(InetAddress address) throws IOException {
+    try {
+      new ServerSocket(0, 1, address).close();
+      return true;
+    } catch (BindException e) {
+      return false;
     }
   }
 
@@ -160,7 +173,17 @@ class DirectPortTest {
           });
 
       IntStream.range(0, sent)
-          .forEach(i -> connection.send(new Envelope(HERE, i, THERE, List.of(request))));
+          .forEach(
+              i ->
+                  connection.send(
+                      new Envelope(
+                          HERE,
+                          i,
+                          THERE,
+                          List.of(request),
+                          Optional.empty(),
+                          1,
+                          SharedRound.NONE)));
       thawed.complete(Done.getInstance());
 
       untilAsserted(
