@@ -15,18 +15,18 @@ final class Arrivals {
   static final int MAX_ADMITTED = 32;
 
   /** On their way to the command handler, or being written. */
-  private final Set<Ticket> admitted = new HashSet<>();
+  private final Set<DeliveryTicket> admitted = new HashSet<>();
 
-  private final Set<Ticket> queued = new LinkedHashSet<>();
+  private final Set<DeliveryTicket> queued = new LinkedHashSet<>();
 
   /** Those that are in the stash, or for which room is kept there. */
-  private final Set<Ticket> withRoom = new HashSet<>();
+  private final Set<DeliveryTicket> withRoom = new HashSet<>();
 
   /** Those that the entity wanted to stash before. They are queued when the stash has room. */
-  private final Set<Ticket> awaitingRoom = new LinkedHashSet<>();
+  private final Set<DeliveryTicket> awaitingRoom = new LinkedHashSet<>();
 
   /** Returns whether a new ticket may go on now. If not, {@link #admitMore} returns it later. */
-  boolean add(Ticket ticket) {
+  boolean add(DeliveryTicket ticket) {
     if (ticket.awaitsRoom() && !takeRoom(ticket)) {
       awaitingRoom.add(ticket);
       return false;
@@ -36,30 +36,30 @@ final class Arrivals {
     return goesOn;
   }
 
-  private boolean takeRoom(Ticket ticket) {
+  private boolean takeRoom(DeliveryTicket ticket) {
     return withRoom.contains(ticket) || (withRoom.size() < MAX_ADMITTED && withRoom.add(ticket));
   }
 
   /** Returns whether a ticket may go into the stash. */
-  boolean stash(Ticket ticket) {
+  boolean stash(DeliveryTicket ticket) {
     admitted.remove(ticket);
     return takeRoom(ticket);
   }
 
   /** Shows a ticket to the entity although the stash is full: the entity may take this one. */
-  void stopWaiting(Ticket ticket) {
+  void stopWaiting(DeliveryTicket ticket) {
     if (awaitingRoom.remove(ticket)) {
       queued.add(ticket);
     }
   }
 
   /** A ticket is closed. An entity that has handled one may take the next, too. */
-  void remove(Ticket ticket, boolean isHandled) {
+  void remove(DeliveryTicket ticket, boolean isHandled) {
     queued.remove(ticket);
     admitted.remove(ticket);
     awaitingRoom.remove(ticket);
     if ((withRoom.remove(ticket) || isHandled) && !awaitingRoom.isEmpty()) {
-      Ticket next = awaitingRoom.iterator().next();
+      DeliveryTicket next = awaitingRoom.iterator().next();
       takeRoom(next);
       stopWaiting(next);
     }
@@ -70,8 +70,8 @@ final class Arrivals {
     return !queued.isEmpty() && admitted.size() <= MAX_ADMITTED / 2;
   }
 
-  List<Ticket> admitMore() {
-    List<Ticket> next = queued.stream().limit(MAX_ADMITTED - admitted.size()).toList();
+  List<DeliveryTicket> admitMore() {
+    List<DeliveryTicket> next = queued.stream().limit(MAX_ADMITTED - admitted.size()).toList();
     next.forEach(queued::remove);
     admitted.addAll(next);
     return next;

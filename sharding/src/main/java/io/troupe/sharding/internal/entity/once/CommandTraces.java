@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
+
 import io.troupe.persistence.internal.tracing.Trace;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -28,7 +29,7 @@ final class CommandTraces extends BehaviorInterceptor<Object, Object> {
   /** The command handler is about to get a message. */
   void begin(Object message) {
     end();
-    if (Trace.isOn() && message instanceof Ticket.Envelope envelope) {
+    if (Trace.isOn() && message instanceof Envelope envelope) {
       scope = envelope.ticket.sent.message().trace().enter();
     }
   }

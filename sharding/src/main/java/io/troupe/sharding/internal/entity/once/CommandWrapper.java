@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
@@ -50,14 +49,14 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
       return Optional.of(message);
     }
     stashedTimers.remove(sealed);
-    if (!host.tickets().take(sealed)) {
+    if (!sealed.take()) {
       return Optional.empty();
     }
     envelope = sealed;
     try {
       return Optional.of(sealed.open(host.type().codec()));
     } catch (Exception e) { // serializers throw checked exceptions, too
-      host.tickets().fail(sealed, "the command cannot be deserialized: " + e);
+      sealed.fail("the command cannot be deserialized: " + e);
       return Optional.empty();
     }
   }
@@ -74,12 +73,11 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
       write = new CommandWrite(host, entityId, keyed, effect, numbers);
       eventsToApply = Math.max(1, effect.persisted().size());
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.STASH) {
-      if (!host.tickets().stash(keyed, stashedTimers.add(keyed))) {
-        stashedTimers.remove(keyed);
+      if (!keyed.stash(stashedTimers)) {
         effect.leaveUnstashed();
       }
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.UNHANDLED) {
-      host.tickets().unhandled(keyed);
+      keyed.unhandled();
     } else if (keyed != null) {
       CommandWrite alone = new CommandWrite(host, entityId, keyed, effect, numbers);
       alone.finish(state);
@@ -120,7 +118,7 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
   @Override
   public void threw(Throwable thrown) {
     if (envelope != null) {
-      host.tickets().threw(envelope, thrown.toString());
+      envelope.threw(thrown);
     }
     eventsToApply = 0;
   }

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.common.RowLimits;
-import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.pekko.SequenceNumbers;
@@ -60,9 +59,7 @@ final class CommandWrite implements WithRows.Source {
   }
 
   private @Nullable ActorRef asker() {
-    return envelope == null || envelope.ticket.keyed.isDelivery()
-        ? null
-        : envelope.ticket.sent.message().sender();
+    return envelope == null ? null : envelope.ticket.asker().orElse(null);
   }
 
   /** Adds what follows from an event. */
@@ -92,10 +89,7 @@ final class CommandWrite implements WithRows.Source {
         receipt.setDigest(keying.getDigest());
       }
       makeReply(state).flatMap(host.type()::serializeReply).ifPresent(receipt::setReply);
-      builder.setKey(keying.getKey()).setReceipt(receipt);
-      if (keying.hasSeen()) {
-        builder.setSeen(envelope.ticket.seen());
-      }
+      envelope.ticket.addKeyTo(builder.setReceipt(receipt));
     }
     rows = builder.build();
   }
@@ -128,14 +122,14 @@ final class CommandWrite implements WithRows.Source {
   private void sendReply() {
     ActorRef asker = asker();
     if (envelope != null && asker != null && reply != null) {
-      host.tickets().replied(envelope);
+      envelope.replied();
       asker.tell(reply, ActorRef.noSender());
     }
   }
 
   @Override
   public Optional<Rows> begin() {
-    if (envelope != null && !host.tickets().beginWrite(envelope)) {
+    if (envelope != null && !envelope.beginWrite()) {
       throw new IllegalStateException("the actor that has made this write has stopped");
     }
     return hasRows() ? Optional.of(rows) : Optional.empty();
@@ -150,7 +144,7 @@ final class CommandWrite implements WithRows.Source {
   public void stored() {
     voidTimers();
     if (envelope != null) {
-      host.tickets().stored(envelope, rows.getReceipt(), persists && replyOfState != null);
+      envelope.stored(rows.getReceipt(), persists && replyOfState != null);
     }
     if (!persists) {
       sendReply();
@@ -160,7 +154,7 @@ final class CommandWrite implements WithRows.Source {
   @Override
   public void rejected(Throwable why) {
     if (envelope != null) {
-      host.tickets().fail(envelope, "its write is refused: " + why);
+      envelope.fail("its write is refused: " + why);
     }
   }
 
@@ -168,7 +162,7 @@ final class CommandWrite implements WithRows.Source {
   public void failed(Throwable why) {
     voidTimers();
     if (envelope != null) {
-      host.tickets().writeFailed(envelope, why.toString());
+      envelope.writeFailed(why.toString());
     }
   }
 

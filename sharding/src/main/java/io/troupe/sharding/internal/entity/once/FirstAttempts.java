@@ -19,14 +19,21 @@ final class FirstAttempts {
     this.sinceNanos = sinceNanos;
   }
 
-  /** Call it for each attempt. A new host does not know what the last one has got. */
-  boolean isFirst(Keyed send, long nowNanos) {
-    int shard = send.keying().getSeen().getShard();
-    long number = send.keying().getKey().getSend().getNumber();
+  /** Call this or {@link #isFirst} for each attempt. */
+  void note(Keyed send) {
     if (!send.keying().getIsFirst()) {
-      repeatedUpTo.merge(shard, number, Math::max);
+      repeatedUpTo.merge(send.keying().getSeen().getShard(), numberOf(send), Math::max);
     }
-    return number > repeatedUpTo.getOrDefault(shard, 0L)
+  }
+
+  /** A new host does not know what the last one has got. */
+  boolean isFirst(Keyed send, long nowNanos) {
+    note(send);
+    return numberOf(send) > repeatedUpTo.getOrDefault(send.keying().getSeen().getShard(), 0L)
         && nowNanos - sinceNanos > send.timeoutNanos();
+  }
+
+  private static long numberOf(Keyed send) {
+    return send.keying().getKey().getSend().getNumber();
   }
 }

@@ -37,7 +37,7 @@ public final class LostEnvelopes {
         lost.message() instanceof Product wrapper && wrapper.productArity() == 1
             ? wrapper.productElement(0)
             : lost.message();
-    if (message instanceof Ticket.Envelope envelope) {
+    if (message instanceof Envelope envelope) {
       envelope.isLost = true;
     }
     return Behaviors.same();

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.pekko.MessageTarget;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -36,13 +35,13 @@ final class OpeningInterceptor extends BehaviorInterceptor<Object, Object> {
     Closing closing = new Closing(envelope, target);
     try {
       Behavior<Object> next = show(context, command, closing);
-      if (!closing.isReached && host.tickets().take(envelope)) {
-        host.tickets().unhandled(envelope);
+      if (!closing.isReached && envelope.take()) {
+        envelope.unhandled();
       }
       return next;
     } catch (Throwable thrown) { // Scala code throws checked exceptions, too
-      if (!closing.isReached && host.tickets().take(envelope)) {
-        host.tickets().threw(envelope, thrown.toString());
+      if (!closing.isReached && envelope.take()) {
+        envelope.threw(thrown);
       }
       throw thrown;
     }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -20,9 +19,9 @@ final class StashedTimers {
     this.room = Math.min(MAX_ROOM, stashCapacity / 4);
   }
 
-  /** Returns whether an envelope has a timer, and has got room. */
+  /** Returns whether the envelope of a timer has got room. */
   boolean add(Envelope envelope) {
-    return envelope.ticket.key().hasTimer() && envelopes.size() < room && envelopes.add(envelope);
+    return envelopes.size() < room && envelopes.add(envelope);
   }
 
   void remove(Envelope envelope) {

@@ -1,27 +1,27 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
-import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.Receipt;
-import io.troupe.sharding.internal.proto.rows.SendSeen;
-import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.proto.rows.TimerChange;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import org.apache.pekko.actor.NoSerializationVerificationNeeded;
+import org.apache.pekko.actor.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A key that is open at a host: its command is on its way to the entity or to the shard. All copies
- * of the command share the ticket. Guarded by its {@link Tickets}.
+ * of the command share the ticket. Each kind of command has a subclass with its own rules. Guarded
+ * by the lock of its {@link Tickets}.
  */
-final class Ticket {
+abstract sealed class Ticket permits AskTicket, DeliveryTicket {
 
   private static final long LONG_NANOS = Duration.ofHours(1).toNanos();
 
@@ -69,35 +69,7 @@ final class Ticket {
     }
   }
 
-  /** The message that an entity gets. It counts only while it is its ticket's latest. */
-  static final class Envelope implements NoSerializationVerificationNeeded {
-    final Ticket ticket;
-
-    /** Whether Pekko has said that it has dropped this envelope. */
-    volatile boolean isLost;
-
-    /** The command that an interceptor has passed on. Only the entity's actor uses it. */
-    private @Nullable Object replacement;
-
-    Envelope(Ticket ticket) {
-      this.ticket = ticket;
-    }
-
-    /** Returns the command. Throws what its serializer throws. */
-    Object open(PayloadCodec codec) {
-      Object command = replacement == null ? ticket.keyed.command() : replacement;
-      return command instanceof Serialized bytes ? codec.deserialize(bytes) : command;
-    }
-
-    void replace(Object command) {
-      replacement = command;
-    }
-
-    @Override
-    public String toString() {
-      return "a command with a key";
-    }
-  }
+  final EntityTickets entity;
 
   /** The copy of the command that the entity gets. */
   final ToHost sent;
@@ -105,40 +77,128 @@ final class Ticket {
   final Keyed keyed;
 
   /** Later copies, which wait for the same outcome. */
-  final List<ToHost> repeats = new ArrayList<>(0);
+  private final List<ToHost> repeats = new ArrayList<>(0);
 
   private Stage stage = Stage.QUEUED;
   private long deadlineNanos;
+  private boolean mayHaveReceipt;
+  private @Nullable Envelope envelope;
+  private Receipt receipt = Receipt.getDefaultInstance();
 
-  /** The last attempt of a send or a timer, until it is told why the command is not handled. */
-  private @Nullable ToHost attempt;
-
-  /** The time at which the entity got the {@link #envelope}. */
-  long deliveredNanos;
-
-  boolean needsLookUp;
-
-  /** Whether a look-up has shown that this send was never handled, however long ago. */
-  volatile boolean isNeverHandled;
-
-  @Nullable Envelope envelope;
-  Receipt receipt = Receipt.getDefaultInstance();
-
-  Ticket(ToHost sent, long nowNanos) {
+  Ticket(EntityTickets entity, ToHost sent) {
+    this.entity = entity;
     this.sent = sent;
     this.keyed = keyedIn(sent);
-    this.attempt = sent;
-    this.deadlineNanos = nowNanos + keyed.timeoutNanos();
+    waitAsLongAs(sent);
   }
 
-  Stage stage() {
+  static Ticket of(EntityTickets entity, ToHost sent) {
+    return switch (keyedIn(sent).keying().getKey().getKindCase()) {
+      case GIVEN, AUTOMATIC, KIND_NOT_SET -> new AskTicket(entity, sent);
+      case SEND -> new SendTicket(entity, sent);
+      case TIMER -> new TimerTicket(entity, sent);
+    };
+  }
+
+  static Keyed keyedIn(ToHost sent) {
+    return (Keyed) sent.message().content();
+  }
+
+  // The rules of each kind.
+
+  /**
+   * Returns whether the command of a new ticket goes on to its entity now. If not, it is queued.
+   */
+  abstract boolean mayGoOn();
+
+  /** Takes a further copy of the command. Returns whether that copy needs a look-up. */
+  abstract boolean addCopy(ToHost copy);
+
+  /** Returns the actor that the entity's reply is for, if there is one. */
+  abstract Optional<ActorRef> asker();
+
+  /**
+   * The handler wants to stash the command. Returns whether it may.
+   *
+   * @param further the room that the stash has for timers, beyond the first few
+   */
+  abstract boolean stash(StashedTimers further);
+
+  /** The handler has returned {@code unhandled()}. */
+  abstract void unhandled();
+
+  /** The command's write is stored, with the ticket's receipt. */
+  abstract void stored(boolean isReplyToCome);
+
+  /** Returns whether no copy of the command is awaited any more. */
+  abstract boolean isGivenUp();
+
+  /** Ends waits that are too long. Returns the copies that the host must take as new commands. */
+  abstract List<ToHost> expire();
+
+  /** Returns whether no copy of the command can have come before this one. */
+  boolean isFirst(ToHost copy) {
+    return keyedIn(copy).keying().getIsFirst();
+  }
+
+  /** Returns whether a look-up of a copy tells this ticket something. */
+  boolean takesLookUpOf(ToHost copy) {
+    return isWaitingWith(copy);
+  }
+
+  /** A look-up has found no receipt. */
+  void notFound(KeyState state) {}
+
+  /** Returns whether the handler must not get the command any more. */
+  boolean isAbandoned() {
+    return false;
+  }
+
+  /** Returns whether a write with these changes of timers makes the command void. */
+  boolean isVoidedBy(List<TimerChange> changes) {
+    return false;
+  }
+
+  /** Adds to a write what the shard needs to check the key. */
+  void addKeyTo(Rows.Builder rows) {
+    rows.setKey(key());
+  }
+
+  /** The command has failed, and is not tried again by the host. */
+  void fail(String why) {
+    answerAll(KeyedAnswer.failed(why));
+  }
+
+  /** The command's write may be stored or not. A look-up will tell. */
+  void writeFailed(String why) {
+    moveTo(Stage.DELIVERED);
+    entity.awaitResend();
+  }
+
+  /** The entity has stopped too often to get the command again now. */
+  void interrupt(KeyedAnswer why) {
+    answerAll(why);
+  }
+
+  void close() {
+    moveTo(Stage.CLOSED);
+    entity.remove(this, 1 + repeats.size());
+  }
+
+  // The way of all kinds.
+
+  final CommandKey key() {
+    return keyed.keying().getKey();
+  }
+
+  final Stage stage() {
     return stage;
   }
 
   /**
    * Makes every change of the stage. An envelope counts no more when its command must come again.
    */
-  void moveTo(Stage next) {
+  final void moveTo(Stage next) {
     if (!stage.mayBecome(next)) {
       throw new IllegalStateException("a ticket cannot go from " + stage + " to " + next);
     } else if (next == Stage.WAITING || next == Stage.DELIVERED) {
@@ -147,92 +207,116 @@ final class Ticket {
     stage = next;
   }
 
-  /** A further attempt of a send or a timer takes the place of the earlier ones. */
-  void renew(ToHost next, long nowNanos) {
+  /** Returns the only envelope that counts. */
+  final Optional<Envelope> envelope() {
+    return Optional.ofNullable(envelope);
+  }
+
+  final void voidEnvelope() {
+    envelope = null;
+  }
+
+  /** Begins a new ticket's way. Returns whether its command goes into a confirmation round now. */
+  final boolean open() {
+    mayHaveReceipt = !isFirst(sent);
+    if (!mayGoOn()) {
+      return needsLookUp(sent);
+    }
+    moveTo(Stage.WAITING);
+    return true;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // an equal copy may have a later ticket
+  final boolean isWaitingWith(ToHost copy) {
+    return sent == copy && stage == Stage.WAITING;
+  }
+
+  final boolean needsLookUp(ToHost copy) {
+    return takesLookUpOf(copy) && (mayHaveReceipt || !keyedIn(copy).keying().getIsFirst());
+  }
+
+  final void lookedUp(KeyState state) {
+    if (state.getIsUsed()) {
+      receipt = state.getReceipt();
+      answerFromReceipt();
+    } else {
+      notFound(state);
+    }
+  }
+
+  /** The entity must get the command again, after a new look-up. */
+  final void takeBack(Stage next) {
+    moveTo(next);
+    mayHaveReceipt = true;
+  }
+
+  /** The entity's actor has stopped, so it finishes nothing. */
+  final void actorStopped() {
+    switch (stage) {
+      case STORED -> answerFromReceipt();
+      case WRITING -> moveTo(Stage.ORPHANED);
+      case HANDLING -> moveTo(Stage.DELIVERED);
+      default -> {}
+    }
+  }
+
+  final void stored(Receipt stored, boolean isReplyToCome) {
+    receipt = stored;
+    stored(isReplyToCome);
+  }
+
+  final Receipt receipt() {
+    return receipt;
+  }
+
+  // The copies that wait.
+
+  final List<ToHost> repeats() {
+    return Collections.unmodifiableList(repeats);
+  }
+
+  final void addRepeat(ToHost copy) {
+    repeats.add(copy);
+    entity.room().addCommands(1);
+  }
+
+  final void forgetRepeats() {
+    entity.room().addCommands(-repeats.size());
     repeats.clear();
-    repeats.add(next);
-    attempt = next;
-    deadlineNanos = nowNanos + keyedIn(next).timeoutNanos();
   }
 
-  /** Returns whether an attempt waits for an entity that stashes. */
-  boolean awaitsRoom() {
-    return attempt != null && keyedIn(attempt).keying().getAwaitsRoom();
+  final void waitAsLongAs(ToHost copy) {
+    deadlineNanos = entity.nowNanos() + keyedIn(copy).timeoutNanos();
   }
 
-  /** Returns whether such an attempt must be answered soon. */
-  boolean hasWaitedEnough(long nowNanos) {
-    return attempt != null
-        && awaitsRoom()
-        && deadlineNanos - nowNanos <= keyedIn(attempt).timeoutNanos() / 2;
-  }
-
-  /** Returns the attempt that must be told why the command is not handled, only once. */
-  Optional<ToHost> endWait() {
-    Optional<ToHost> waiting = Optional.ofNullable(attempt);
-    attempt = null;
-    return waiting;
-  }
-
-  /** Returns whether a send or a timer has had no attempt for long. It may have been dropped. */
-  boolean isAbandoned(long nowNanos) {
-    return keyed.isDelivery() && nowNanos - deadlineNanos > RowLimits.SHORT_RETENTION.toNanos();
-  }
-
-  /**
-   * Returns what the write of a send says of its read. While a ticket is open, only a later host
-   * can handle its send, and that host's claim refuses this host's writes. So a send that was never
-   * handled has no expired receipt, however long it waits in a stash.
-   */
-  SendSeen seen() {
-    SendSeen seen = keyed.keying().getSeen();
-    return isNeverHandled ? seen.toBuilder().setPassed(Long.MAX_VALUE).build() : seen;
-  }
-
-  static Keyed keyedIn(ToHost sent) {
-    return (Keyed) sent.message().content();
-  }
-
-  String entityId() {
-    return sent.message().entityId();
-  }
-
-  CommandKey key() {
-    return keyed.keying().getKey();
-  }
-
-  /** Returns whether a copy comes from the same ask as one that waits here already. */
-  boolean isOf(ToHost copy) {
-    Object asker = copy.message().sender();
-    return Objects.equals(asker, sent.message().sender())
-        || repeats.stream().anyMatch(it -> Objects.equals(asker, it.message().sender()));
-  }
-
-  /** Returns whether no copy of the command is awaited any more. */
-  boolean isGivenUp(long nowNanos) {
-    return keyed.isDelivery()
-        ? isAbandoned(nowNanos)
-        : repeats.isEmpty() && nowNanos - deadlineNanos > 0;
+  /** Returns the time since the sender has stopped waiting; negative while the sender waits. */
+  final long overdueNanos() {
+    return entity.nowNanos() - deadlineNanos;
   }
 
   /**
    * Returns whether the ticket is too old. The entity may have lost the command, as a full stash
    * does. A handler may be slow, and a stashed ask may be wanted although nobody awaits its reply.
    */
-  boolean hasExpired(long nowNanos) {
-    if (keyed.isDelivery() && stage.isAtEntity()) { // a second envelope would wait beside the first
-      return (envelope == null ? isAbandoned(nowNanos) : envelope.isLost)
-          || (stage == Stage.DELIVERED
-              && nowNanos - deliveredNanos > RowLimits.SHORT_RETENTION.toNanos());
-    } else if (key().hasTimer() && stage.isBeforeHandler()) { // a new ticket would lose its place
-      return isAbandoned(nowNanos);
-    }
+  boolean hasExpired() {
     boolean mayTakeLong = stage == Stage.HANDLING || (stage == Stage.STASHED && repeats.isEmpty());
-    return !stage.isWriting() && nowNanos - deadlineNanos > (mayTakeLong ? LONG_NANOS : 0);
+    return !stage.isWriting() && overdueNanos() > (mayTakeLong ? LONG_NANOS : 0);
   }
 
-  /** Returns the answer that a receipt gives to a copy of the command. */
-  static KeyedAnswer answer(Receipt receipt, ToHost copy) {
-    return KeyedAnswer.fromReceipt(receipt, keyedIn(copy).keying());
+  /** Gives a copy of the command the answer that follows from the receipt. */
+  final void answerFromReceipt(ToHost copy) {
+    KeyedAnswer.fromReceipt(receipt, keyedIn(copy).keying()).sendFor(copy.message());
+  }
+
+  void answerFromReceipt() {
+    answerFromReceipt(sent);
+    repeats.forEach(this::answerFromReceipt);
+    close();
+  }
+
+  final void answerAll(KeyedAnswer answer) {
+    answer.sendFor(sent.message());
+    repeats.forEach(copy -> answer.sendFor(copy.message()));
+    close();
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
@@ -14,6 +13,7 @@ import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
@@ -85,43 +85,43 @@ class TicketsTest {
     ToHost second = command("2");
     Envelope failing = deliver(first);
     Envelope behind = deliver(second);
-    tickets.take(failing);
-    tickets.beginWrite(failing);
+    failing.take();
+    failing.beginWrite();
 
-    tickets.writeFailed(failing, "timeout");
+    failing.writeFailed("timeout");
 
-    assertThat(tickets.take(behind)).isFalse();
+    assertThat(behind.take()).isFalse();
     assertThat(resends).containsExactly("a");
     assertThat(tickets.toLookUp(tickets.resend("a"))).containsExactly(first, second);
     tickets.lookedUp(first, USED);
     assertThat(tickets.deliver(first)).isEmpty();
-    assertThat(tickets.take(behind)).isFalse();
-    assertThat(tickets.take((Envelope) tickets.deliver(second).orElseThrow())).isTrue();
+    assertThat(behind.take()).isFalse();
+    assertThat(((Envelope) tickets.deliver(second).orElseThrow()).take()).isTrue();
   }
 
   @Test
   void the_failed_receipt_of_one_command_leaves_the_write_of_the_next_alone() {
     Envelope failing = deliver(command("1"));
     Envelope next = deliver(command("2"));
-    tickets.take(failing);
-    tickets.beginWrite(failing);
-    tickets.take(next);
+    failing.take();
+    failing.beginWrite();
+    next.take();
 
-    tickets.writeFailed(failing, "timeout");
+    failing.writeFailed("timeout");
 
     assertThat(tickets.resend("a")).hasSize(1);
-    assertThat(tickets.beginWrite(next)).isTrue();
+    assertThat(next.beginWrite()).isTrue();
   }
 
   @Test
   void the_write_of_an_actor_that_has_stopped_does_not_begin_beside_its_repeat() {
     Envelope envelope = deliver(command("1"));
-    tickets.take(envelope);
+    envelope.take();
 
     tickets.stopped("a");
 
     assertThat(tickets.resend("a")).hasSize(1);
-    assertThat(tickets.beginWrite(envelope)).isFalse();
+    assertThat(envelope.beginWrite()).isFalse();
   }
 
   @Test
@@ -133,8 +133,8 @@ class TicketsTest {
 
     tickets.voidTimers("a", List.of(TimerChange.newBuilder().setName("t").build()));
 
-    assertThat(tickets.take(changed)).isFalse();
-    assertThat(tickets.take(other)).isTrue();
+    assertThat(changed.take()).isFalse();
+    assertThat(other.take()).isTrue();
   }
 
   @Test
@@ -202,7 +202,12 @@ class TicketsTest {
     tickets.lookedUp(sends.get(2), KeyState.newBuilder().setMayHaveExpired(false).build());
 
     assertThat(sends.stream().flatMap(it -> tickets.deliver(it).stream()))
-        .extracting(it -> ((Envelope) it).ticket.seen().getPassed())
+        .extracting(
+            it -> {
+              Rows.Builder rows = Rows.newBuilder();
+              ((Envelope) it).ticket.addKeyTo(rows);
+              return rows.getSeen().getPassed();
+            })
         .containsExactly(0L, Long.MAX_VALUE);
   }
 
@@ -216,12 +221,12 @@ class TicketsTest {
             .toList();
     timers.forEach(tickets::admit);
     List<ToHost> next = timers;
-    for (int stops = 0; stops <= Tickets.MAX_FRUITLESS_STOPS; stops++) {
+    for (int stops = 0; stops <= EntityTickets.MAX_FRUITLESS_STOPS; stops++) {
       assertThat(next).isEqualTo(timers);
       for (ToHost timer : next) {
         Envelope envelope = (Envelope) tickets.deliver(timer).orElseThrow();
-        tickets.take(envelope);
-        tickets.stash(envelope, false);
+        envelope.take();
+        envelope.stash(new StashedTimers(0));
       }
       clock.addAndGet(Duration.ofSeconds(2).toNanos());
       tickets.stopped("a");
@@ -238,13 +243,13 @@ class TicketsTest {
   @Test
   void a_stashed_command_outlives_its_ask() {
     Envelope envelope = deliver(command("1"));
-    tickets.take(envelope);
-    tickets.stash(envelope, false);
+    envelope.take();
+    envelope.stash(new StashedTimers(0));
 
     clock.set(Duration.ofMinutes(30).toNanos());
     tickets.expire();
 
-    assertThat(tickets.take(envelope)).isTrue();
+    assertThat(envelope.take()).isTrue();
   }
 
   @Test
@@ -263,8 +268,8 @@ class TicketsTest {
           command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t" + i)));
       assertThat(roomy.admit(timer)).isTrue();
       Envelope envelope = (Envelope) roomy.deliver(timer).orElseThrow();
-      roomy.take(envelope);
-      stashed += roomy.stash(envelope, timers.add(envelope)) ? 1 : 0;
+      envelope.take();
+      stashed += envelope.stash(timers) ? 1 : 0;
     }
     return stashed;
   }
@@ -285,6 +290,6 @@ class TicketsTest {
 
     assertThat(tickets.expire()).containsExactly(repeat);
     assertThat(tickets.isEmpty()).isTrue();
-    assertThat(tickets.take(lost)).isFalse();
+    assertThat(lost.take()).isFalse();
   }
 }

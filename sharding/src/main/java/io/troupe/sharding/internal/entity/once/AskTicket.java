@@ -1,0 +1,83 @@
+package io.troupe.sharding.internal.entity.once;
+
+import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.apache.pekko.actor.ActorRef;
+
+/** The ticket of an ask or a tell with a key. Each asker waits for the first copy's outcome. */
+final class AskTicket extends Ticket {
+
+  AskTicket(EntityTickets entity, ToHost sent) {
+    super(entity, sent);
+  }
+
+  @Override
+  boolean mayGoOn() {
+    return true;
+  }
+
+  @Override
+  boolean addCopy(ToHost copy) {
+    if (stage() == Stage.STORED) {
+      answerFromReceipt(copy);
+    } else if (!hasAskerOf(copy)) {
+      addRepeat(copy);
+    }
+    return false;
+  }
+
+  private boolean hasAskerOf(ToHost copy) {
+    ActorRef asker = copy.message().sender();
+    return Objects.equals(asker, sent.message().sender())
+        || repeats().stream().anyMatch(it -> Objects.equals(asker, it.message().sender()));
+  }
+
+  @Override
+  Optional<ActorRef> asker() {
+    return Optional.ofNullable(sent.message().sender());
+  }
+
+  @Override
+  boolean stash(StashedTimers further) {
+    moveTo(Stage.STASHED);
+    return true;
+  }
+
+  /** The ask gets no answer, unless a side effect gives one. */
+  @Override
+  void unhandled() {
+    close();
+  }
+
+  /** The first asker gets its reply from the entity, unless the entity has stopped. */
+  @Override
+  void stored(boolean isReplyToCome) {
+    if (stage() == Stage.ORPHANED && receipt().getHasPersisted()) {
+      answerFromReceipt();
+      return;
+    }
+    repeats().forEach(this::answerFromReceipt);
+    forgetRepeats();
+    if (isReplyToCome) {
+      moveTo(Stage.STORED);
+    } else {
+      close();
+    }
+  }
+
+  @Override
+  boolean isGivenUp() {
+    return repeats().isEmpty() && overdueNanos() > 0;
+  }
+
+  @Override
+  List<ToHost> expire() {
+    if (!hasExpired()) {
+      return List.of();
+    }
+    close();
+    return repeats();
+  }
+}
