@@ -26,6 +26,12 @@
     </dependency>
 
     <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
+      <scope>provided</scope>
+    </dependency>
+
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_${scala.binary.version}</artifactId>
     </dependency>

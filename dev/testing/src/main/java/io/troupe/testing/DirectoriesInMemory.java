@@ -20,6 +20,11 @@ public final class DirectoriesInMemory implements TempDirFactory {
   @Override
   public Path createTempDirectory(AnnotatedElementContext element, ExtensionContext context)
       throws IOException {
+    return create();
+  }
+
+  /** Makes such a directory without JUnit. The caller deletes it. */
+  public static Path create() throws IOException {
     return Boolean.getBoolean("tests.inMemory") && hasRoomInMemory()
         ? Files.createTempDirectory(MEMORY, "junit-")
         : Files.createTempDirectory("junit-");

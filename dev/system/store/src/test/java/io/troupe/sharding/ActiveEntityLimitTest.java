@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.samples.Account;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

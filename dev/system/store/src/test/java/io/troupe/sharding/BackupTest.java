@@ -2,6 +2,7 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package io.troupe.sharding;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.Account;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;

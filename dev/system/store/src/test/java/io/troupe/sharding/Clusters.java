@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;

@@ -9,7 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.Notebook.Write;
+import io.troupe.rig.samples.Notebook;
+import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.shard.client.HostedEntities;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.leveldb.LeveldbReadJournal;
+import io.troupe.rig.samples.Notebook;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import java.nio.file.Path;

@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.testkit.cluster.TestCluster;
 import java.net.URI;

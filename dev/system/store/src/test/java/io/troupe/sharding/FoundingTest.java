@@ -3,6 +3,7 @@ package io.troupe.sharding;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -10,6 +10,8 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Placement;

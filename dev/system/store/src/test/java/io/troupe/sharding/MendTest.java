@@ -4,7 +4,7 @@ import static io.troupe.sharding.Clusters.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.Notebook.Write;
+import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;

@@ -1,6 +1,7 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.Notebook.Write;
+import io.troupe.rig.samples.Notebook;
+import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.util.Locale;

@@ -5,7 +5,9 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.Account.Deposited;
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Account.Deposited;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;

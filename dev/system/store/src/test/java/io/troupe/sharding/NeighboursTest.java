@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;

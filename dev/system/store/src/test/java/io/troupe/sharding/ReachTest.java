@@ -5,8 +5,9 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.Account.Command;
-import io.troupe.sharding.Account.GetBalance;
+import io.troupe.rig.samples.Account.Command;
+import io.troupe.rig.samples.Account.GetBalance;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;

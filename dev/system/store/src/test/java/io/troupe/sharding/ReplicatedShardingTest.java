@@ -5,6 +5,8 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -8,7 +8,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.ring.KeySpace;
-import io.troupe.sharding.Account.Deposit;
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Account.Deposit;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.node.StoreNode;

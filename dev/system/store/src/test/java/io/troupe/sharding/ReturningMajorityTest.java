@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.NodeHealth;

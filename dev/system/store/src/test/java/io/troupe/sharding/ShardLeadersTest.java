@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.Account.Deposit;
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Account.Deposit;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.testkit.cluster.TestCluster;

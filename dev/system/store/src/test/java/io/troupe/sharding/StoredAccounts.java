@@ -5,6 +5,8 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.samples.Account;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;

@@ -4,6 +4,9 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.Purse;
+import io.troupe.rig.samples.Purse.Command;
+import io.troupe.rig.samples.Purse.How;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
@@ -17,8 +20,6 @@ import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.RowCommands;
-import io.troupe.sharding.once.Purse.Command;
-import io.troupe.sharding.once.Purse.How;
 import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.net.URI;

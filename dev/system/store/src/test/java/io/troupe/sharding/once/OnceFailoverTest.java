@@ -7,12 +7,13 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.samples.Purse;
+import io.troupe.rig.samples.Purse.Command;
+import io.troupe.rig.samples.Purse.How;
 import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.once.Purse.Command;
-import io.troupe.sharding.once.Purse.How;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;

@@ -8,7 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
-import io.troupe.sharding.Notebook;
+import io.troupe.rig.samples.Notebook;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.sharding.Notebook;
+import io.troupe.rig.samples.Notebook;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

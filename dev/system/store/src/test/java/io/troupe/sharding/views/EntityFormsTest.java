@@ -6,6 +6,8 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigUtil;
+import io.troupe.rig.samples.Note;
+import io.troupe.rig.samples.Note.Write;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.DurableEffects;
@@ -15,7 +17,6 @@ import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
-import io.troupe.sharding.views.Note.Write;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;

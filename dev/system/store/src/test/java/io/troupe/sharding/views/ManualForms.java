@@ -1,7 +1,7 @@
 package io.troupe.sharding.views;
 
+import io.troupe.rig.samples.Note.Write;
 import io.troupe.sharding.views.EntityFormsTest.Form;
-import io.troupe.sharding.views.Note.Write;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -13,6 +13,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.samples.Note.Write;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
@@ -21,7 +22,6 @@ import io.troupe.sharding.ViewNotReadyException;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.StoredViews;
-import io.troupe.sharding.views.Note.Write;
 import io.troupe.testkit.cluster.TestCluster;
 import java.net.URI;
 import java.nio.file.Path;

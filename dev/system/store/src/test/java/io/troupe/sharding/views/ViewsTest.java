@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.rig.samples.Note;
+import io.troupe.rig.samples.Note.Write;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.EntityPage;
@@ -22,7 +24,6 @@ import io.troupe.sharding.ViewQuery;
 import io.troupe.sharding.ViewRow;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.spi.StoredViews;
-import io.troupe.sharding.views.Note.Write;
 import io.troupe.testkit.cluster.TestCluster;
 import java.net.URI;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.Notebook;
-import io.troupe.sharding.Notebook.Write;
+import io.troupe.rig.samples.Notebook;
+import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.ReadNewest;

@@ -1,4 +1,4 @@
-package io.troupe.sharding;
+package io.troupe.rig.samples;
 
 import java.io.Serializable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -12,20 +12,20 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /** A balance: a plain event-sourced entity, which knows nothing of Troupe. */
-final class Account extends EventSourcedBehavior<Account.Command, Account.Deposited, Long> {
-  static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Account");
+public final class Account extends EventSourcedBehavior<Account.Command, Account.Deposited, Long> {
+  public static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Account");
 
-  sealed interface Command extends Serializable {}
+  public sealed interface Command extends Serializable {}
 
-  record Deposit(long amount, ActorRef<Long> replyTo) implements Command {
+  public record Deposit(long amount, ActorRef<Long> replyTo) implements Command {
     private static final long serialVersionUID = 1L;
   }
 
-  record GetBalance(ActorRef<Long> replyTo) implements Command {
+  public record GetBalance(ActorRef<Long> replyTo) implements Command {
     private static final long serialVersionUID = 1L;
   }
 
-  record Deposited(long amount) implements Serializable {
+  public record Deposited(long amount) implements Serializable {
     private static final long serialVersionUID = 1L;
   }
 
@@ -33,15 +33,15 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Deposi
     super(id);
   }
 
-  static Entity<Command, ?> entity() {
+  public static Entity<Command, ?> entity() {
     return Entity.of(TYPE, Account::create);
   }
 
-  static Behavior<Command> create(EntityContext<Command> context) {
+  public static Behavior<Command> create(EntityContext<Command> context) {
     return new Account(PersistenceId.of(TYPE.name(), context.getEntityId()));
   }
 
-  static Behavior<Command> storedAs(String persistenceId) {
+  public static Behavior<Command> storedAs(String persistenceId) {
     return new Account(PersistenceId.ofUniqueId(persistenceId));
   }
 

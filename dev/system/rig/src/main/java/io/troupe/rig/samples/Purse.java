@@ -1,4 +1,4 @@
-package io.troupe.sharding.once;
+package io.troupe.rig.samples;
 
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
@@ -6,11 +6,13 @@ import io.troupe.sharding.ReplicatedSharding;
 import java.io.Serializable;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.EventAdapter;
@@ -20,15 +22,16 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.jspecify.annotations.Nullable;
 
 /** An entity that does what its commands say. Its state lists its events. */
-final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Event, List<String>> {
-  static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Purse");
+public final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Event, List<String>> {
+  public static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Purse");
 
   /** The commands that handlers have got, as {@code id:text}. */
-  static final Queue<String> HANDLED = new ConcurrentLinkedQueue<>();
+  public static final Queue<String> HANDLED = new ConcurrentLinkedQueue<>();
 
-  enum How {
+  public enum How {
     PERSIST,
     PERSIST_THREE,
     REPLY_ONLY,
@@ -41,40 +44,46 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Event, List<
   }
 
   /** Has {@code text} persisted, with the {@code effects}. The reply is the state. */
-  record Command(How how, String text, List<Step> effects, ActorRef<List<String>> replyTo)
+  public record Command(
+      How how, String text, List<Step> effects, @Nullable ActorRef<List<String>> replyTo)
       implements Serializable {
-    static Command of(String text, Step... effects) {
+    public static Command of(String text, Step... effects) {
       return new Command(How.PERSIST, text, List.of(effects), null);
     }
 
-    Command with(How other) {
+    public Command with(How other) {
       return new Command(other, text, effects, replyTo);
     }
 
-    Command to(ActorRef<List<String>> asker) {
+    public Command to(ActorRef<List<String>> asker) {
       return new Command(how, text, effects, asker);
+    }
+
+    /** Returns who waits for the reply. Only a command that was asked has an asker. */
+    public ActorRef<List<String>> asker() {
+      return Objects.requireNonNull(replyTo);
     }
   }
 
-  record Event(String text, List<Step> effects) implements Serializable {}
+  public record Event(String text, List<Step> effects) implements Serializable {}
 
-  interface Step extends Serializable {
+  public interface Step extends Serializable {
     void run(Outbox<Command> out);
   }
 
   private final String id;
 
-  Purse(PersistenceId id) {
+  public Purse(PersistenceId id) {
     super(id);
     this.id = id.id().substring(id.id().indexOf('|') + 1);
   }
 
-  static DurableEffects<Command, Event, Object> effects(EntityTypeKey<Command> type) {
+  public static DurableEffects<Command, Event, Object> effects(EntityTypeKey<Command> type) {
     return DurableEffects.ofEvents(type, Event.class, Object.class)
         .on(Event.class, (state, event, out) -> event.effects().forEach(step -> step.run(out)));
   }
 
-  static void init(org.apache.pekko.actor.typed.ActorSystem<?> node) {
+  public static void init(ActorSystem<?> node) {
     ReplicatedSharding.get(node)
         .init(
             Entity.of(TYPE, it -> new Purse(PersistenceId.of(TYPE.name(), it.getEntityId()))),
@@ -94,16 +103,15 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Event, List<
   private Effect<Event, List<String>> onCommand(List<String> state, Command command) {
     HANDLED.add(id + ":" + command.text());
     Event event = new Event(command.text(), command.effects());
-    ActorRef<List<String>> replyTo = command.replyTo();
     return switch (command.how()) {
       case PERSIST ->
-          replyTo == null
+          command.replyTo() == null
               ? Effect().persist(event).thenUnstashAll()
-              : Effect().persist(event).thenReply(replyTo, now -> now).thenUnstashAll();
+              : Effect().persist(event).thenReply(command.asker(), now -> now).thenUnstashAll();
       case PERSIST_THREE ->
-          Effect().persist(Collections.nCopies(3, event)).thenReply(replyTo, now -> now);
-      case REPLY_ONLY -> Effect().reply(replyTo, state);
-      case REPLY_IN_THEN_RUN -> Effect().persist(event).thenRun(replyTo::tell);
+          Effect().persist(Collections.nCopies(3, event)).thenReply(command.asker(), now -> now);
+      case REPLY_ONLY -> Effect().reply(command.asker(), state);
+      case REPLY_IN_THEN_RUN -> Effect().persist(event).thenRun(command.asker()::tell);
       case NO_REPLY -> Effect().none();
       case WAIT_IF_CLOSED ->
           state.contains("open") ? onCommand(state, command.with(How.PERSIST)) : Effect().stash();
@@ -115,7 +123,7 @@ final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Event, List<
                   () -> {
                     throw new IllegalStateException("as the test wishes");
                   })
-              .thenReply(replyTo, now -> now);
+              .thenReply(command.asker(), now -> now);
       case UNHANDLED -> Effect().unhandled();
     };
   }

@@ -1,4 +1,4 @@
-package io.troupe.sharding.views;
+package io.troupe.rig.samples;
 
 import java.io.Serializable;
 import java.util.List;
@@ -14,33 +14,44 @@ import org.apache.pekko.persistence.typed.state.scaladsl.DurableStateBehavior$;
 import org.apache.pekko.persistence.typed.state.scaladsl.Effect$;
 import org.apache.pekko.persistence.typed.state.scaladsl.EffectBuilder;
 
-/** An entity whose state is the last text that it has got, as events or as a durable state. */
-final class Note {
+/** An entity whose state is the last text that it has got. */
+public class Note extends EventSourcedBehavior<Note.Write, String, String> {
 
   /** An empty text only asks for the state, and "delete" deletes a durable state. */
-  record Write(String text, ActorRef<String> replyTo) implements Serializable {}
+  public record Write(String text, ActorRef<String> replyTo) implements Serializable {}
 
-  private Note() {}
+  public Note(PersistenceId id) {
+    super(id);
+  }
 
-  static Behavior<Write> withEvents(PersistenceId id) {
-    return new EventSourcedBehavior<Write, String, String>(id) {
+  @Override
+  public String emptyState() {
+    return "empty";
+  }
+
+  @Override
+  public CommandHandler<Write, String, String> commandHandler() {
+    return (state, write) ->
+        (write.text().isEmpty() ? Effect().none() : Effect().persist(eventsOf(write.text())))
+            .thenReply(write.replyTo(), after -> after);
+  }
+
+  /** Returns the events that a text is stored as. The last of them is the new state. */
+  protected List<String> eventsOf(String text) {
+    return List.of(text);
+  }
+
+  @Override
+  public EventHandler<String, String> eventHandler() {
+    return (state, text) -> text;
+  }
+
+  /** Stores two events for each text, takes a snapshot of them, and deletes older events. */
+  public static Behavior<Write> withEvents(PersistenceId id) {
+    return new Note(id) {
       @Override
-      public String emptyState() {
-        return "empty";
-      }
-
-      @Override
-      public CommandHandler<Write, String, String> commandHandler() {
-        return (state, write) ->
-            (write.text().isEmpty()
-                    ? Effect().none()
-                    : Effect().persist(List.of("between", write.text())))
-                .thenReply(write.replyTo(), after -> after);
-      }
-
-      @Override
-      public EventHandler<String, String> eventHandler() {
-        return (state, text) -> text;
+      protected List<String> eventsOf(String text) {
+        return List.of("between", text);
       }
 
       @Override
@@ -51,17 +62,11 @@ final class Note {
   }
 
   /** Has the number of its events as its text, so that a lost event shows. */
-  static Behavior<Write> counting(PersistenceId id) {
-    return new EventSourcedBehavior<Write, String, String>(id) {
+  public static Behavior<Write> counting(PersistenceId id) {
+    return new Note(id) {
       @Override
       public String emptyState() {
         return "0";
-      }
-
-      @Override
-      public CommandHandler<Write, String, String> commandHandler() {
-        return (state, write) ->
-            Effect().persist(write.text()).thenReply(write.replyTo(), after -> after);
       }
 
       @Override
@@ -76,9 +81,9 @@ final class Note {
     };
   }
 
-  /** Only Pekko's Scala API can delete a state. */
+  /** Keeps the text as a durable state. Only Pekko's Scala API can delete a state. */
   @SuppressWarnings("unchecked") // Java does not see that this Scala trait is a behavior
-  static Behavior<Write> withState(PersistenceId id) {
+  public static Behavior<Write> withState(PersistenceId id) {
     return (Behavior<Write>)
         DurableStateBehavior$.MODULE$.<Write, String>apply(
             id,

@@ -1,4 +1,4 @@
-package io.troupe.management;
+package io.troupe.rig.samples;
 
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
@@ -16,14 +16,14 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  * An entity that stores each command as an event. "send,TYPE,ID,TEXT" also sends a text, and
  * "timer,NAME,SECONDS,TEXT" sets a timer. It stashes "held" until it has got "open".
  */
-final class Relay extends EventSourcedBehavior<String, String, Boolean> {
-  static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Relay");
+public final class Relay extends EventSourcedBehavior<String, String, Boolean> {
+  public static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Relay");
 
   private Relay(String type, String id) {
     super(PersistenceId.of(type, id));
   }
 
-  static void start(ActorSystem<?> system, String name) {
+  public static void start(ActorSystem<?> system, String name) {
     EntityTypeKey<String> type = EntityTypeKey.create(String.class, name);
     ReplicatedSharding.get(system)
         .init(

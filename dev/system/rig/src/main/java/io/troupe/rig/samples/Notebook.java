@@ -1,8 +1,9 @@
-package io.troupe.sharding;
+package io.troupe.rig.samples;
 
 import java.io.Serializable;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
@@ -23,8 +24,12 @@ public class Notebook extends EventSourcedBehavior<Notebook.Write, String, Strin
     }
   }
 
-  public Notebook(String id) {
-    super(PersistenceId.ofUniqueId(id));
+  public Notebook(String persistenceId) {
+    super(PersistenceId.ofUniqueId(persistenceId));
+  }
+
+  public Notebook(String persistenceId, BackoffSupervisorStrategy onPersistFailure) {
+    super(PersistenceId.ofUniqueId(persistenceId), onPersistFailure);
   }
 
   @Override
@@ -35,7 +40,7 @@ public class Notebook extends EventSourcedBehavior<Notebook.Write, String, Strin
   @Override
   public CommandHandler<Write, String, String> commandHandler() {
     return (state, write) ->
-        Effect().persist(write.lines()).thenRun(lines -> write.replyTo().tell(lines));
+        Effect().persist(write.lines()).thenReply(write.replyTo(), lines -> lines);
   }
 
   @Override

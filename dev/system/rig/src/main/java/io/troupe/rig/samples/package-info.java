@@ -1,0 +1,8 @@
+/**
+ * The entities that tests use when the entity is not their subject. A test changes a trait of one
+ * by overriding Pekko's own method, such as {@code retentionCriteria} or {@code signalHandler}.
+ */
+@NullMarked
+package io.troupe.rig.samples;
+
+import org.jspecify.annotations.NullMarked;
