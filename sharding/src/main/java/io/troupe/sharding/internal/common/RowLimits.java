@@ -18,6 +18,9 @@ public final class RowLimits {
       "this store has no sends or timers, as they need compatibility level 3: upgrade all nodes,"
           + " and do not set troupe.compatibility.max-level below 3";
 
+  /** Nodes recognise a stashed send or timer by this text, in answers and in stored failures. */
+  public static final String WHY_STASHED = "the entity has stashed it";
+
   /** The longest key, name of a timer, or {@code TYPE|id}, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 1 << 10;
 

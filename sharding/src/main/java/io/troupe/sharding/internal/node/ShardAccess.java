@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.node;
 
-import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.UsedTypes;
@@ -10,7 +9,6 @@ import io.troupe.sharding.internal.shard.client.PromiseRounds;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
-import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import java.util.List;
@@ -79,13 +77,8 @@ public final class ShardAccess {
   List<String> overdueReceivers(long dueByMillis) {
     return ledLinks()
         .filter(link -> link.deliveries().oldestDue() < dueByMillis)
-        .flatMap(link -> link.oldestReceiver().stream())
-        .map(
-            id ->
-                "an entity of type %s in shard %d"
-                    .formatted(
-                        Printable.of(EntityTypes.of(id)),
-                        placedNow().orElseThrow().of(id).number()))
+        .flatMap(link -> link.oldestDelivery().stream())
+        .map(oldest -> OverdueReceivers.describe(oldest, placedNow().orElseThrow()))
         .distinct()
         .limit(3)
         .toList();

@@ -233,11 +233,19 @@ final class HostActor implements ConfirmationRounds.Host {
     keyed.admitMore(entityId).forEach(this::passOn);
   }
 
-  /** Gives an entity the commands with keys again that it has lost, before all later messages. */
+  /**
+   * Gives an entity the commands with keys again that it has lost, and the messages that have
+   * waited for a trial, before all later messages.
+   */
   private void resend(String entityId) {
     List<ToHost> again = new ArrayList<>(keyed.resend(entityId));
-    if (!again.isEmpty()) {
+    if (again.isEmpty()) {
+      again.addAll(keyed.held().release(entityId));
+    } else {
       again.addAll(entities.takeBuffer(entityId));
+      again.addAll(keyed.held().take(entityId));
+    }
+    if (!again.isEmpty()) {
       rounds.addFirst(again);
     }
   }
@@ -271,21 +279,27 @@ final class HostActor implements ConfirmationRounds.Host {
   @Override
   public void deliver(List<ToHost> messages, long waitedNanos) {
     int delivered = 0;
-    for (ToHost message : messages) {
-      if (keyed.isAnswered(message)) {
-        continue;
-      }
-      if (setup.lease().hasEnded()) {
-        drop(message, "this node lost their shard while it was delivering them");
-      } else if (entities.deliver(message)) {
-        delivered++;
-        measured.count(message.message().entityId(), term.shard());
-      } else {
-        drop(message, "the buffer for entities that are being passivated is full");
+    for (ToHost confirmed : messages) {
+      if (!keyed.isAnswered(confirmed)) {
+        for (ToHost message : keyed.held().pass(confirmed)) {
+          delivered += deliver(message) ? 1 : 0;
+        }
       }
     }
     measured.delivered(delivered, waitedNanos);
     entities.passivateExcess();
+  }
+
+  private boolean deliver(ToHost message) {
+    if (setup.lease().hasEnded()) {
+      drop(message, "this node lost their shard while it was delivering them");
+      return false;
+    } else if (!entities.deliver(message)) {
+      drop(message, "the buffer for entities that are being passivated is full");
+      return false;
+    }
+    measured.count(message.message().entityId(), term.shard());
+    return true;
   }
 
   private void drop(ToHost sent, String reason) {
@@ -402,6 +416,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private Behavior<Object> leave() {
     List<ToHost> undelivered = entities.passivateAll();
     failures.stopPassivating();
+    keyed.held().entityIds().forEach(id -> undelivered.addAll(keyed.held().take(id)));
     undelivered.addAll(rounds.takeAll());
     classic.parent().tell(new Hosts.Undelivered(term.shard(), undelivered), classic.self());
     timers.cancelAll();

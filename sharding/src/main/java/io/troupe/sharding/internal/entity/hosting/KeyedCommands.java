@@ -24,6 +24,8 @@ final class KeyedCommands {
   private final HostTasks tasks;
   private final Consumer<ToHost> accept;
   private final @Nullable OnceHost host;
+  private final Consumer<String> askForResend;
+  private final HeldForTrials held;
   private boolean isExpiryDue;
 
   /**
@@ -38,6 +40,8 @@ final class KeyedCommands {
     this.type = setup.type().name();
     this.tasks = tasks;
     this.accept = accept;
+    this.askForResend = askForResend;
+    this.held = new HeldForTrials(setup.settings().maxBuffered(), this::isEndangered);
     this.host =
         setup
             .type()
@@ -51,6 +55,14 @@ final class KeyedCommands {
                         new Tickets(
                             setup.run().clock(), setup.settings().maxUnconfirmed(), askForResend)))
             .orElse(null);
+  }
+
+  private boolean isEndangered(String entityId) {
+    return host != null && host.tickets().endangersMessages(entityId);
+  }
+
+  HeldForTrials held() {
+    return held;
   }
 
   Optional<OnceHost> host() {
@@ -85,7 +97,8 @@ final class KeyedCommands {
           () -> {
             isExpiryDue = false;
             tickets.expire().forEach(accept);
-            if (!tickets.isEmpty()) {
+            held.entityIds().forEach(askForResend);
+            if (!tickets.isEmpty() || !held.entityIds().isEmpty()) {
               expireSoon(tickets);
             }
           });

@@ -154,7 +154,7 @@ final class CommandWrite implements WithRows.Source {
   @Override
   public void rejected(Throwable why) {
     if (envelope != null) {
-      envelope.fail("its write is refused: " + why);
+      envelope.writeRefused("its write is refused: " + why);
     }
   }
 

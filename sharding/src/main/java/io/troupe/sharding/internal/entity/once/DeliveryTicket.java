@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The ticket of a send or a timer. Its shard makes one attempt after the other until the command is
- * handled, and only the last attempt waits. {@link Arrivals} says when the entity gets the command.
+ * handled, and only the last attempt waits. {@link Arrivals} says when the entity gets the command,
+ * or {@link Trials} if the command may throw.
  */
 abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTicket {
   static final KeyedAnswer STASHED = KeyedAnswer.failed(Tickets.WHY_STASHED);
@@ -35,7 +36,85 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
 
   @Override
   final boolean mayGoOn() {
-    return arrivals().add(this);
+    KeyedAnswer cause = suspicion().orElse(null);
+    if (cause == null) {
+      return arrivals().add(this);
+    } else if (entity.trials().orElseThrow().add(this)) {
+      entity.admitSoon();
+    } else {
+      answerAll(cause);
+    }
+    return false;
+  }
+
+  /** Returns why the command is a suspect, if it is one. */
+  private Optional<KeyedAnswer> suspicion() {
+    return entity.trials().flatMap(it -> it.causeOf(this));
+  }
+
+  /** Returns whether the command may throw as another one has, and may lose its place for that. */
+  boolean mayThrowLike(DeliveryTicket thrower) {
+    return false;
+  }
+
+  /** Returns the answer that says that this very command has failed. */
+  KeyedAnswer failure(String why) {
+    return KeyedAnswer.failed(why);
+  }
+
+  @Override
+  final void fail(String why) {
+    acquit();
+    answerAll(failure(why));
+  }
+
+  @Override
+  final void crashed(String why) {
+    boolean isSuspect = suspicion().isPresent();
+    KeyedAnswer failure = failure(why);
+    List<DeliveryTicket> tooEarly =
+        (isSuspect ? entity.trials() : entity.trialsWithRoom())
+            .map(trials -> trials.threw(this, failure))
+            .orElse(List.of());
+    answerAll(failure);
+    tooEarly.forEach(other -> other.answerAll(other.suspicion().orElseThrow()));
+    if (!isSuspect) {
+      suspectAlike(why);
+    }
+  }
+
+  /** Their attempts end at once, so that their senders have room for other commands. */
+  private void suspectAlike(String why) {
+    KeyedAnswer notTried =
+        KeyedAnswer.interrupted("it waits for its turn, as another command has thrown " + why);
+    for (Ticket each : entity.all()) {
+      if (each instanceof DeliveryTicket other
+          && other.mayThrowLike(this)
+          && other.suspicion().isEmpty()) {
+        entity
+            .trialsWithRoom()
+            .ifPresent(
+                trials -> {
+                  trials.suspect(other, notTried);
+                  other.answerAll(notTried);
+                });
+      }
+    }
+  }
+
+  private void acquit() {
+    entity.trials().ifPresent(trials -> trials.acquit(this));
+  }
+
+  @Override
+  final boolean queueAgain() {
+    return entity.trials().filter(trials -> trials.putBack(this)).isPresent();
+  }
+
+  @Override
+  final void answerFromReceipt() {
+    acquit();
+    super.answerFromReceipt();
   }
 
   /** A further attempt takes the place of the earlier ones. */
@@ -97,6 +176,7 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
    */
   @Override
   final boolean stash(StashedTimers further) {
+    acquit();
     boolean hasFurtherRoom = takeFurtherRoom(further);
     if (!arrivals().stash(this) && !(hasFurtherRoom && entity.room().canSpareStash(this))) {
       answerAll(STASHED);
@@ -146,12 +226,28 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
   final List<ToHost> expire() {
     if (stage().isAtEntity() && isLost()) {
       answerAll(LOST);
+    } else if (stage().isBeforeHandler() && suspicion().isPresent()) {
+      expireSuspect(suspicion().orElseThrow());
     } else if (!stage().isAtEntity() && hasExpired()) {
       close();
     } else if (awaitsRoom() && hasWaitedEnough()) {
       stopWaiting();
     }
     return List.of();
+  }
+
+  /**
+   * An attempt hears the command's own cause before its timeout. An untried command keeps its place
+   * until the next attempt, as it may be a good one.
+   */
+  private void expireSuspect(KeyedAnswer cause) {
+    boolean keepsPlace = stage() != Stage.QUEUED || entity.trials().orElseThrow().isUntried(this);
+    if (hasWaitedEnough() && keepsPlace) {
+      answerAttempt(cause);
+    } else if (hasWaitedEnough()
+        || (!stage().isAtEntity() && overdueNanos() > Trials.MEMORY_NANOS)) {
+      answerAll(cause);
+    }
   }
 
   /** A timeout proves nothing: a second envelope would wait beside the first. */
@@ -168,6 +264,7 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
   @Override
   final void close() {
     entity.room().unstash(this);
+    entity.trials().ifPresent(trials -> trials.leave(this));
     arrivals().remove(this, stage().isWriting());
     entity.admitSoon();
     super.close();

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.sharding.internal.entity.once.Ticket.Stage;
-import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
@@ -39,6 +38,7 @@ final class EntityTickets {
       LongSupplier clock,
       HostRoom room,
       FirstAttempts firstAttempts,
+      HostTrials trials,
       Consumer<String> askForResend,
       Consumer<String> onEmpty) {}
 
@@ -90,8 +90,17 @@ final class EntityTickets {
     return arrivals.computeIfAbsent(kind, any -> new Arrivals());
   }
 
-  Optional<Ticket> withKeyOf(Keyed command) {
-    return Optional.ofNullable(open.get(command.keying().getKey()));
+  /** Returns the entity's trials; empty if it has had no suspect lately. */
+  Optional<Trials> trials() {
+    return setup.trials().of(id);
+  }
+
+  Optional<Trials> trialsWithRoom() {
+    return setup.trials().withRoom(id);
+  }
+
+  Optional<Ticket> withKey(CommandKey key) {
+    return Optional.ofNullable(open.get(key));
   }
 
   /** Returns a copy, as tickets close while it is read. */
@@ -101,7 +110,7 @@ final class EntityTickets {
 
   /** Takes a copy of a command. Returns whether the copy goes into a confirmation round now. */
   boolean admit(ToHost sent) {
-    Optional<Ticket> known = withKeyOf(Ticket.keyedIn(sent));
+    Optional<Ticket> known = withKey(Ticket.keyedIn(sent).keying().getKey());
     if (known.isPresent()) {
       return known.get().addCopy(sent);
     }
@@ -121,9 +130,10 @@ final class EntityTickets {
     }
   }
 
-  /** Has the host call {@link #admitMore}, if there is room for more. */
+  /** Has the host call {@link #admitMore}, if there is room for more, or a trial may have ended. */
   void admitSoon() {
-    if (!awaitsAdmission && arrivals.values().stream().anyMatch(Arrivals::hasMore)) {
+    if (!awaitsAdmission
+        && (trials().isPresent() || arrivals.values().stream().anyMatch(Arrivals::hasMore))) {
       awaitsAdmission = true;
       setup.askForResend().accept(id);
     }
@@ -133,6 +143,7 @@ final class EntityTickets {
     awaitsAdmission = false;
     List<Ticket> next = new ArrayList<>();
     arrivals.values().forEach(kind -> next.addAll(kind.admitMore()));
+    trials().flatMap(Trials::next).ifPresent(next::add);
     next.forEach(ticket -> ticket.moveTo(Stage.WAITING));
     return next.stream().map(ticket -> ticket.sent).toList();
   }
@@ -193,7 +204,8 @@ final class EntityTickets {
       forgiveStops();
       return List.of();
     }
-    again.forEach(ticket -> ticket.takeBack(Stage.WAITING));
-    return again.stream().map(ticket -> ticket.sent).toList();
+    again.forEach(Ticket::takeBack);
+    admitSoon();
+    return again.stream().filter(it -> it.stage() == Stage.WAITING).map(it -> it.sent).toList();
   }
 }

@@ -102,7 +102,7 @@ final class Envelope implements NoSerializationVerificationNeeded {
     String what = thrown.toString();
     synchronized (tickets) {
       if (isAtHandler()) {
-        ticket.fail(what);
+        ticket.crashed(what);
       }
     }
   }
@@ -137,6 +137,15 @@ final class Envelope implements NoSerializationVerificationNeeded {
   void stored(Receipt receipt, boolean isReplyToCome) {
     synchronized (tickets) {
       ticket.stored(receipt, isReplyToCome);
+    }
+  }
+
+  /** The command's write is certain not to be stored, which fails the entity. */
+  void writeRefused(String why) {
+    synchronized (tickets) {
+      if (counts()) {
+        ticket.crashed(why);
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 
 /** The ticket of a send. Its receipt may have expired, so the ticket keeps what look-ups show. */
 final class SendTicket extends DeliveryTicket {
@@ -70,6 +71,22 @@ final class SendTicket extends DeliveryTicket {
   @Override
   void writeFailed(String why) {
     answerAll(KeyedAnswer.interrupted("its write has failed: " + why));
+  }
+
+  /** A send that the entity has stashed has passed the handler before. */
+  @Override
+  boolean mayThrowLike(DeliveryTicket thrower) {
+    return stage().isBeforeHandler()
+        && stage() != Stage.STASHED
+        && !awaitsRoom()
+        && classOf(this).equals(classOf(thrower));
+  }
+
+  /** Returns what is known of a command's class without deserializing the command. */
+  private static Object classOf(Ticket ticket) {
+    return ticket.keyed.command() instanceof Serialized bytes
+        ? bytes.toBuilder().clearPayload().build()
+        : ticket.keyed.command().getClass();
   }
 
   /** A stashed send has not failed. */

@@ -27,7 +27,7 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
 
   /** The stages of a ticket, in their usual order. */
   enum Stage {
-    /** A send or a timer that waits in {@link Arrivals}. */
+    /** A send or a timer that waits in {@link Arrivals} or {@link Trials}. */
     QUEUED,
     /** In a confirmation round, or waiting for the entity's next incarnation. */
     WAITING,
@@ -45,7 +45,7 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
 
     boolean mayBecome(Stage next) {
       return switch (next) {
-        case QUEUED -> false;
+        case QUEUED -> isAtEntity();
         case WAITING -> this == QUEUED || isAtEntity();
         case DELIVERED -> this == WAITING || this == HANDLING || isWriting();
         case HANDLING -> isAtEntity();
@@ -169,6 +169,16 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
     answerAll(KeyedAnswer.failed(why));
   }
 
+  /** The command has failed, and fails the entity, too. */
+  void crashed(String why) {
+    fail(why);
+  }
+
+  /** Returns whether a command that the entity has lost is queued. If not, it goes on at once. */
+  boolean queueAgain() {
+    return false;
+  }
+
   /** The command's write may be stored or not. A look-up will tell. */
   void writeFailed(String why) {
     moveTo(Stage.DELIVERED);
@@ -201,7 +211,7 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
   final void moveTo(Stage next) {
     if (!stage.mayBecome(next)) {
       throw new IllegalStateException("a ticket cannot go from " + stage + " to " + next);
-    } else if (next == Stage.WAITING || next == Stage.DELIVERED) {
+    } else if (next == Stage.QUEUED || next == Stage.WAITING || next == Stage.DELIVERED) {
       envelope = stage == Stage.WAITING ? new Envelope(this) : null;
     }
     stage = next;
@@ -245,8 +255,8 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
   }
 
   /** The entity must get the command again, after a new look-up. */
-  final void takeBack(Stage next) {
-    moveTo(next);
+  final void takeBack() {
+    moveTo(queueAgain() ? Stage.QUEUED : Stage.WAITING);
     mayHaveReceipt = true;
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.once.Ticket.Stage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
@@ -24,8 +25,8 @@ import java.util.function.LongSupplier;
  * runs users' code. Thread-safe.
  */
 public final class Tickets {
-  /** Nodes recognise a stashed send or timer by this text, in answers and in stored failures. */
-  public static final String WHY_STASHED = "the entity has stashed it";
+  /** The reason that an attempt hears if the entity has stashed its command. */
+  public static final String WHY_STASHED = RowLimits.WHY_STASHED;
 
   private final Map<String, EntityTickets> entities = new HashMap<>();
   private final EntityTickets.Setup setup;
@@ -44,6 +45,7 @@ public final class Tickets {
             clock,
             new HostRoom(maxCommands),
             new FirstAttempts(clock.getAsLong()),
+            new HostTrials(clock),
             askForResend,
             entities::remove);
   }
@@ -58,7 +60,7 @@ public final class Tickets {
 
   private Optional<Ticket> withKeyOf(ToHost copy) {
     return copy.message().content() instanceof Keyed keyed
-        ? entity(copy.message().entityId()).flatMap(it -> it.withKeyOf(keyed))
+        ? entity(copy.message().entityId()).flatMap(it -> it.withKey(keyed.keying().getKey()))
         : Optional.empty();
   }
 
@@ -68,8 +70,23 @@ public final class Tickets {
 
   // The host's side.
 
+  /** Returns whether {@link #expire} has nothing to look after. */
   public synchronized boolean isEmpty() {
-    return entities.isEmpty();
+    return entities.isEmpty() && setup.trials().isEmpty();
+  }
+
+  /**
+   * Returns whether an entity must get no message now, as a command that is likely to throw would
+   * take the message with it. This lasts for some seconds at most.
+   */
+  public boolean endangersMessages(String entityId) {
+    Optional<Trials> trials = setup.trials().of(entityId);
+    if (trials.isEmpty()) {
+      return false;
+    }
+    synchronized (this) {
+      return trials.get().endangersMessages();
+    }
   }
 
   /**
@@ -124,6 +141,14 @@ public final class Tickets {
   /** The entity's actor has stopped, so it finishes nothing. Call {@link #resend} next. */
   public synchronized void stopped(String entityId) {
     entity(entityId).ifPresent(EntityTickets::stopped);
+    setup
+        .trials()
+        .of(entityId)
+        .ifPresent(
+            trials -> {
+              trials.fallen();
+              setup.askForResend().accept(entityId);
+            });
   }
 
   /**
@@ -149,7 +174,9 @@ public final class Tickets {
     List<ToHost> repeats = new ArrayList<>();
     for (EntityTickets entity : List.copyOf(entities.values())) {
       entity.all().forEach(ticket -> repeats.addAll(ticket.expire()));
+      entity.admitSoon();
     }
+    setup.trials().expire((id, key) -> entity(id).flatMap(it -> it.withKey(key)).isPresent());
     return repeats;
   }
 

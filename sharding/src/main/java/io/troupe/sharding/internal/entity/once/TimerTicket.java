@@ -25,10 +25,8 @@ final class TimerTicket extends DeliveryTicket {
 
   /** Later timers may pass one whose own command has failed. */
   @Override
-  void fail(String why) {
-    answerAll(
-        new KeyedAnswer(
-            KeyedAnswer.failed(why).outcome().toBuilder().setIsOwnFailure(true).build()));
+  KeyedAnswer failure(String why) {
+    return new KeyedAnswer(super.failure(why).outcome().toBuilder().setIsOwnFailure(true).build());
   }
 
   @Override

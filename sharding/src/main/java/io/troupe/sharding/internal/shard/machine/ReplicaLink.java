@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine;
 
+import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
@@ -49,7 +50,7 @@ public final class ReplicaLink {
 
   private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
-  private volatile Supplier<Optional<String>> oldestReceiver = Optional::empty;
+  private volatile Supplier<Optional<Delivery>> oldestDelivery = Optional::empty;
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
   private volatile boolean hasAnnouncedViews;
@@ -117,13 +118,13 @@ public final class ReplicaLink {
     return dueFeed;
   }
 
-  /** Returns the persistence id that gets the send or timer which is due first. */
-  public Optional<String> oldestReceiver() {
-    return oldestReceiver.get();
+  /** Returns the send or timer that is due first. */
+  public Optional<Delivery> oldestDelivery() {
+    return oldestDelivery.get();
   }
 
-  void publish(WaitingDeliveries now, Supplier<Optional<String>> receiver) {
-    oldestReceiver = receiver;
+  void publish(WaitingDeliveries now, Supplier<Optional<Delivery>> oldest) {
+    oldestDelivery = oldest;
     deliveries = now;
   }
 

@@ -258,7 +258,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private void publishRows() {
     if (!loading.isLoading() && rows.takeHasChanged()) {
       link.publish(rows.storedReceipts());
-      link.publish(rows.waitingDeliveries(), rows.oldestReceiver());
+      link.publish(rows.waitingDeliveries(), rows.oldestDelivery());
     }
     if (loading.isLoading()) {
       rows.withholdDue();

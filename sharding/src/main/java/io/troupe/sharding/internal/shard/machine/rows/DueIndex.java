@@ -198,14 +198,11 @@ final class DueIndex {
   }
 
   /** The entry is parsed only if somebody asks. */
-  Supplier<Optional<String>> oldestReceiver() {
+  Supplier<Optional<Delivery>> oldest() {
     TimeIndex sooner = untried.firstTime() < timed.firstTime() ? untried : timed;
     var oldest =
         (failing.firstTime() < sooner.firstTime() ? failing : sooner).after(DuePlace.BEFORE_ALL);
-    return () ->
-        oldest
-            .map(entry -> parse(entry.getValue()).getId())
-            .map(id -> id.hasReceiver() ? id.getReceiver() : id.getPersistenceId());
+    return () -> oldest.map(entry -> parse(entry.getValue()));
   }
 
   /** See {@link WaitingDeliveries#nextAttempt}. */

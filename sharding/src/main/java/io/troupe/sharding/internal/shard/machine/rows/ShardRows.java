@@ -361,9 +361,9 @@ public final class ShardRows implements RowWriter {
         due.nextAttempt());
   }
 
-  /** Returns the receiver of the delivery that is due first now. Any thread may ask for it. */
-  public Supplier<Optional<String>> oldestReceiver() {
-    return due.oldestReceiver();
+  /** Returns the delivery that is due first now. Any thread may ask for it. */
+  public Supplier<Optional<Delivery>> oldestDelivery() {
+    return due.oldest();
   }
 
   public StoredReceipts storedReceipts() {

@@ -1,0 +1,35 @@
+package io.troupe.sharding.internal.node;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+
+/**
+ * Says in health whom a send or a timer waits for, and why. Health is open to callers without
+ * credentials, so the text has neither ids nor the messages of exceptions.
+ */
+final class OverdueReceivers {
+  private OverdueReceivers() {}
+
+  static String describe(Delivery delivery, Shards shards) {
+    DeliveryId id = delivery.getId();
+    String receiver = entity(id.hasReceiver() ? id.getReceiver() : id.getPersistenceId(), shards);
+    if (!delivery.getLastFailure().equals(RowLimits.WHY_STASHED)) {
+      return receiver;
+    } else if (!id.hasReceiver()) {
+      return receiver + ", and has stashed it";
+    }
+    return ("%s, and has stashed it: the send %s from %s. Later sends of that sender wait behind"
+            + " it. If the receiver waits for one of them, this pair cannot go on: give the"
+            + " receiver that command in another way, or drop the send")
+        .formatted(receiver, id.getNumber(), entity(id.getPersistenceId(), shards));
+  }
+
+  private static String entity(String persistenceId, Shards shards) {
+    return "an entity of type %s in shard %s"
+        .formatted(Printable.of(EntityTypes.of(persistenceId)), shards.of(persistenceId).number());
+  }
+}
