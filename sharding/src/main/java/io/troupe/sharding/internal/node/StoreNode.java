@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.pekko.AskNames;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -73,6 +74,7 @@ public final class StoreNode implements Extension {
     RestoreGate restoreGate = new RestoreGate(system.settings().config());
     this.self = LocalNode.join(system);
     this.run = new NodeRun(self.node(), host);
+    AskNames.startAt(system.classicSystem(), run.id());
     ExecutionContextExecutor executor = system.dispatchers().lookup(ShardingDispatcher.SELECTOR);
     this.shared =
         new Shard.Shared(

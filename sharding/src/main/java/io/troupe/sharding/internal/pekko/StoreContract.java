@@ -22,8 +22,9 @@ public enum StoreContract {
       "AskReplies ClassicSettings EntityLimit ForwardingRef GatedMailbox JavaAndScala LargeMessages"
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
           + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers"
-          + " FailedRecovery LoggedRecoveries RecoveryListener RecoveryWatch",
+          + " AskNames FailedRecovery LoggedRecoveries RecoveryListener RecoveryWatch",
       system -> {
+        AskNames.check(system);
         PekkoRegions.check();
         LoggedRecoveries.check();
         StoreMessages.check(Artifact.PERSISTENCE_TYPED.isPresent);
