@@ -28,8 +28,10 @@ public final class CommandComparison {
   }
 
   /**
-   * Compares the classes of the commands and the values of their fields, unless a release has
-   * changed or removed a class of the first command. This is the default.
+   * Compares the classes of the commands and the values of their fields, at any depth. This is the
+   * default. Actor references, {@code Instant}s, transient and volatile fields, and fields that
+   * only a getter fills are left out. If a release has removed a class of the first command, or has
+   * changed its fields or its code, the second command counts as a repeat.
    */
   public static CommandComparison byFields() {
     return BY_FIELDS;

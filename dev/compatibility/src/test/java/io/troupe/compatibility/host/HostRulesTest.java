@@ -179,6 +179,7 @@ class HostRulesTest {
             "Classes",
             "CommandDigests",
             "CommandFields",
+            "ComparedFields",
             "NodeModules",
             "OpenTelemetryAgent",
             "PayloadView",

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AlreadyHandledException;
 import io.troupe.sharding.AskInterruptedException;
@@ -40,9 +42,11 @@ public final class AskKeys {
   private final ExecutionContext usersCode;
   private final boolean isAlone;
   private final ClassLoader release;
+  private final Compatibility compatibility;
 
   public AskKeys(ActorSystem<?> system, NodeRun run) {
     this.run = run;
+    this.compatibility = ReplicaHost.get(system).compatibility();
     this.release = system.dynamicAccess().classLoader();
     this.codec = new PayloadCodec(system.classicSystem());
     this.serializers = new Serializers(system);
@@ -77,11 +81,13 @@ public final class AskKeys {
     Keying.Builder keying =
         Keying.newBuilder().setTimeoutMillis(TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + 1);
     if (key.isPresent()) {
-      Fingerprints.Hashes hashes = Fingerprints.of(command);
       keying
           .setKey(CommandKey.newBuilder().setGiven(key.get().key()))
-          .setFingerprint(hashes.fingerprint())
-          .setDigest(key.get().digest().orElseGet(() -> CommandDigests.ofFields(hashes)));
+          .setFingerprint(Fingerprints.fingerprintOf(command))
+          .setDigest(
+              key.get()
+                  .digest()
+                  .orElseGet(() -> CommandDigests.ofFields(command, compatibility.level())));
     } else {
       byte[] fresh = ByteBuffer.allocate(16).putLong(run.id()).putLong(run.newRequest()).array();
       keying
@@ -91,7 +97,7 @@ public final class AskKeys {
     return new Keyed(keying.build(), command);
   }
 
-  private void complete(Promise<Object> reply, KeyOutcome outcome, Keying asked, String type) {
+  private void complete(Promise<Object> reply, KeyOutcome outcome, Keyed asked, String type) {
     try {
       reply.success(
           replyIn(
@@ -105,13 +111,14 @@ public final class AskKeys {
   }
 
   /** Returns whether a command that differs from the first with its key counts as a repeat. */
-  private boolean isRepeat(KeyOutcome outcome, Keying asked) {
+  private boolean isRepeat(KeyOutcome outcome, Keyed asked) {
     if (!outcome.hasFirst()) {
       return false;
     }
+    CommandDigest later = asked.keying().getDigest();
     return outcome.getFirst().hasDigest()
-        ? !CommandDigests.differ(outcome.getFirst().getDigest(), asked.getDigest(), release)
-        : asked.getDigest().getWayCase() == CommandDigest.WayCase.WAY_NOT_SET;
+        ? !CommandDigests.differ(outcome.getFirst().getDigest(), later, asked.command(), release)
+        : later.getWayCase() == CommandDigest.WayCase.WAY_NOT_SET;
   }
 
   private static AlreadyHandledException alreadyHandled(
@@ -197,7 +204,7 @@ public final class AskKeys {
                   .outcome()
               : keyed.outcome();
       Promise<Object> reply = Promise$.MODULE$.apply();
-      keys.usersCode.execute(() -> keys.complete(reply, outcome, ((Keyed) sent).keying(), type));
+      keys.usersCode.execute(() -> keys.complete(reply, outcome, (Keyed) sent, type));
       return reply.future();
     }
   }

@@ -5,33 +5,86 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.FieldsDigest;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * Tells a repeat from another command with the same key. Different values prove another command
- * only if the classes of the first command are unchanged: any change of a class, also of a
+ * only if the classes of the first command are unchanged: any change of a class's code, also of a
  * constructor alone, may give a true repeat other values. The node that asks decides, as it has the
  * release that has made the later command.
  */
 public final class CommandDigests {
   /**
-   * A hash of the class files that define a class; of the names of its fields if it has no file.
+   * A way to make a digest. A digest does not name its rule: only that rule can make its code of
+   * its classes.
+   *
+   * @param start of the sum of the classes' hashes, so that rules differ also without any class
    */
-  private static final ClassValue<Long> CODE =
-      new ClassValue<>() {
-        @Override
-        protected Long computeValue(Class<?> type) {
-          Class<?> parent = type.getSuperclass();
-          long code = Fingerprints.ofBytes(definitionOf(type));
-          if (type.isAnonymousClass()) { // the cases of an enum of Scala 3 are defined around it
-            code += get(type.getEnclosingClass());
-          }
-          return parent == null || CommandFields.isOfLibrary(parent) ? code : code + get(parent);
+  private record Rule(Function<Object, CommandValues.Hash> values, long start, ClassHashes code) {
+    FieldsDigest digestOf(Object command) {
+      CommandValues.Hash hash = values.apply(command);
+      FieldsDigest.Builder fields =
+          FieldsDigest.newBuilder().setValues(hash.values()).setCode(start);
+      int chars = 0;
+      for (Class<?> type : hash.classes()) {
+        fields.setCode(fields.getCode() + code.get(type));
+        chars += type.getName().length();
+        if (chars <= RowLimits.MAX_CLASS_NAME_CHARS) {
+          fields.addClasses(type.getName());
         }
-      };
+      }
+      return fields.build();
+    }
+
+    /**
+     * If the names do not all fit, a command is compared only with commands of the same classes.
+     */
+    boolean differs(FieldsDigest first, Object command, ClassLoader release) {
+      FieldsDigest later = digestOf(command);
+      return first.getValues() != later.getValues()
+          && (first.getCode() == later.getCode() || isUnchanged(first, release));
+    }
+
+    private boolean isUnchanged(FieldsDigest first, ClassLoader release) {
+      try {
+        long sum = start;
+        for (String name : first.getClassesList()) {
+          sum += code.get(Class.forName(name, false, release));
+        }
+        return sum == first.getCode();
+      } catch (ClassNotFoundException | LinkageError removed) {
+        return false;
+      }
+    }
+  }
+
+  /** The hash of a class with its superclasses. */
+  private static final class ClassHashes extends ClassValue<Long> {
+    private final ToLongFunction<Class<?>> own;
+
+    private ClassHashes(ToLongFunction<Class<?>> own) {
+      this.own = own;
+    }
+
+    @Override
+    protected Long computeValue(Class<?> type) {
+      Class<?> parent = type.getSuperclass();
+      long code = own.applyAsLong(type);
+      if (type.isAnonymousClass()) { // the cases of an enum of Scala 3 are defined around it
+        code += get(type.getEnclosingClass());
+      }
+      return parent == null || CommandFields.isOfLibrary(parent) ? code : code + get(parent);
+    }
+  }
+
+  private static final Rule PRESENT =
+      new Rule(CommandValues::of, 5, new ClassHashes(CommandDigests::hashOfDefinition));
+
+  private static final Rule OF_LEVEL_4 =
+      new Rule(CommandDigests::valuesAtLevel4, 0, new ClassHashes(CommandDigests::hashOfFile));
 
   private CommandDigests() {}
 
@@ -40,53 +93,47 @@ public final class CommandDigests {
   }
 
   /**
-   * If the names do not all fit, the command is compared only with commands of the same classes.
+   * Nodes of level 4 can compare only with digests of their own rule. Below that level no digest is
+   * stored, unless the level rises while the command is on its way, as in a new store.
+   *
+   * @param level of compatibility, on the node that asks
    */
-  static CommandDigest ofFields(Fingerprints.Hashes command) {
-    FieldsDigest.Builder fields = FieldsDigest.newBuilder().setValues(command.stable());
-    int chars = 0;
-    for (Class<?> type : command.classes()) {
-      fields.setCode(fields.getCode() + CODE.get(type));
-      chars += type.getName().length();
-      if (chars <= RowLimits.MAX_CLASS_NAME_CHARS) {
-        fields.addClasses(type.getName());
-      }
-    }
-    return CommandDigest.newBuilder().setFields(fields).build();
+  static CommandDigest ofFields(Object command, int level) {
+    Rule rule = level == RowLimits.LEVEL_OF_DIGESTS ? OF_LEVEL_4 : PRESENT;
+    return CommandDigest.newBuilder().setFields(rule.digestOf(command)).build();
   }
 
-  /** Returns whether a later command is certain to be no repeat of the first. May load classes. */
-  static boolean differ(CommandDigest first, CommandDigest later, ClassLoader release) {
+  /**
+   * Returns whether a later command is certain to be no repeat of the first. May load classes.
+   *
+   * @param later the digest of {@code command}
+   */
+  static boolean differ(
+      CommandDigest first, CommandDigest later, Object command, ClassLoader release) {
     if (first.hasGiven() && later.hasGiven()) {
       return first.getGiven() != later.getGiven();
     }
     return first.hasFields()
         && later.hasFields()
-        && first.getFields().getValues() != later.getFields().getValues()
-        && (first.getFields().getCode() == later.getFields().getCode()
-            || isUnchanged(first.getFields(), release));
+        && Stream.of(PRESENT, OF_LEVEL_4)
+            .anyMatch(it -> it.differs(first.getFields(), command, release));
   }
 
-  private static boolean isUnchanged(FieldsDigest first, ClassLoader release) {
-    try {
-      long code = 0;
-      for (String name : first.getClassesList()) {
-        code += CODE.get(Class.forName(name, false, release));
-      }
-      return code == first.getCode();
-    } catch (ClassNotFoundException | LinkageError removed) {
-      return false;
-    }
+  private static CommandValues.Hash valuesAtLevel4(Object command) {
+    Fingerprints.Hashes hashes = Fingerprints.of(command);
+    return new CommandValues.Hash(hashes.stable(), hashes.classes());
   }
 
-  private static byte[] definitionOf(Class<?> type) {
-    try (InputStream file =
-        type.getResourceAsStream("/" + type.getName().replace('.', '/') + ".class")) {
-      return file != null
-          ? file.readAllBytes()
-          : (type + Arrays.toString(type.getDeclaredFields())).getBytes(UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException("the class file of " + type.getName() + " cannot be read", e);
-    }
+  private static long hashOfDefinition(Class<?> type) {
+    return ClassDefinition.of(type)
+        .map(it -> Fingerprints.hash(it.canonical()))
+        .orElseGet(() -> hashOfFile(type));
+  }
+
+  /** A class without a file has only the names of its fields. */
+  private static long hashOfFile(Class<?> type) {
+    return Fingerprints.ofBytes(
+        ClassDefinition.fileOf(type)
+            .orElseGet(() -> (type + Arrays.toString(type.getDeclaredFields())).getBytes(UTF_8)));
   }
 }

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the fields of users' commands, and of the objects in them. */
+/**
+ * Reads the fields of users' commands, and of the objects in them. Its choice of fields is that of
+ * {@link Fingerprints}, and never changes.
+ */
 final class CommandFields {
   /** The fields in which objects keep what they have computed, as protobuf's messages do. */
   private static final Pattern CACHE =

@@ -21,10 +21,8 @@ import org.jspecify.annotations.Nullable;
 import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Hashes a command, so that another command with the same key is noticed. The hash is the same in
- * every JVM, which neither serialized bytes nor {@code hashCode} are. What a repeat may have anew,
- * or what cannot be compared with certainty, is left out: a missed difference only gives a caller
- * the first reply, whereas a false one refuses a true repeat.
+ * Hashes a command as compatibility levels 3 and 4 do. Their receipts hold these hashes, so the
+ * hashes never change. {@link CommandValues} has the rule of later levels.
  */
 final class Fingerprints {
   private static final int MAX_DEPTH = 6;
@@ -61,6 +59,16 @@ final class Fingerprints {
         walk.classes);
   }
 
+  /** Returns only the {@link Hashes#fingerprint}. */
+  static long fingerprintOf(Object command) {
+    return new Fingerprints(false).hashCommand(command);
+  }
+
+  /** Returns whether a text is the serialized {@code replyTo} of an ask. */
+  static boolean isReplyTo(String text) {
+    return REPLY_TO.matcher(text).lookingAt();
+  }
+
   private long hashCommand(Object command) {
     return add(hash(nameOf(command)), hash(command, 0));
   }
@@ -74,7 +82,7 @@ final class Fingerprints {
     if (value == null || depth > MAX_DEPTH) {
       return 0;
     } else if (value instanceof String text) {
-      return REPLY_TO.matcher(text).lookingAt() ? LEFT_OUT : hash(text);
+      return isReplyTo(text) ? LEFT_OUT : hash(text);
     } else if (isStable && CommandFields.isFilledLater(value)) {
       hasLeftOutChanges = true;
       return LEFT_OUT;
@@ -173,7 +181,7 @@ final class Fingerprints {
     return hash(new String(bytes, StandardCharsets.ISO_8859_1));
   }
 
-  private static long hash(String text) {
+  static long hash(String text) {
     long hash = 0;
     for (int i = 0; i < text.length(); i++) {
       hash = add(hash, text.charAt(i));
@@ -181,7 +189,7 @@ final class Fingerprints {
     return hash;
   }
 
-  private static long add(long hash, long value) {
+  static long add(long hash, long value) {
     long mixed = (hash + value + 1) * MULTIPLIER;
     return mixed ^ (mixed >>> 29);
   }
