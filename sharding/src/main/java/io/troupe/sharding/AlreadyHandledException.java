@@ -16,7 +16,10 @@ public final class AlreadyHandledException extends RuntimeException {
     this.hasPersisted = hasPersisted;
   }
 
-  /** Returns whether the command has persisted events or a state. */
+  /**
+   * Returns whether the command's own effect has persisted events or a state. If not, a later
+   * message may still have done the command's work.
+   */
   public boolean hasPersisted() {
     return hasPersisted;
   }

@@ -17,8 +17,13 @@ public record AskFailure(Effect effect, Repeat repeat) {
 
   /** Says whether the entity has persisted something for the command. */
   public enum Effect {
+    /** No command handler has got the command, and none will. */
     NO,
+
+    /** The command, or a later message that does its work, may have persisted something. */
     UNKNOWN,
+
+    /** The command's write is stored. */
     YES
   }
 
@@ -58,10 +63,10 @@ public record AskFailure(Effect effect, Repeat repeat) {
         || RepliedErrors.includes(failure)) {
       return new AskFailure(Effect.UNKNOWN, Repeat.NEVER);
     } else if (failure instanceof AskRefusedException
-        || failure instanceof CommandFailedException) {
+        || (failure instanceof CommandFailedException failed && !failed.mayHaveReachedHandler())) {
       return new AskFailure(Effect.NO, Repeat.SAFE);
     } else if (failure instanceof AlreadyHandledException handled) {
-      return new AskFailure(handled.hasPersisted() ? Effect.YES : Effect.NO, Repeat.NEVER);
+      return new AskFailure(handled.hasPersisted() ? Effect.YES : Effect.UNKNOWN, Repeat.NEVER);
     }
     return new AskFailure(Effect.UNKNOWN, Repeat.ONLY_WITH_SAME_KEY);
   }

@@ -147,9 +147,11 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
   private static <R> Future<R> replyIn(
       Keys keys, Future<R> answer, AtomicReference<Object> sent, AtomicBoolean isRepeated) {
     return (Future<R>)
-        answer.flatMap(
-            it -> keys.replyIn(it, Objects.requireNonNull(sent.get()), isRepeated.get()),
-            ExecutionContext.parasitic$.MODULE$);
+        answer
+            .flatMap(
+                it -> keys.replyIn(it, Objects.requireNonNull(sent.get()), isRepeated.get()),
+                ExecutionContext.parasitic$.MODULE$)
+            .map(RepliedErrors::marked, ExecutionContext.parasitic$.MODULE$);
   }
 
   @SuppressWarnings("unchecked") // the type of replyTo says what the answer is
@@ -183,7 +185,11 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
     } catch (RuntimeException refused) {
       ask.fail(refused);
     }
-    return (Future<R>) replyTo.result().future();
+    return (Future<R>)
+        replyTo
+            .result()
+            .future()
+            .transform(it -> RepliedErrors.marked(it, ask), ExecutionContext.parasitic$.MODULE$);
   }
 
   @Override
@@ -209,8 +215,7 @@ public final class LimitedEntityRef<M> extends EntityRef<M>
   public <R> Future<R> askWithStatus(
       Function1<ActorRef<StatusReply<R>>, M> message, Timeout timeout) {
     Future<StatusReply<R>> reply = ask(message, timeout);
-    return StatusReply$.MODULE$.flattenStatusFuture(
-        reply.map(RepliedErrors::marked, ExecutionContext.parasitic$.MODULE$));
+    return StatusReply$.MODULE$.flattenStatusFuture(reply);
   }
 
   @Override

@@ -12,6 +12,8 @@ public final class OpenAsk {
   /** Null for an ask without a key. */
   private final @Nullable AtomicBoolean isRepeated;
 
+  private volatile @Nullable Throwable failure;
+
   OpenAsk(PromiseActorRef promise, @Nullable AtomicBoolean isRepeated) {
     this.isRepeated = isRepeated;
     this.answer = promise.result();
@@ -30,6 +32,14 @@ public final class OpenAsk {
   }
 
   public void fail(Throwable why) {
-    answer.tryFailure(why);
+    if (!isOver()) {
+      failure = why;
+      answer.tryFailure(why);
+    }
+  }
+
+  /** Returns whether a failure has come from {@link #fail}, and not as the entity's reply. */
+  boolean hasFailedWith(Throwable thrown) {
+    return thrown.equals(failure);
   }
 }

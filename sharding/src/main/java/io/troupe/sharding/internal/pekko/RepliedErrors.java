@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.pekko;
 
 import java.util.stream.Stream;
 import org.apache.pekko.pattern.StatusReply;
+import scala.util.Try;
 
 /**
  * Tells an exception of Troupe that an entity has replied with from a failure of the ask itself. An
@@ -11,13 +12,29 @@ public final class RepliedErrors {
   private RepliedErrors() {}
 
   /** Adds a note to such an exception in a reply, and returns the reply. */
-  static <R> StatusReply<R> marked(StatusReply<R> reply) {
-    if (reply.isError()
-        && reply.getError().getClass().getName().startsWith("io.troupe.")
-        && !includes(reply.getError())) {
-      reply.getError().addSuppressed(new Note());
+  static <R> R marked(R reply) {
+    if (reply instanceof StatusReply<?> status && status.isError()) {
+      mark(status.getError());
+    } else if (reply instanceof Throwable error) {
+      mark(error);
     }
     return reply;
+  }
+
+  /** Does the same with an outcome. Pekko makes a failure of a {@code Status.Failure}. */
+  static <R> Try<R> marked(Try<R> outcome, OpenAsk ask) {
+    if (outcome.isSuccess()) {
+      marked(outcome.get());
+    } else if (!ask.hasFailedWith(outcome.failed().get())) {
+      mark(outcome.failed().get());
+    }
+    return outcome;
+  }
+
+  private static void mark(Throwable error) {
+    if (error.getClass().getName().startsWith("io.troupe.") && !includes(error)) {
+      error.addSuppressed(new Note());
+    }
   }
 
   public static boolean includes(Throwable failure) {

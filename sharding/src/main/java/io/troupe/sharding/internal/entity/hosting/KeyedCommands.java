@@ -72,7 +72,8 @@ final class KeyedCommands {
   /** Takes a command with a key. Returns whether it goes on, to its entity or to a look-up. */
   boolean admit(ToHost sent) {
     if (host == null) {
-      KeyedAnswer.failed(
+      KeyedAnswer.unseen(
+              (Keyed) sent.message().content(),
               ("the type %s takes no keys, sends or timers: start it with init(entity,"
                       + " DurableEffects.none(type)) on every node")
                   .formatted(Printable.of(type)))

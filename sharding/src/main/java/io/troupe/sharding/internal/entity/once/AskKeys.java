@@ -125,7 +125,12 @@ public final class AskKeys {
       String entity, KeyOutcome outcome, String why) {
     return new AlreadyHandledException(
         "%s has handled the command with this key, and has persisted %s. Do not repeat it with a new key. %s"
-            .formatted(entity, outcome.getHasPersisted() ? "its effect" : "nothing", why),
+            .formatted(
+                entity,
+                outcome.getHasPersisted()
+                    ? "its effect"
+                    : "nothing at once, but a later message may have done its work",
+                why),
         outcome.getHasPersisted());
   }
 
@@ -163,7 +168,9 @@ public final class AskKeys {
                   + " count twice under another key. Give each request one key, and each repeat the"
                   + " same values or a CommandComparison");
       case FAILED ->
-          new CommandFailedException(entity + " has not handled the command: " + outcome.getWhy());
+          new CommandFailedException(
+              entity + " has not handled the command: " + outcome.getWhy(),
+              !new KeyedAnswer(outcome).isUnseen());
       case INTERRUPTED, KIND_UNSPECIFIED, UNRECOGNIZED ->
           new AskInterruptedException(
               "the outcome of an ask to " + entity + " is unknown: " + outcome.getWhy());

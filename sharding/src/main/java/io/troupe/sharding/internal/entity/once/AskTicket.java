@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +9,11 @@ import org.apache.pekko.actor.ActorRef;
 
 /** The ticket of an ask or a tell with a key. Each asker waits for the first copy's outcome. */
 final class AskTicket extends Ticket {
+
+  private volatile boolean isSeen;
+
+  /** Whether a write has failed. It may be stored even after a look-up that has not found it. */
+  private boolean mayBeStored;
 
   AskTicket(EntityTickets entity, ToHost sent) {
     super(entity, sent);
@@ -49,6 +55,27 @@ final class AskTicket extends Ticket {
   @Override
   void unhandled() {
     close();
+  }
+
+  @Override
+  void seenByHandler() {
+    isSeen = true;
+  }
+
+  @Override
+  void writeFailed(String why) {
+    mayBeStored = true;
+    super.writeFailed(why);
+  }
+
+  /** Says no more than all tries of the command together prove. */
+  @Override
+  KeyedAnswer refusal(String why) {
+    if (mayBeStored) {
+      return KeyedAnswer.interrupted(
+          "its write may be stored, and its next try has failed: " + why);
+    }
+    return isSeen ? KeyedAnswer.failed(why) : KeyedAnswer.unseen(keyed, why);
   }
 
   /** The first asker gets its reply from the entity, unless the entity has stopped. */

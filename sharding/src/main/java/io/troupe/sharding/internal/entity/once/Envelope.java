@@ -30,10 +30,12 @@ final class Envelope implements NoSerializationVerificationNeeded {
     this.deliveredNanos = ticket.entity.nowNanos();
   }
 
-  /** Returns the command. Throws what its serializer throws. */
+  /** Returns the command, for users' code. Throws what its serializer throws. */
   Object open(PayloadCodec codec) {
     Object command = replacement == null ? ticket.keyed.command() : replacement;
-    return command instanceof Serialized bytes ? codec.deserialize(bytes) : command;
+    Object opened = command instanceof Serialized bytes ? codec.deserialize(bytes) : command;
+    ticket.seenByHandler();
+    return opened;
   }
 
   void replace(Object command) {

@@ -166,8 +166,18 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
 
   /** The command has failed, and is not tried again by the host. */
   void fail(String why) {
-    answerAll(KeyedAnswer.failed(why));
+    answerAll(refusal(why));
   }
+
+  /** Returns the answer to a command that the host gives up. */
+  KeyedAnswer refusal(String why) {
+    return KeyedAnswer.failed(why);
+  }
+
+  /**
+   * Users' code has got the command, and may have begun work that no write shows. Needs no lock.
+   */
+  void seenByHandler() {}
 
   /** The command has failed, and fails the entity, too. */
   void crashed(String why) {

@@ -197,7 +197,7 @@ public final class Tickets {
   synchronized void failAll(String entityId, String why) {
     for (Ticket ticket : ticketsOf(entityId)) {
       if (ticket.stage().isBeforeHandler()) {
-        ticket.answerAll(KeyedAnswer.failed(why));
+        ticket.answerAll(ticket.refusal(why));
       }
     }
   }

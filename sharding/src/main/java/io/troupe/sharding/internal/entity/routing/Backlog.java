@@ -63,7 +63,7 @@ public final class Backlog {
 
   /** Drops a command with a key that can never be sent, and fails its ask. */
   public void refuse(EntityMessage keyed, String reason) {
-    KeyedAnswer.failed(reason).sendFor(keyed);
+    KeyedAnswer.unseen((Keyed) keyed.content(), reason).sendFor(keyed);
     drop(keyed, reason);
   }
 

@@ -10,6 +10,9 @@ import org.apache.pekko.actor.DeadLetterSuppression;
 /** A host's answer to a {@link Keyed} command, in place of the entity's. */
 public record KeyedAnswer(KeyOutcome outcome) implements DeadLetterSuppression {
 
+  /** An asker recognises by this text that a failure is proof of no effect. */
+  private static final String UNSEEN = "no handler has got it: ";
+
   /** Returns the answer to a command whose key has a receipt. */
   public static KeyedAnswer fromReceipt(Receipt receipt, Keying command) {
     boolean isSame =
@@ -32,7 +35,17 @@ public record KeyedAnswer(KeyOutcome outcome) implements DeadLetterSuppression {
         (receipt.hasReply() ? outcome.setReply(receipt.getReply()) : outcome).build());
   }
 
-  /** Returns the answer to a command that has taken no effect. */
+  /** Returns the answer to a command that no command handler has seen, so that it has no effect. */
+  public static KeyedAnswer unseen(Keyed command, String why) {
+    return failed(command.isDelivery() ? why : UNSEEN + why);
+  }
+
+  /** Returns whether this answer to an ask has come from {@link #unseen}. */
+  public boolean isUnseen() {
+    return outcome.getKind() == KeyOutcome.Kind.FAILED && outcome.getWhy().startsWith(UNSEEN);
+  }
+
+  /** Returns the answer to a command that has stored nothing. Its handler may have begun work. */
   public static KeyedAnswer failed(String why) {
     return of(KeyOutcome.Kind.FAILED, why);
   }

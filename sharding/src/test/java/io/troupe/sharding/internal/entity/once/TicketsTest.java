@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.KeyState;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
@@ -97,6 +99,71 @@ class TicketsTest {
     assertThat(tickets.deliver(first)).isEmpty();
     assertThat(behind.take()).isFalse();
     assertThat(((Envelope) tickets.deliver(second).orElseThrow()).take()).isTrue();
+  }
+
+  @Test
+  void an_ask_hears_of_no_effect_only_if_no_try_has_reached_the_handler() {
+    assertThat(answerAfter(envelope -> envelope.fail("unreadable")).isUnseen()).isTrue();
+
+    KeyedAnswer afterStash =
+        answerAfter(
+            envelope -> {
+              envelope.ticket.seenByHandler();
+              envelope.stash(new StashedTimers(0));
+              tickets.failAll("a", "unfit");
+            });
+    assertThat(afterStash).isEqualTo(KeyedAnswer.failed("unfit"));
+  }
+
+  @Test
+  void a_command_that_throws_after_a_write_that_may_be_stored_has_an_unknown_outcome() {
+    KeyedAnswer answer =
+        answerAfter(
+            first -> {
+              first.beginWrite();
+              first.writeFailed("timeout");
+              Envelope second =
+                  (Envelope) tickets.deliver(tickets.resend("a").get(0)).orElseThrow();
+              second.take();
+              second.threw(new IllegalStateException("already paid"));
+            });
+
+    assertThat(answer.outcome().getKind()).isEqualTo(KeyOutcome.Kind.INTERRUPTED);
+  }
+
+  private KeyedAnswer answerAfter(Consumer<Envelope> handling) {
+    TestProbe<KeyedAnswer> asker = KIT.createTestProbe();
+    Object keyed = command("1").message().content();
+    ActorRef replyTo = Adapter.toClassic(asker.ref());
+    Envelope envelope =
+        deliver(
+            new ToHost(ORIGIN, 1, new EntityMessage("a", keyed, 0, 0, replyTo, null, false, null)));
+    envelope.take();
+    handling.accept(envelope);
+    return asker.receiveMessage();
+  }
+
+  @Test
+  void a_host_remembers_only_so_many_commands_that_throw_and_not_for_ever() {
+    Tickets roomy = new Tickets(clock::get, 1_000, resends::add);
+    for (int number = 1; number <= HostTrials.MAX_OF_ENTITY + 1; number++) {
+      ToHost sent = send(number, true);
+      roomy.admit(sent);
+      Envelope envelope = (Envelope) roomy.deliver(sent).orElseThrow();
+      envelope.take();
+      envelope.threw(new IllegalStateException());
+    }
+    ToHost remembered = send(1, false);
+    ToHost beyond = send(HostTrials.MAX_OF_ENTITY + 1, false);
+    List.of(remembered, beyond).forEach(roomy::admit);
+    assertThat(Stream.of(remembered, beyond).filter(roomy::isWaiting)).containsExactly(beyond);
+    assertThat(roomy.endangersMessages("a")).isTrue();
+
+    clock.set(Duration.ofMinutes(2).toNanos());
+
+    assertThat(roomy.endangersMessages("a")).isFalse();
+    roomy.expire();
+    assertThat(roomy.isEmpty()).isTrue();
   }
 
   @Test
