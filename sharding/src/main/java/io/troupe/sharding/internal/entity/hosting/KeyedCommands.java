@@ -24,6 +24,8 @@ final class KeyedCommands {
   private final HostTasks tasks;
   private final Consumer<ToHost> accept;
   private final @Nullable OnceHost host;
+  private final Consumer<String> askForResend;
+  private final HeldForTrials held;
   private boolean isExpiryDue;
 
   /**
@@ -38,6 +40,8 @@ final class KeyedCommands {
     this.type = setup.type().name();
     this.tasks = tasks;
     this.accept = accept;
+    this.askForResend = askForResend;
+    this.held = new HeldForTrials(setup.settings().maxBuffered(), this::isEndangered);
     this.host =
         setup
             .type()
@@ -53,6 +57,14 @@ final class KeyedCommands {
             .orElse(null);
   }
 
+  private boolean isEndangered(String entityId) {
+    return host != null && host.tickets().endangersMessages(entityId);
+  }
+
+  HeldForTrials held() {
+    return held;
+  }
+
   Optional<OnceHost> host() {
     return Optional.ofNullable(host);
   }
@@ -60,7 +72,8 @@ final class KeyedCommands {
   /** Takes a command with a key. Returns whether it goes on, to its entity or to a look-up. */
   boolean admit(ToHost sent) {
     if (host == null) {
-      KeyedAnswer.failed(
+      KeyedAnswer.unseen(
+              (Keyed) sent.message().content(),
               ("the type %s takes no keys, sends or timers: start it with init(entity,"
                       + " DurableEffects.none(type)) on every node")
                   .formatted(Printable.of(type)))
@@ -85,7 +98,8 @@ final class KeyedCommands {
           () -> {
             isExpiryDue = false;
             tickets.expire().forEach(accept);
-            if (!tickets.isEmpty()) {
+            held.entityIds().forEach(askForResend);
+            if (!tickets.isEmpty() || !held.entityIds().isEmpty()) {
               expireSoon(tickets);
             }
           });

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AlreadyHandledException;
 import io.troupe.sharding.AskInterruptedException;
@@ -40,9 +42,11 @@ public final class AskKeys {
   private final ExecutionContext usersCode;
   private final boolean isAlone;
   private final ClassLoader release;
+  private final Compatibility compatibility;
 
   public AskKeys(ActorSystem<?> system, NodeRun run) {
     this.run = run;
+    this.compatibility = ReplicaHost.get(system).compatibility();
     this.release = system.dynamicAccess().classLoader();
     this.codec = new PayloadCodec(system.classicSystem());
     this.serializers = new Serializers(system);
@@ -77,11 +81,13 @@ public final class AskKeys {
     Keying.Builder keying =
         Keying.newBuilder().setTimeoutMillis(TimeUnit.NANOSECONDS.toMillis(timeoutNanos) + 1);
     if (key.isPresent()) {
-      Fingerprints.Hashes hashes = Fingerprints.of(command);
       keying
           .setKey(CommandKey.newBuilder().setGiven(key.get().key()))
-          .setFingerprint(hashes.fingerprint())
-          .setDigest(key.get().digest().orElseGet(() -> CommandDigests.ofFields(hashes)));
+          .setFingerprint(Fingerprints.fingerprintOf(command))
+          .setDigest(
+              key.get()
+                  .digest()
+                  .orElseGet(() -> CommandDigests.ofFields(command, compatibility.level())));
     } else {
       byte[] fresh = ByteBuffer.allocate(16).putLong(run.id()).putLong(run.newRequest()).array();
       keying
@@ -91,7 +97,7 @@ public final class AskKeys {
     return new Keyed(keying.build(), command);
   }
 
-  private void complete(Promise<Object> reply, KeyOutcome outcome, Keying asked, String type) {
+  private void complete(Promise<Object> reply, KeyOutcome outcome, Keyed asked, String type) {
     try {
       reply.success(
           replyIn(
@@ -105,20 +111,26 @@ public final class AskKeys {
   }
 
   /** Returns whether a command that differs from the first with its key counts as a repeat. */
-  private boolean isRepeat(KeyOutcome outcome, Keying asked) {
+  private boolean isRepeat(KeyOutcome outcome, Keyed asked) {
     if (!outcome.hasFirst()) {
       return false;
     }
+    CommandDigest later = asked.keying().getDigest();
     return outcome.getFirst().hasDigest()
-        ? !CommandDigests.differ(outcome.getFirst().getDigest(), asked.getDigest(), release)
-        : asked.getDigest().getWayCase() == CommandDigest.WayCase.WAY_NOT_SET;
+        ? !CommandDigests.differ(outcome.getFirst().getDigest(), later, asked.command(), release)
+        : later.getWayCase() == CommandDigest.WayCase.WAY_NOT_SET;
   }
 
   private static AlreadyHandledException alreadyHandled(
       String entity, KeyOutcome outcome, String why) {
     return new AlreadyHandledException(
         "%s has handled the command with this key, and has persisted %s. Do not repeat it with a new key. %s"
-            .formatted(entity, outcome.getHasPersisted() ? "its effect" : "nothing", why),
+            .formatted(
+                entity,
+                outcome.getHasPersisted()
+                    ? "its effect"
+                    : "nothing at once, but a later message may have done its work",
+                why),
         outcome.getHasPersisted());
   }
 
@@ -156,7 +168,9 @@ public final class AskKeys {
                   + " count twice under another key. Give each request one key, and each repeat the"
                   + " same values or a CommandComparison");
       case FAILED ->
-          new CommandFailedException(entity + " has not handled the command: " + outcome.getWhy());
+          new CommandFailedException(
+              entity + " has not handled the command: " + outcome.getWhy(),
+              !new KeyedAnswer(outcome).isUnseen());
       case INTERRUPTED, KIND_UNSPECIFIED, UNRECOGNIZED ->
           new AskInterruptedException(
               "the outcome of an ask to " + entity + " is unknown: " + outcome.getWhy());
@@ -197,7 +211,7 @@ public final class AskKeys {
                   .outcome()
               : keyed.outcome();
       Promise<Object> reply = Promise$.MODULE$.apply();
-      keys.usersCode.execute(() -> keys.complete(reply, outcome, ((Keyed) sent).keying(), type));
+      keys.usersCode.execute(() -> keys.complete(reply, outcome, (Keyed) sent, type));
       return reply.future();
     }
   }

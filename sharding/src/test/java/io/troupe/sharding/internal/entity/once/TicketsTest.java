@@ -5,16 +5,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.entity.once.Ticket.Envelope;
 import io.troupe.sharding.internal.entity.routing.EntityMessage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
@@ -97,43 +99,108 @@ class TicketsTest {
     ToHost second = command("2");
     Envelope failing = deliver(first);
     Envelope behind = deliver(second);
-    tickets.take(failing);
-    tickets.beginWrite(failing);
+    failing.take();
+    failing.beginWrite();
 
-    tickets.writeFailed(failing, "timeout");
+    failing.writeFailed("timeout");
 
-    assertThat(tickets.take(behind)).isFalse();
+    assertThat(behind.take()).isFalse();
     assertThat(resends).containsExactly("a");
     assertThat(tickets.toLookUp(tickets.resend("a"))).containsExactly(first, second);
     tickets.lookedUp(first, USED);
     assertThat(tickets.deliver(first)).isEmpty();
-    assertThat(tickets.take(behind)).isFalse();
-    assertThat(tickets.take((Envelope) tickets.deliver(second).orElseThrow())).isTrue();
+    assertThat(behind.take()).isFalse();
+    assertThat(((Envelope) tickets.deliver(second).orElseThrow()).take()).isTrue();
+  }
+
+  @Test
+  void an_ask_hears_of_no_effect_only_if_no_try_has_reached_the_handler() {
+    assertThat(answerAfter(envelope -> envelope.fail("unreadable")).isUnseen()).isTrue();
+
+    KeyedAnswer afterStash =
+        answerAfter(
+            envelope -> {
+              envelope.ticket.seenByHandler();
+              envelope.stash(new StashedTimers(0));
+              tickets.failAll("a", "unfit");
+            });
+    assertThat(afterStash).isEqualTo(KeyedAnswer.failed("unfit"));
+  }
+
+  @Test
+  void a_command_that_throws_after_a_write_that_may_be_stored_has_an_unknown_outcome() {
+    KeyedAnswer answer =
+        answerAfter(
+            first -> {
+              first.beginWrite();
+              first.writeFailed("timeout");
+              Envelope second =
+                  (Envelope) tickets.deliver(tickets.resend("a").get(0)).orElseThrow();
+              second.take();
+              second.threw(new IllegalStateException("already paid"));
+            });
+
+    assertThat(answer.outcome().getKind()).isEqualTo(KeyOutcome.Kind.INTERRUPTED);
+  }
+
+  private KeyedAnswer answerAfter(Consumer<Envelope> handling) {
+    TestProbe<KeyedAnswer> asker = KIT.createTestProbe();
+    Object keyed = command("1").message().content();
+    ActorRef replyTo = Adapter.toClassic(asker.ref());
+    Envelope envelope =
+        deliver(
+            new ToHost(ORIGIN, 1, new EntityMessage("a", keyed, 0, 0, replyTo, null, false, null)));
+    envelope.take();
+    handling.accept(envelope);
+    return asker.receiveMessage();
+  }
+
+  @Test
+  void a_host_remembers_only_so_many_commands_that_throw_and_not_for_ever() {
+    Tickets roomy = new Tickets(clock::get, 1_000, resends::add);
+    for (int number = 1; number <= HostTrials.MAX_OF_ENTITY + 1; number++) {
+      ToHost sent = send(number, true);
+      roomy.admit(sent);
+      Envelope envelope = (Envelope) roomy.deliver(sent).orElseThrow();
+      envelope.take();
+      envelope.threw(new IllegalStateException());
+    }
+    ToHost remembered = send(1, false);
+    ToHost beyond = send(HostTrials.MAX_OF_ENTITY + 1, false);
+    List.of(remembered, beyond).forEach(roomy::admit);
+    assertThat(Stream.of(remembered, beyond).filter(roomy::isWaiting)).containsExactly(beyond);
+    assertThat(roomy.endangersMessages("a")).isTrue();
+
+    clock.set(Duration.ofMinutes(2).toNanos());
+
+    assertThat(roomy.endangersMessages("a")).isFalse();
+    roomy.expire();
+    assertThat(roomy.isEmpty()).isTrue();
   }
 
   @Test
   void the_failed_receipt_of_one_command_leaves_the_write_of_the_next_alone() {
     Envelope failing = deliver(command("1"));
     Envelope next = deliver(command("2"));
-    tickets.take(failing);
-    tickets.beginWrite(failing);
-    tickets.take(next);
+    failing.take();
+    failing.beginWrite();
+    next.take();
 
-    tickets.writeFailed(failing, "timeout");
+    failing.writeFailed("timeout");
 
     assertThat(tickets.resend("a")).hasSize(1);
-    assertThat(tickets.beginWrite(next)).isTrue();
+    assertThat(next.beginWrite()).isTrue();
   }
 
   @Test
   void the_write_of_an_actor_that_has_stopped_does_not_begin_beside_its_repeat() {
     Envelope envelope = deliver(command("1"));
-    tickets.take(envelope);
+    envelope.take();
 
     tickets.stopped("a");
 
     assertThat(tickets.resend("a")).hasSize(1);
-    assertThat(tickets.beginWrite(envelope)).isFalse();
+    assertThat(envelope.beginWrite()).isFalse();
   }
 
   @Test
@@ -145,8 +212,8 @@ class TicketsTest {
 
     tickets.voidTimers("a", List.of(TimerChange.newBuilder().setName("t").build()));
 
-    assertThat(tickets.take(changed)).isFalse();
-    assertThat(tickets.take(other)).isTrue();
+    assertThat(changed.take()).isFalse();
+    assertThat(other.take()).isTrue();
   }
 
   @Test
@@ -218,7 +285,12 @@ class TicketsTest {
     tickets.lookedUp(sends.get(2), KeyState.newBuilder().setMayHaveExpired(false).build());
 
     assertThat(sends.stream().flatMap(it -> tickets.deliver(it).stream()))
-        .extracting(it -> ((Envelope) it).ticket.seen().getPassed())
+        .extracting(
+            it -> {
+              Rows.Builder rows = Rows.newBuilder();
+              ((Envelope) it).ticket.addKeyTo(rows);
+              return rows.getSeen().getPassed();
+            })
         .containsExactly(0L, Long.MAX_VALUE);
   }
 
@@ -232,12 +304,12 @@ class TicketsTest {
             .toList();
     timers.forEach(tickets::admit);
     List<ToHost> next = timers;
-    for (int stops = 0; stops <= Tickets.MAX_FRUITLESS_STOPS; stops++) {
+    for (int stops = 0; stops <= EntityTickets.MAX_FRUITLESS_STOPS; stops++) {
       assertThat(next).isEqualTo(timers);
       for (ToHost timer : next) {
         Envelope envelope = (Envelope) tickets.deliver(timer).orElseThrow();
-        tickets.take(envelope);
-        tickets.stash(envelope, false);
+        envelope.take();
+        envelope.stash(new StashedTimers(0));
       }
       clock.addAndGet(Duration.ofSeconds(2).toNanos());
       tickets.stopped("a");
@@ -254,13 +326,13 @@ class TicketsTest {
   @Test
   void a_stashed_command_outlives_its_ask() {
     Envelope envelope = deliver(command("1"));
-    tickets.take(envelope);
-    tickets.stash(envelope, false);
+    envelope.take();
+    envelope.stash(new StashedTimers(0));
 
     clock.set(Duration.ofMinutes(30).toNanos());
     tickets.expire();
 
-    assertThat(tickets.take(envelope)).isTrue();
+    assertThat(envelope.take()).isTrue();
   }
 
   @Test
@@ -279,8 +351,8 @@ class TicketsTest {
           command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t" + i)));
       assertThat(roomy.admit(timer)).isTrue();
       Envelope envelope = (Envelope) roomy.deliver(timer).orElseThrow();
-      roomy.take(envelope);
-      stashed += roomy.stash(envelope, timers.add(envelope)) ? 1 : 0;
+      envelope.take();
+      stashed += envelope.stash(timers) ? 1 : 0;
     }
     return stashed;
   }
@@ -303,6 +375,6 @@ class TicketsTest {
 
     assertThat(tickets.expire()).containsExactly(repeat);
     assertThat(tickets.isEmpty()).isTrue();
-    assertThat(tickets.take(lost)).isFalse();
+    assertThat(lost.take()).isFalse();
   }
 }
