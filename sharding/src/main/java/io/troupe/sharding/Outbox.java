@@ -43,7 +43,8 @@ public interface Outbox<M> {
    * starts the entity if need be, and takes effect once. It is never early by the clock of the
    * shard's leader; after an outage it is late.
    *
-   * @param delay from now; zero or less means at once
+   * @param delay from now. With zero or less the timer is due at once, and still fires in the order
+   *     of the times
    */
   void schedule(String name, Duration delay, M command);
 

@@ -185,8 +185,9 @@ public final class DurableEffectsTestKit<M, E, S> {
   }
 
   /**
-   * Moves the time on, and fires each timer at its due time. Timers with one due time fire in the
-   * order in which they were scheduled, which a cluster does not promise.
+   * Moves the time on, and fires each timer at its due time, or at once if that has passed. Timers
+   * with one due time fire in the order in which they were scheduled, which a cluster does not
+   * promise.
    *
    * @param entity gets the command of each timer. It may call {@link #persist}, and so cancel or
    *     schedule timers that are due within the duration
@@ -208,7 +209,7 @@ public final class DurableEffectsTestKit<M, E, S> {
                 .formatted(MAX_FIRED, Printable.of(timer.name())));
       }
       timers.remove(timer.name());
-      now = timer.due();
+      now = timer.due().isAfter(now) ? timer.due() : now;
       fired.add(timer.command());
       entity.accept(timer.command());
     }

@@ -106,6 +106,20 @@ class DurableEffectsTestKitTest {
   }
 
   @Test
+  void timers_whose_times_have_passed_fire_in_their_order_and_the_time_does_not_go_back() {
+    persist(
+        out -> {
+          out.scheduleAt("close", START.minusSeconds(5), "close");
+          out.scheduleAt("open", START.minusSeconds(10), "open");
+        });
+    persist(out -> out.schedule("serve", Duration.ofSeconds(-7), "serve"));
+    persist(out -> out.scheduleAt("build", Instant.MIN, "build"));
+
+    assertThat(kit.timePasses(Duration.ZERO, command -> assertThat(kit.now()).isEqualTo(START)))
+        .containsExactly("build", "open", "serve", "close");
+  }
+
+  @Test
   void the_command_of_a_timer_schedules_and_cancels_from_its_own_due_time() {
     persist(out -> out.schedule("tick", HOUR, "tick"));
     persist(out -> out.schedule("alarm", Duration.ofMinutes(90), "alarm"));

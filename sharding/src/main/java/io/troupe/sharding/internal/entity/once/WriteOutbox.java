@@ -50,10 +50,8 @@ public final class WriteOutbox<M> implements Outbox<M> {
 
   @Override
   public void schedule(String name, Duration delay, M command) {
-    long millis =
-        delay.isNegative()
-            ? 0
-            : delay.toSeconds() > LATEST / 1000 ? LATEST : delay.plusNanos(999_999).toMillis();
+    long seconds = Math.max(-LATEST, Math.min(delay.getSeconds(), LATEST));
+    long millis = seconds * 1_000 + (delay.getNano() + 999_999) / 1_000_000;
     set(name, rows.getTime() + millis, command);
   }
 
@@ -62,9 +60,10 @@ public final class WriteOutbox<M> implements Outbox<M> {
     schedule(name, Duration.between(Instant.ofEpochMilli(rows.getTime()), time), command);
   }
 
+  /** A time that has passed is kept, as it gives the timer its place among the others. */
   private void set(String name, long due, M command) {
     TimerChange.Builder timer = change(name);
-    rows.addTimers(timer.setDue(Math.min(due, LATEST)).setCommand(serialize(command)));
+    rows.addTimers(timer.setDue(Math.max(0, Math.min(due, LATEST))).setCommand(serialize(command)));
   }
 
   @Override
