@@ -26,6 +26,8 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  * <ul>
  *   <li>{@code send ID COMMAND} and {@code timer MILLIS COMMAND} make a send and a timer, and may
  *       be repeated;
+ *   <li>{@code timers MILLIS,MILLIS...} sets several timers, and {@code spread COUNT PREFIX} sends
+ *       to so many receivers, in one write;
  *   <li>{@code slow} makes the entity busy for a while, and is stashed while it is busy;
  *   <li>{@code slower} does the same for much longer;
  *   <li>{@code gated} is stashed until the entity has stored {@code open};
@@ -58,6 +60,14 @@ final class Tallies {
       out.send(type, words[1], words[2]);
     } else if (words[0].equals("timer")) {
       out.schedule(words[2], Duration.ofMillis(Long.parseLong(words[1])), words[2]);
+    } else if (words[0].equals("timers")) {
+      for (String millis : words[1].split(",", -1)) {
+        out.schedule(millis, Duration.ofMillis(Long.parseLong(millis)), "ring " + millis);
+      }
+    } else if (words[0].equals("spread")) {
+      for (int i = 0; i < Integer.parseInt(words[1]); i++) {
+        out.send(type, words[2] + i, "from " + out.entityId());
+      }
     }
   }
 
@@ -68,6 +78,11 @@ final class Tallies {
   /** Returns the events that an entity had after its last write or command. */
   List<String> eventsOf(String id) {
     return stored.getOrDefault(id, List.of());
+  }
+
+  /** Returns the events of all entities together. */
+  int events() {
+    return stored.values().stream().mapToInt(List::size).sum();
   }
 
   /** Returns how often an entity was started. */

@@ -48,6 +48,41 @@ class BusyReceiversTest {
 
   @Test
   @Tag("ci")
+  void a_send_passes_the_backlog_of_more_receivers_than_have_queues() {
+    run(
+        "troupe.sharding.shards = 31",
+        () -> {
+          tell("b", "start");
+          tell("c", "start");
+          timeUntil("c", 1);
+          IntStream.range(0, 6).forEach(i -> tell("sender" + i, "spread 1000 r" + i + "-"));
+          while (tallies.events() < 100) {
+            world.pass(ofMillis(1));
+          }
+
+          tell("b", "send c hello");
+          while (tallies.eventsOf("c").size() < 2 && tallies.events() < 1_000) {
+            world.pass(ofMillis(1));
+          }
+
+          assertThat(tallies.eventsOf("c")).containsExactly("start", "hello");
+        });
+  }
+
+  @Test
+  void timers_whose_times_have_passed_fire_in_their_order() {
+    run(
+        "",
+        () -> {
+          tell("a", "timers 0,-5000,-10000");
+
+          timeUntil("a", 4);
+          assertThat(tallies.eventsOf("a")).endsWith("ring -10000", "ring -5000", "ring 0");
+        });
+  }
+
+  @Test
+  @Tag("ci")
   void a_receiver_that_stashes_gets_sends_as_quickly_as_plain_messages() {
     run(
         "",

@@ -3,18 +3,28 @@ package io.troupe.sharding.internal.entity.delivery;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Sorts a shard's due deliveries of one kind into a {@link ReceiverQueue} for each receiver. The
  * index has them by time. This class reads past a receiver's backlog once, and comes back for the
  * backlog when that receiver needs more. So a backlog hides no other delivery, and takes no heap.
+ *
+ * <p>Reading never stops for lack of room. If there are too many queues, those with the oldest
+ * {@link Arrival} go to the {@link Overflow}. They come back in the order of the index, and have
+ * room of their own for that, so that they neither starve nor keep a new arrival out.
  */
 final class DueQueues {
   /** The most deliveries in memory for one receiver. It falls as more queues are in use. */
@@ -22,27 +32,47 @@ final class DueQueues {
 
   private static final int LEAST_ROOM = 4;
 
+  /** The reasons to read the index, which take turns. */
+  private enum Read {
+    UNREAD,
+    BACKLOG,
+    OVERFLOW
+  }
+
   private final DueKind kind;
   private final int maxQueues;
+  private final LongSupplier clock;
   private final Consumer<ReceiverQueue> onChange;
   private final Map<String, ReceiverQueue> queues = new LinkedHashMap<>();
+
+  /** The queues that have come back from the overflow, and have taken nothing else. */
+  private final Set<ReceiverQueue> returned = new HashSet<>();
+
+  /** The other queues, except those with attempts under way, which {@link Turns} bounds. */
+  private final NavigableMap<Arrival, ReceiverQueue> arrived = new TreeMap<>();
 
   /** The queues that need more of their backlog, in the order in which they get it. */
   private final Set<ReceiverQueue> toRefill = new LinkedHashSet<>();
 
   private final SkippedReceivers skipped = new SkippedReceivers();
+  private final Overflow overflow = new Overflow();
+  private final Deque<Read> reads = new ArrayDeque<>(List.of(Read.values()));
 
-  /** Each delivery before this place belongs to a queue, or to a skipped receiver. */
+  /** Each delivery before this place belongs to a queue, the overflow or a skipped receiver. */
   private DuePlace unread = DuePlace.BEFORE_ALL;
 
-  private boolean isTurnOfBacklogs;
+  private Delivery lastArrived = Delivery.getDefaultInstance();
+  private int earlierOfWrite;
 
   /**
+   * @param maxQueues bounds the queues that have arrived, and also those that have returned
+   * @param clock monotonic, in nanoseconds
    * @param onChange gets each queue that may have another next delivery
    */
-  DueQueues(DueKind kind, int maxQueues, Consumer<ReceiverQueue> onChange) {
+  DueQueues(DueKind kind, int maxQueues, LongSupplier clock, Consumer<ReceiverQueue> onChange) {
     this.kind = kind;
     this.maxQueues = maxQueues;
+    this.clock = clock;
     this.onChange = onChange;
   }
 
@@ -50,6 +80,7 @@ final class DueQueues {
   void clear() {
     List.copyOf(queues.values()).forEach(queue -> change(queue, queue::clear));
     skipped.clear();
+    overflow.clear();
     unread = DuePlace.BEFORE_ALL;
   }
 
@@ -59,7 +90,8 @@ final class DueQueues {
   }
 
   private int room() {
-    return Math.min(ROOM, maxQueues * LEAST_ROOM / Math.max(1, queues.size()));
+    int share = maxQueues * LEAST_ROOM / Math.max(1, queues.size());
+    return Math.max(LEAST_ROOM, Math.min(ROOM, share));
   }
 
   /** The first attempt of a send is due whatever clocks say. */
@@ -67,22 +99,85 @@ final class DueQueues {
     return kind == DueKind.NEW_SENDS && !place.equals(DuePlace.AFTER_ALL) ? 0 : place.time();
   }
 
-  /** Takes a delivery that is in the index. It does no harm to give it twice. */
+  /**
+   * Takes a delivery that has entered the index. It does no harm to give it twice. A new send need
+   * not wait until the index is read up to its place, as only the first of each pair is there.
+   */
   void add(Delivery delivery, boolean isUntried, long nowMillis) {
+    if (kind == DueKind.NEW_SENDS || isRead(delivery)) {
+      sort(delivery, isUntried, nowMillis);
+      makeRoom();
+    }
+  }
+
+  /** Returns whether all earlier deliveries of the same receiver are accounted for. */
+  private boolean isRead(Delivery delivery) {
+    DuePlace place = DuePlace.of(delivery);
+    ReceiverQueue known = queues.get(Attempts.receiverOf(delivery.getId()));
+    return place.isBefore(unread) || (known != null && known.reaches(place));
+  }
+
+  private void sort(Delivery delivery, boolean isUntried, long nowMillis) {
     DuePlace place = DuePlace.of(delivery);
     String receiver = Attempts.receiverOf(delivery.getId());
     ReceiverQueue known = queues.get(receiver);
-    if (!place.isBefore(unread) && (known == null || known.last().isBefore(place))) {
-      return;
-    } else if (known == null && skipped.mayHave(receiver)) {
+    if (known == null && skipped.mayHave(receiver)) {
       skipped.passOver(place);
-    } else if (dueAt(place) > nowMillis || (known == null && queues.size() >= maxQueues)) {
+    } else if (dueAt(place) > nowMillis) {
       unread = unread.min(place);
-    } else {
-      ReceiverQueue queue =
-          queues.computeIfAbsent(
-              receiver, id -> new ReceiverQueue(new ReceiverQueue.Name(kind, id)));
+    } else if (!overflow.mayHave(receiver)) {
+      arrive(delivery, isUntried);
+    } else if (known != null && (known.reaches(place) || place.isBefore(overflow.first()))) {
+      change(known, () -> known.add(delivery, isUntried, room()));
+    } else if (place.isBefore(overflow.first()) && returned.size() < maxQueues) {
+      ReceiverQueue queue = queueOf(delivery);
+      returned.add(queue);
       change(queue, () -> queue.add(delivery, isUntried, room()));
+    } else {
+      overflow.add(receiver, place, place);
+    }
+  }
+
+  private ReceiverQueue queueOf(Delivery delivery) {
+    return queues.computeIfAbsent(
+        Attempts.receiverOf(delivery.getId()),
+        receiver ->
+            new ReceiverQueue(
+                new ReceiverQueue.Name(kind, receiver),
+                Arrival.late(clock.getAsLong(), delivery.getId().getNumber())));
+  }
+
+  /** A receiver that keeps up arrives anew with each delivery. */
+  private void arrive(Delivery delivery, boolean isUntried) {
+    ReceiverQueue queue = queueOf(delivery);
+    DuePlace place = DuePlace.of(delivery);
+    change(
+        queue,
+        () -> {
+          if (!queue.reaches(place)) {
+            returned.remove(queue);
+          }
+          if (queue.keepsUp() && queue.find(place).isEmpty() && delivery.getFailures() == 0) {
+            queue.arrive(arrivalOf(delivery));
+          }
+          queue.add(delivery, isUntried, room());
+        });
+  }
+
+  /** The sends of one write follow each other, and have one time. */
+  private Arrival arrivalOf(Delivery delivery) {
+    boolean isOfSameWrite =
+        delivery.getDue() == lastArrived.getDue()
+            && delivery.getId().getPersistenceId().equals(lastArrived.getId().getPersistenceId());
+    earlierOfWrite = isOfSameWrite ? earlierOfWrite + 1 : 0;
+    lastArrived = delivery;
+    return Arrival.of(clock.getAsLong(), delivery.getId().getNumber(), earlierOfWrite);
+  }
+
+  private void makeRoom() {
+    while (arrived.size() > maxQueues) {
+      ReceiverQueue oldest = arrived.firstEntry().getValue();
+      change(oldest, () -> overflow.add(oldest.name().receiver(), oldest.clear(), oldest.last()));
     }
   }
 
@@ -114,16 +209,25 @@ final class DueQueues {
     if (range.covers(unread)) {
       unread = range.until();
     }
+    boolean servesOverflow = range.covers(overflow.first());
+    if (servesOverflow) {
+      overflow.readUntil(range.until());
+    }
     for (Delivery delivery : range.deliveries()) {
-      if (DueKind.of(delivery) == kind) {
-        add(delivery, false, nowMillis);
+      if (DueKind.of(delivery) == kind && isRead(delivery)) {
+        sort(delivery, false, nowMillis);
       }
     }
     served.forEach(queue -> change(queue, () -> {}));
+    if (servesOverflow) {
+      overflow.forgetRead();
+    }
+    makeRoom(); // only now, as a queue that is half served does not know its first place
   }
 
   /** Makes a change to a queue, and notes what follows from it. */
   void change(ReceiverQueue queue, Runnable change) {
+    arrived.remove(queue.arrival(), queue);
 
     change.run();
 
@@ -134,6 +238,9 @@ final class DueQueues {
     }
     if (queue.size() == 0 && !queue.hasBacklog()) {
       queues.remove(queue.name().receiver(), queue);
+      returned.remove(queue);
+    } else if (!queue.hasBegun() && !returned.contains(queue)) {
+      arrived.put(queue.arrival(), queue);
     }
     onChange.accept(queue);
   }
@@ -146,25 +253,50 @@ final class DueQueues {
 
   /** Returns when {@link #nextRead} has something, unless the queues change before. */
   long nextReadMillis() {
-    return toRefill.isEmpty() ? unreadMillis() : 0;
+    return reads.stream().mapToLong(this::millisOf).min().orElseThrow();
   }
 
-  /** A read is worth several new queues. */
-  private long unreadMillis() {
-    return queues.size() > maxQueues * 3 / 4
-        ? Long.MAX_VALUE
-        : Math.min(dueAt(unread), skipped.untilMillis());
+  /** A read of the overflow is worth several new queues. */
+  private long millisOf(Read read) {
+    return switch (read) {
+      case UNREAD -> Math.min(dueAt(unread), endOfSkipMillis());
+      case BACKLOG -> toRefill.isEmpty() ? Long.MAX_VALUE : 0;
+      case OVERFLOW ->
+          overflow.isEmpty() || returned.size() > maxQueues * 3 / 4 ? Long.MAX_VALUE : 0;
+    };
   }
 
-  /** Returns the place from which to read. Backlogs and unread deliveries take turns. */
+  /**
+   * Skipped receivers also wait until all that was due by the end of their pause has had a turn.
+   */
+  private long endOfSkipMillis() {
+    return skipped.untilMillis() <= unread.min(overflow.first()).time()
+        ? skipped.untilMillis()
+        : Long.MAX_VALUE;
+  }
+
+  /** Returns the place from which to read. */
   Optional<DuePlace> nextRead(long nowMillis) {
-    isTurnOfBacklogs = !isTurnOfBacklogs;
-    if (unreadMillis() > nowMillis || (isTurnOfBacklogs && !toRefill.isEmpty())) {
-      return toRefill.isEmpty() ? Optional.empty() : Optional.of(firstToRefill());
-    } else if (skipped.untilMillis() <= unread.time() && skipped.untilMillis() <= nowMillis) {
+    for (int i = 0; i < reads.size(); i++) {
+      Read read = reads.remove();
+      reads.add(read);
+      if (millisOf(read) <= nowMillis) {
+        return Optional.of(
+            switch (read) {
+              case UNREAD -> firstUnread(nowMillis);
+              case BACKLOG -> firstToRefill();
+              case OVERFLOW -> overflow.first();
+            });
+      }
+    }
+    return Optional.empty();
+  }
+
+  private DuePlace firstUnread(long nowMillis) {
+    if (endOfSkipMillis() <= nowMillis) {
       unread = unread.min(skipped.clear());
     }
-    return Optional.of(unread);
+    return unread;
   }
 
   private DuePlace firstToRefill() {

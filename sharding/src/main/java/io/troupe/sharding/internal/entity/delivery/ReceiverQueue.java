@@ -50,11 +50,13 @@ final class ReceiverQueue {
 
   private DuePlace last = DuePlace.BEFORE_ALL;
 
+  private Arrival arrival;
   private long handled;
   private boolean isStalled;
 
-  ReceiverQueue(Name name) {
+  ReceiverQueue(Name name, Arrival arrival) {
     this.name = name;
+    this.arrival = arrival;
   }
 
   Name name() {
@@ -64,6 +66,23 @@ final class ReceiverQueue {
   /** Returns how many deliveries are in memory. */
   int size() {
     return waiting.size() + begun.size();
+  }
+
+  Arrival arrival() {
+    return arrival;
+  }
+
+  void arrive(Arrival anew) {
+    arrival = anew;
+  }
+
+  /** Returns whether no delivery waits for its attempt to begin. */
+  boolean keepsUp() {
+    return waiting.isEmpty() && !hasBacklog();
+  }
+
+  boolean hasBegun() {
+    return !begun.isEmpty();
   }
 
   boolean hasBacklog() {
@@ -77,6 +96,10 @@ final class ReceiverQueue {
   /** Returns the place up to which the queue knows all its deliveries. */
   DuePlace last() {
     return last;
+  }
+
+  boolean reaches(DuePlace place) {
+    return !last.isBefore(place);
   }
 
   /** Takes a delivery, unless the queue has it. At most {@code room} wait in memory. */

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
-  /** The receivers that have a queue of one kind, in all shards together; and the least in one. */
+  /** The bound of {@link DueQueues} for one kind, in all shards together; and the least in one. */
   private static final int MAX_QUEUES = 16_384;
 
   private static final int MIN_QUEUES = 128;
@@ -118,6 +118,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
           new DueQueues(
               kind,
               Math.max(MIN_QUEUES, MAX_QUEUES / shards),
+              setup.run().clock(),
               queue -> setup.turns().update(queue, this)));
     }
     feed.watch(lead::wake);

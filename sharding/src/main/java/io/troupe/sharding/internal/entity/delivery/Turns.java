@@ -6,8 +6,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which attempt of a node begins next. Receivers take turns, and so do the shards that have
  * something for one receiver. A node has only a few hundred attempts under way, so that a flood of
- * timers leaves room for other commands. Belongs to the {@link LeaderWork}.
+ * timers leaves room for other commands. If idle receivers must wait in line, a recent {@link
+ * Arrival} passes them. Belongs to the {@link LeaderWork}.
  */
 final class Turns {
   /** The attempts that a node has under way for one receiver and one {@link DueKind}. */
@@ -62,6 +65,7 @@ final class Turns {
     private final Map<ReceiverQueue, Sender> ready = new LinkedHashMap<>(2);
 
     private @Nullable Window waitsFor;
+    private @Nullable Arrival arrival;
     private int underWay;
     private boolean hasHandledLast;
 
@@ -96,12 +100,17 @@ final class Turns {
   }
 
   // A receiver that is busy, stashes or fails takes no room from one that is idle.
-  private final Window idle = new Window(320);
+  private final Window idle = new Window(192);
   private final Window busy = new Window(128);
   private final Window stashing = new Window(512);
   private final Window stashingForLong = new Window(512);
   private final Window failing = new Window(128);
   private final List<Window> windows = List.of(idle, busy, stashing, stashingForLong, failing);
+
+  /** Room for those in the line of {@link #idle} that have arrived recently, the newest first. */
+  private final Window passing = new Window(128);
+
+  private final NavigableMap<Arrival, Receiver> arrivals = new TreeMap<>();
 
   private final Map<ReceiverQueue.Name, Receiver> receivers = new HashMap<>();
   private final LongSupplier clock;
@@ -133,10 +142,22 @@ final class Turns {
       receiver.waitsFor.line.remove(receiver);
     }
     receiver.waitsFor = wanted;
+    noteArrival(receiver);
     if (wanted != null) {
       wanted.line.add(receiver);
     } else if (receiver.underWay == 0) {
       receivers.remove(receiver.name);
+    }
+  }
+
+  private void noteArrival(Receiver receiver) {
+    if (receiver.arrival != null) {
+      arrivals.remove(receiver.arrival, receiver);
+      receiver.arrival = null;
+    }
+    if (idle.equals(receiver.waitsFor)) {
+      receiver.arrival = receiver.ready.keySet().iterator().next().arrival();
+      arrivals.put(receiver.arrival, receiver);
     }
   }
 
@@ -157,14 +178,24 @@ final class Turns {
       hasBegun = false;
       for (Window window : windows) {
         if (!window.line.isEmpty() && window.hasRoom(clock.getAsLong())) {
-          beginIn(window);
+          beginIn(window, window.line.iterator().next());
           hasBegun = true;
         } else if (!window.line.isEmpty() && !hasAlarm) {
           hasAlarm = true;
           scheduler.accept(SLOW.dividedBy(4), this::onAlarm);
         }
       }
-    } while (hasBegun);
+    } while (hasBegun || letNewestPass());
+  }
+
+  /** Returns whether an attempt has begun. */
+  private boolean letNewestPass() {
+    long now = clock.getAsLong();
+    if (arrivals.isEmpty() || !arrivals.lastKey().isRecent(now) || !passing.hasRoom(now)) {
+      return false;
+    }
+    beginIn(passing, arrivals.lastEntry().getValue());
+    return true;
   }
 
   private void onAlarm() {
@@ -173,8 +204,7 @@ final class Turns {
   }
 
   /** The attempt changes its queue, which brings the queue and the receiver to the back. */
-  private void beginIn(Window window) {
-    Receiver receiver = window.line.iterator().next();
+  private void beginIn(Window window, Receiver receiver) {
     window.line.remove(receiver);
     ReceiverQueue queue = receiver.ready.keySet().iterator().next();
     Sender sender = Objects.requireNonNull(receiver.ready.remove(queue));

@@ -36,9 +36,10 @@ class DueQueuesTest {
 
   private final OneShard shard;
   private final Set<ReceiverQueue> ready = new LinkedHashSet<>();
-  private final DueQueues queues = new DueQueues(DueKind.TIMERS, MAX_QUEUES, this::onChange);
   private final Map<String, Queue<Long>> times = new HashMap<>();
   private long now = 1_000;
+  private final DueQueues queues =
+      new DueQueues(DueKind.TIMERS, MAX_QUEUES, () -> now * 1_000_000, this::onChange);
   private long requests;
   private long timers;
 
@@ -91,7 +92,7 @@ class DueQueuesTest {
       now += random.nextInt(2);
       if (choice < 100) {
         set(
-            "T|" + random.nextInt(1 + random.nextInt(20)),
+            "T|" + random.nextInt(1 + random.nextInt(step % 2_000 < 1_000 ? 20 : 60)),
             1 + random.nextInt(choice < 10 ? 80 : 4),
             () -> now + random.nextInt(-500, 200));
       } else if (choice < 300) {

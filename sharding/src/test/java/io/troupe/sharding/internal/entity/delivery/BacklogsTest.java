@@ -1,0 +1,191 @@
+package io.troupe.sharding.internal.entity.delivery;
+
+import static io.troupe.sharding.internal.shard.machine.Commands.object;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
+import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Queue;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The queues and the turns of one shard of 31, in virtual time. The node ends one attempt in each
+ * millisecond, in the order in which they began, and reads one range of the index in 20 ms.
+ */
+class BacklogsTest {
+  private static final int MAX_QUEUES = 16_384 / 31;
+  private static final int READ_MILLIS = 20;
+
+  /** The attempts that are under way take about a third of this time. */
+  private static final int PROMPT_MILLIS = 1_000;
+
+  private final NavigableMap<DuePlace, Delivery> index = new TreeMap<>();
+  private final Queue<Runnable> underWay = new ArrayDeque<>();
+  private final Set<ReceiverQueue> inMemory = new HashSet<>();
+  private final Turns turns = new Turns(this::nanos, (delay, alarm) -> {});
+  private DueKind kind;
+  private DueQueues queues;
+  private long now = 1_000_000;
+  private long numbers;
+  private int reads;
+  private int mostQueues;
+
+  @Test
+  void sends_pass_the_backlog_of_500_receivers_which_then_drains() {
+    begin(DueKind.NEW_SENDS);
+    IntStream.range(0, 8).forEach(i -> send("sender" + i, "busy", 0, 500));
+    queues.clear(); // as for a new leader
+    pass(100);
+
+    assertPrompt(send("anna", "idle", 0, 1));
+    assertDrains();
+  }
+
+  @Test
+  void sends_pass_the_backlog_of_many_more_receivers_than_queues_which_then_drains() {
+    floodAndProbe(2, 5_000);
+
+    assertDrains();
+  }
+
+  @Test
+  @Tag("ci")
+  void sends_pass_the_backlog_of_50_000_receivers() {
+    floodAndProbe(3, 50_000);
+
+    assertThat(index).hasSizeGreaterThan(100_000);
+    assertThat(reads).as("the backlog is read only as it is delivered").isLessThan(200);
+  }
+
+  @Test
+  void a_timer_passes_the_timers_of_many_more_entities_than_queues_which_then_fire() {
+    begin(DueKind.TIMERS);
+    for (int i = 0; i < 6_000; i++) {
+      set("busy" + i % 3_000, now + 1 + i / 3_000);
+    }
+    pass(1_500);
+
+    assertPrompt(List.of(set("idle", now + 10)));
+    assertDrains();
+  }
+
+  private void floodAndProbe(int senders, int receivers) {
+    begin(DueKind.NEW_SENDS);
+    List<Delivery> amidFlood = new ArrayList<>();
+    for (int i = 0; i < senders * receivers; i += 1_000) {
+      send("sender" + i / receivers, "busy", i % receivers, 1_000);
+      amidFlood.addAll(send("anna", "early" + i + "-", 0, 1));
+      pass(20);
+    }
+    assertPrompt(amidFlood);
+    pass(3_000);
+    assertPrompt(send("sender0", "idle", 0, 1));
+    assertPrompt(send("anna", "several", 0, 100));
+    assertThat(mostQueues).isLessThan(3 * MAX_QUEUES);
+  }
+
+  private void assertPrompt(List<Delivery> unrelated) {
+    pass(PROMPT_MILLIS);
+    assertThat(unrelated.stream().map(DuePlace::of).filter(index::containsKey).count())
+        .as("unrelated deliveries that still wait")
+        .isZero();
+  }
+
+  /** Keeping others prompt must not leave the node idle. */
+  private void assertDrains() {
+    pass(index.size() * 11 / 10 + 200);
+    assertThat(index.size()).isZero();
+    assertThat(inMemory).isEmpty();
+  }
+
+  private long nanos() {
+    return TimeUnit.MILLISECONDS.toNanos(now);
+  }
+
+  private void begin(DueKind chosen) {
+    kind = chosen;
+    queues = new DueQueues(kind, MAX_QUEUES, this::nanos, this::onChange);
+    pass(READ_MILLIS);
+  }
+
+  private void onChange(ReceiverQueue queue) {
+    if (queue.size() > 0 || queue.hasBacklog()) {
+      inMemory.add(queue);
+    } else {
+      inMemory.remove(queue);
+    }
+    turns.update(queue, this::attempt);
+  }
+
+  private void attempt(ReceiverQueue queue, ReceiverQueue.Item item, Turns.Turn turn) {
+    queues.change(queue, () -> queue.begin(item));
+    underWay.add(
+        () -> {
+          index.remove(item.place());
+          queues.remove(item.delivery);
+          turn.end(true);
+        });
+  }
+
+  private List<Delivery> send(String sender, String prefix, int first, int count) {
+    return IntStream.range(first, first + count)
+        .mapToObj(i -> DeliveryId.newBuilder().setPersistenceId(sender).setReceiver(prefix + i))
+        .map(id -> store(id, now))
+        .toList();
+  }
+
+  private Delivery set(String entity, long due) {
+    return store(DeliveryId.newBuilder().setPersistenceId(entity).setTimer("t" + numbers), due);
+  }
+
+  private Delivery store(DeliveryId.Builder id, long due) {
+    Delivery delivery =
+        Delivery.newBuilder()
+            .setId(id.setNumber(++numbers))
+            .setCommand(object("command"))
+            .setDue(due)
+            .build();
+    index.put(DuePlace.of(delivery), delivery);
+    queues.add(delivery, true, now);
+    return delivery;
+  }
+
+  private void pass(int millis) {
+    for (int i = 0; i < millis; i++) {
+      if (++now % READ_MILLIS == 0) {
+        queues.nextRead(now).ifPresent(this::read);
+      }
+      if (!underWay.isEmpty()) {
+        underWay.remove().run();
+      }
+      turns.begin();
+      mostQueues = Math.max(mostQueues, inMemory.size());
+    }
+  }
+
+  private void read(DuePlace from) {
+    reads++;
+    List<Delivery> entries = new ArrayList<>();
+    DuePlace until = DuePlace.AFTER_ALL;
+    for (Delivery delivery : index.tailMap(from).values()) {
+      if (entries.size() == 256 || delivery.getDue() > now) {
+        until = DuePlace.of(delivery);
+        break;
+      }
+      entries.add(delivery);
+    }
+    queues.add(new DueFeed.Range(kind.index(), from, until, entries), now);
+  }
+}
