@@ -27,9 +27,14 @@ record Arrival(long nanos, long number) implements Comparable<Arrival> {
     return new Arrival(nowNanos - doublings * STEP_NANOS, number);
   }
 
-  /** For a delivery that has waited on disk, or has failed. */
+  /** For a delivery that has waited on disk, or has failed repeatedly. */
   static Arrival late(long nowNanos, long number) {
     return new Arrival(nowNanos - RECENT_NANOS, number);
+  }
+
+  /** Only the first send of a write can be brand-new. */
+  boolean isBrandNew(long nowNanos) {
+    return nowNanos - nanos < STEP_NANOS;
   }
 
   boolean isRecent(long nowNanos) {

@@ -157,7 +157,7 @@ final class DueQueues {
           if (!queue.reaches(place)) {
             returned.remove(queue);
           }
-          if (queue.keepsUp() && queue.find(place).isEmpty() && delivery.getFailures() == 0) {
+          if (queue.keepsUp() && queue.find(place).isEmpty() && delivery.getFailures() <= 1) {
             queue.arrive(arrivalOf(delivery));
           }
           queue.add(delivery, isUntried, room());

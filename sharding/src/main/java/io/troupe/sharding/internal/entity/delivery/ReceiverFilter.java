@@ -4,11 +4,11 @@ import java.util.BitSet;
 
 /**
  * Any number of receivers, in a Bloom filter of at most 256 KiB. With 50,000 receivers, it takes
- * one in 3,000 others for one of them.
+ * two in a million others for one of them; with 200,000, one in 150.
  */
 final class ReceiverFilter {
   private static final int BITS_OF_HASH = 21;
-  private static final int HASHES = 3;
+  private static final int HASHES = 7;
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   private final BitSet bits = new BitSet();
@@ -54,16 +54,16 @@ final class ReceiverFilter {
   private long hashOf(String receiver) {
     long hash = salt;
     for (int i = 0; i < receiver.length(); i++) {
-      hash = mix(hash, receiver.charAt(i));
+      hash = (Long.rotateLeft(hash, 29) ^ receiver.charAt(i)) * MULTIPLIER;
     }
     return hash;
   }
 
+  /** The finalizer of SplitMix64, without which the bits of a receiver depend on each other. */
   private static int bitOf(long hash, int which) {
-    return (int) (mix(mix(hash, which), 0) >>> (Long.SIZE - BITS_OF_HASH));
-  }
-
-  private static long mix(long hash, long value) {
-    return (Long.rotateLeft(hash, 29) ^ value) * MULTIPLIER;
+    long mixed = hash + which * MULTIPLIER;
+    mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
+    mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
+    return (int) (mixed >>> (Long.SIZE - BITS_OF_HASH));
   }
 }

@@ -30,6 +30,9 @@ final class Turns {
   /** With its slow attempts, a window has at most so many times its size under way. */
   private static final int SLOW_FACTOR = 8;
 
+  /** Arrivals that are not brand-new pass only while fewer do, so that no flood takes all room. */
+  private static final int PASSING_LATER = 48;
+
   /** The shard of a queue. */
   interface Sender {
     /** Begins an attempt, and later calls {@link Turn#end}. */
@@ -191,11 +194,16 @@ final class Turns {
   /** Returns whether an attempt has begun. */
   private boolean letNewestPass() {
     long now = clock.getAsLong();
-    if (arrivals.isEmpty() || !arrivals.lastKey().isRecent(now) || !passing.hasRoom(now)) {
+    if (arrivals.isEmpty() || !passing.hasRoom(now)) {
       return false;
     }
-    beginIn(passing, arrivals.lastEntry().getValue());
-    return true;
+    Arrival newest = arrivals.lastKey();
+    boolean passes =
+        passing.underWay < PASSING_LATER ? newest.isRecent(now) : newest.isBrandNew(now);
+    if (passes) {
+      beginIn(passing, arrivals.lastEntry().getValue());
+    }
+    return passes;
   }
 
   private void onAlarm() {

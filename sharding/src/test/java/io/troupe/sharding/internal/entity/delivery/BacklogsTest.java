@@ -81,6 +81,32 @@ class BacklogsTest {
     assertDrains();
   }
 
+  @Test
+  void a_flood_leaves_room_for_a_single_send_also_if_no_attempt_ends() {
+    begin(DueKind.NEW_SENDS);
+    for (int second = 0; second < 12; second++) {
+      send("sender", "busy", second * 500, 500);
+      turns.begin();
+      now += 1_001;
+    }
+    turns.begin();
+    int before = underWay.size();
+
+    send("anna", "idle", 0, 1);
+    turns.begin();
+
+    assertThat(underWay).hasSize(before + 1);
+  }
+
+  @Test
+  void hardly_any_receiver_is_taken_for_one_of_50_000_others() {
+    ReceiverFilter filter = new ReceiverFilter();
+    IntStream.range(0, 50_000).forEach(i -> filter.add("Account|" + i));
+
+    assertThat(IntStream.range(0, 200_000).filter(i -> filter.mayHave("Account|" + i)).count())
+        .isBetween(50_000L, 50_003L);
+  }
+
   private void floodAndProbe(int senders, int receivers) {
     begin(DueKind.NEW_SENDS);
     List<Delivery> amidFlood = new ArrayList<>();
