@@ -1,9 +1,11 @@
 package io.troupe.bench.once;
 
 import io.troupe.bench.driver.Benchmark;
+import io.troupe.bench.once.ManyBacklogs.Load;
 import io.troupe.bench.once.Wallets.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,7 +16,8 @@ import picocli.CommandLine.Option;
     description = {
       "Compares asks with a key, and transfers by sends, with plain asks that persist, on three",
       "nodes in this JVM. Then measures many keys, timers that are due together, timers that",
-      "wait, a receiver that stashes, and a receiver with a backlog."
+      "wait, a receiver that stashes, and a receiver with a backlog. The phase SPREAD, with the",
+      "backlogs of many receivers, runs only if it is named, and not together with BACKLOG."
     })
 public final class OnceBenchmark extends Benchmark {
   private static final double WARM_UP_TURN_SECONDS = 2;
@@ -26,11 +29,12 @@ public final class OnceBenchmark extends Benchmark {
     DUE,
     WAITING,
     STASH,
-    BACKLOG
+    BACKLOG,
+    SPREAD
   }
 
   @Option(names = "--phases", split = ",", description = "What is measured.")
-  private List<Phase> phases = List.of(Phase.values());
+  private List<Phase> phases = List.copyOf(EnumSet.range(Phase.RATES, Phase.BACKLOG));
 
   @Option(
       names = "--kinds",
@@ -68,6 +72,15 @@ public final class OnceBenchmark extends Benchmark {
 
   @Option(names = "--backlogs", split = ",", description = "The sends that wait for one receiver.")
   private List<Integer> backlogs = List.of(0, 20_000, 200_000);
+
+  @Option(
+      names = "--spreads",
+      split = ",",
+      description = "SENDERSxRECEIVERS of each case of SPREAD.")
+  private List<String> spreads = List.of("120x500", "12x50000");
+
+  @Option(names = "--probing", description = "Seconds of SPREAD after a case's sends are written.")
+  private double probing = 20;
 
   @Option(names = "--idle", description = "Seconds for which the idle CPU is measured.")
   private int idle = 10;
@@ -107,6 +120,10 @@ public final class OnceBenchmark extends Benchmark {
       if (phases.contains(Phase.BACKLOG)) {
         busy.compareBacklogs(backlogs);
       }
+      if (phases.contains(Phase.SPREAD)) {
+        new ManyBacklogs(wallets)
+            .compare(spreads.stream().flatMap(it -> Load.parse(it).stream()).toList(), probing);
+      }
       wallets.requireAllEvents();
     }
     return true;
@@ -121,6 +138,17 @@ public final class OnceBenchmark extends Benchmark {
     requireAtLeast(1, "--idle", List.of(idle));
     requireAtLeast(10, "--due", List.of(due));
     requireAtLeast(1_000, "--waiting", List.of(waiting));
+    require(probing > 0, "--probing", probing, "must be above 0");
+    require(
+        spreads.stream().allMatch(it -> Load.parse(it).isPresent()),
+        "--spreads",
+        spreads,
+        "must be as 120x500, with up to 9999 senders and 999999 receivers");
+    require(
+        !phases.containsAll(List.of(Phase.BACKLOG, Phase.SPREAD)),
+        "--phases",
+        phases,
+        "must not have both BACKLOG and SPREAD, as each leaves a backlog");
     require(seconds > 0, "--seconds", seconds, "must be above 0");
     require(dueEach >= 1 && dueEach <= 1_000, "--due-each", dueEach, "must be from 1 to 1000");
     require(

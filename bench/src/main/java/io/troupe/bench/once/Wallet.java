@@ -28,6 +28,13 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
               (events, paid, out) -> out.send(ONCE, paid.to(), new Credit(paid.caller())))
           .on(Fed.class, (events, fed, out) -> out.send(ONCE, fed.to(), new Take(fed.restMillis())))
           .on(
+              Spread.class,
+              (events, spread, out) -> {
+                for (int i = 0; i < spread.count(); i++) {
+                  out.send(ONCE, spread.prefix() + (spread.first() + i), new Take(0));
+                }
+              })
+          .on(
               Scheduled.class,
               (events, set, out) -> {
                 for (int timer = 0; timer < set.timers(); timer++) {
@@ -50,6 +57,9 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
 
   /** Sends a {@link Take}, and stops the entity. */
   record Feed(String to, int restMillis, ActorRef<Reply> replyTo) implements Command {}
+
+  /** Sends a {@link Take} to each of many receivers, in one write. */
+  record FeedMany(Spread spread, ActorRef<Reply> replyTo) implements Command {}
 
   /** After this command, the entity stashes further ones of its kind for a while. */
   record Take(int restMillis) implements Command {}
@@ -74,6 +84,8 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
   record Paid(String to, int caller) implements Event {}
 
   record Fed(String to, int restMillis) implements Event {}
+
+  record Spread(String prefix, int first, int count) implements Event {}
 
   record Scheduled(int timers, long due) implements Event {}
 
@@ -135,6 +147,8 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
                     .persist(new Fed(it.to(), it.restMillis()))
                     .thenStop()
                     .thenReply(it.replyTo(), Reply::new))
+        .onCommand(
+            FeedMany.class, it -> Effect().persist(it.spread()).thenReply(it.replyTo(), Reply::new))
         .onCommand(
             Take.class,
             it ->
