@@ -60,6 +60,9 @@ public final class ShardingAdmin implements Extension {
         }
       };
 
+  /** The most sends and timers for one call of {@link #dropDeliveries}. */
+  public static final int MAX_DROPS = 250;
+
   private final StoreNode store;
   private final MemberJobs members;
   private final DataJobs data;
@@ -497,11 +500,40 @@ public final class ShardingAdmin implements Extension {
    *
    * @param type of the sender, or of the entity that has the timer
    * @param number as {@code troupe entity} and {@code troupe deliveries} show it, or a {@link
-   *     io.troupe.sharding.spi.StoredDelivery#number}
+   *     DeliveryName#number}
    */
   public CompletionStage<AdminResult<Done>> dropDelivery(
       String type, String entityId, long number) {
     return data.dropDelivery(
         Objects.requireNonNull(type), Objects.requireNonNull(entityId), number);
+  }
+
+  /**
+   * Does the same as {@link #dropDelivery} for each of up to {@link #MAX_DROPS} sends and timers,
+   * such as those of a {@link DeliveryPage}. Refused if none of them waits. If the outcome is
+   * unknown, any of them may have been dropped, and a repeat does no harm.
+   *
+   * @return those that this call has dropped. The others were not waiting
+   */
+  public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(
+      Collection<DeliveryName> names) {
+    return data.dropDeliveries(List.copyOf(names));
+  }
+
+  /**
+   * Lists the sends and timers of the whole store that have failed, or have been due for longer
+   * than {@code troupe.sharding.entities.overdue-after}. Sends that wait behind an earlier one of
+   * their sender to their receiver are left out.
+   *
+   * <p>The result fails with an {@link IllegalStateException} while the shards are not open, below
+   * compatibility level 3, and below level 5 for a filter or a later page.
+   *
+   * @param from empty for the first page; else the {@link DeliveryPage#next} of the page before
+   * @param limit the most items, 1 at least
+   * @throws IllegalArgumentException if the limit is below 1, or no page has given {@code from}
+   */
+  public CompletionStage<DeliveryPage> stuckDeliveries(
+      DeliveryFilter filter, Optional<String> from, int limit) {
+    return data.stuckDeliveries(Objects.requireNonNull(filter), from, limit);
   }
 }

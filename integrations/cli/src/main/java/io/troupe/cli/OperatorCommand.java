@@ -6,6 +6,7 @@ import io.troupe.cli.data.BackupCommand;
 import io.troupe.cli.data.CopyCommand;
 import io.troupe.cli.data.DeliveriesCommand;
 import io.troupe.cli.data.DropDeliveryCommand;
+import io.troupe.cli.data.DropStuckCommand;
 import io.troupe.cli.data.EntitiesCommand;
 import io.troupe.cli.data.EntityCommand;
 import io.troupe.cli.data.EraseCommand;
@@ -74,6 +75,7 @@ public final class OperatorCommand implements Program {
           ViewsCommand.class,
           DeliveriesCommand.class,
           DropDeliveryCommand.class,
+          DropStuckCommand.class,
           ProjectionCommand.class,
           GroupCommand.class,
           BackupCommand.class,

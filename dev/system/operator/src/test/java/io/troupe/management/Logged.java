@@ -31,7 +31,7 @@ public final class Logged extends AppenderBase<ILoggingEvent> {
   }
 
   /** Returns the audit lines of a node that contain all of the texts. */
-  static List<String> audit(String node, String... texts) {
+  public static List<String> audit(String node, String... texts) {
     return AUDIT.stream()
         .filter(line -> line.contains("\"node\":\"" + node + "\",\"who\""))
         .filter(line -> Stream.of(texts).allMatch(line::contains))

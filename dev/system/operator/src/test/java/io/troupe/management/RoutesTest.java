@@ -187,6 +187,10 @@ class RoutesTest {
           GET;  /troupe/entity/events?type=A&id=1&from=x; '';  400; from=x is invalid
           GET;  /troupe/entity/deliveries?type=A&id=1&from=1; ''; 400; of an earlier page
           GET;  /troupe/deliveries?limit=251;             '';  400; from 1 to 250
+          GET;  /troupe/deliveries?kind=mail;             '';  400; send or timer
+          GET;  /troupe/deliveries?sender=anna;           '';  400; as TYPE
+          POST; /troupe/deliveries/drop-many; {"deliveries": [{"type": "A"}]}; 400; without "type"
+          POST; /troupe/deliveries/drop-many; {"deliveries": []}; 409; from 1 to 250
           GET;  /troupe/deliveries/drop;                  '';  405; use POST
           POST; /troupe/deliveries/drop; {"type": "A", "id": "1"}; 400; "number" must be a whole
           POST; /troupe/deliveries/drop; {"type": "A", "id": "1", "number": 1.5}; 400; above 0

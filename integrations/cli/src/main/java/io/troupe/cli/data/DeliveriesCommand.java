@@ -3,12 +3,13 @@ package io.troupe.cli.data;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.cli.client.ConnectionOptions;
 import io.troupe.cli.client.Json;
-import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,10 +27,15 @@ import picocli.CommandLine.Spec;
           + " Exits with 1 if a shard does not answer."
     })
 public final class DeliveriesCommand implements Callable<Integer> {
-  private static final int MAX_LIMIT = 250;
-
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();
+  @Mixin private DeliveryFilterOptions filter = new DeliveryFilterOptions();
+
+  @Option(
+      names = "--after",
+      paramLabel = "PLACE",
+      description = "Go on where an earlier page has ended. Give the same filters.")
+  private @Nullable String from;
 
   @Option(
       names = "--limit",
@@ -43,18 +49,21 @@ public final class DeliveriesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
-    if (limit < 1 || limit > MAX_LIMIT) {
-      throw CommandFailure.usage("--limit lies between 1 and " + MAX_LIMIT);
+    if (limit < 1 || limit > DeliveryFilterOptions.MAX_LIMIT) {
+      throw CommandFailure.usage("--limit lies between 1 and " + DeliveryFilterOptions.MAX_LIMIT);
     }
-    JsonNode stuck = connection.client().send(Request.get("/deliveries?limit=" + limit));
+    JsonNode stuck = filter.read(connection.client(), Optional.ofNullable(from), limit);
     List<String> silent = Json.texts(stuck.path("silentShards"));
     try (Printer out = new Printer(spec)) {
       if (isJson) {
         out.json(stuck);
-      } else if (!stuck.path("deliveries").isEmpty()) {
+      } else if (!stuck.path("deliveries").isEmpty() || stuck.path("more").asBoolean()) {
         print(stuck, out);
       } else if (silent.isEmpty()) {
-        out.line("no send or timer fails or is overdue");
+        out.line(
+            filter.isEmpty() && from == null
+                ? "no send or timer fails or is overdue"
+                : "no send or timer that fails or is overdue fits these options");
       }
     }
     if (!silent.isEmpty()) {
@@ -71,9 +80,11 @@ public final class DeliveriesCommand implements Callable<Integer> {
     out.line(
         "sends and timers that fail or are overdue: %d shown%s"
             .formatted(
-                deliveries.size(), stuck.path("more").asBoolean() ? "; there are more" : ""));
+                deliveries.size(), stuck.path("more").asBoolean() ? "; there may be more" : ""));
     for (JsonNode delivery : deliveries) {
       EntityText.printDelivery(delivery, " of " + delivery.path("persistenceId").asText(), out);
     }
+    Json.text(stuck.path("next"))
+        .ifPresent(next -> out.line("for the next page, add --after " + next));
   }
 }

@@ -10,6 +10,9 @@ public final class RowLimits {
   /** From this compatibility level on, a receipt has the digest of its command. */
   public static final int LEVEL_OF_DIGESTS = 4;
 
+  /** The level from which the stuck sends and timers come in pages. */
+  public static final int LEVEL_OF_PAGES = 5;
+
   /** The names of all classes in one digest. */
   public static final int MAX_CLASS_NAME_CHARS = 2_048;
 

@@ -5,10 +5,14 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.DeliveryFilter;
+import io.troupe.sharding.DeliveryName;
+import io.troupe.sharding.DeliveryPage;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
@@ -46,6 +50,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -127,8 +132,37 @@ public final class DataJobs {
         progress -> {},
         (job, shards) -> {
           requireNoRestore();
-          return new DeliveryDrop(type, entityId, number).run(job, shards);
+          return new DeliveryDrop(job, shards).one(type, entityId, number);
         });
+  }
+
+  public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(List<DeliveryName> names) {
+    // More are refused, and must not flood the audit trail.
+    List<DeliveryName> audited = names.stream().limit(ShardingAdmin.MAX_DROPS).toList();
+    return runner.run(
+        JobKind.DROP,
+        Order.of("drop", "drop the sends and timers")
+            .entities(audited.stream().map(DeliveryName::persistenceId).toList())
+            .with("numbers", audited.stream().map(DeliveryName::number).toList()),
+        progress -> {},
+        (job, shards) -> {
+          requireNoRestore();
+          return new DeliveryDrop(job, shards).many(names);
+        });
+  }
+
+  public CompletionStage<DeliveryPage> stuckDeliveries(
+      DeliveryFilter filter, Optional<String> from, int limit) {
+    try {
+      return StuckSearch.begin(system, filter, from, limit)
+          .orElseThrow(
+              () ->
+                  new IllegalStateException(
+                      "the shards are starting, or wait for a restore: ask again later"))
+          .thenApply(StuckSearch.Found::toPage);
+    } catch (IllegalStateException e) {
+      return CompletableFuture.failedStage(e);
+    }
   }
 
   public CompletionStage<AdminResult<Rehearsal.Result>> rehearse(

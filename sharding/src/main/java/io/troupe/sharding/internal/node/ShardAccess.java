@@ -69,7 +69,7 @@ public final class ShardAccess {
   /** Returns the sends and timers of the shards that this node leads, so that each counts once. */
   public WaitingDeliveries ledDeliveries() {
     return ledLinks()
-        .map(ReplicaLink::deliveries)
+        .map(ReplicaLink::reportedDeliveries)
         .reduce(WaitingDeliveries.NONE, WaitingDeliveries::plus);
   }
 
@@ -78,7 +78,7 @@ public final class ShardAccess {
    */
   List<String> overdueReceivers(long dueByMillis) {
     return ledLinks()
-        .filter(link -> link.deliveries().oldestDue() < dueByMillis)
+        .filter(link -> link.reportedDeliveries().oldestDue() < dueByMillis)
         .flatMap(link -> link.oldestReceiver().stream())
         .map(
             id ->

@@ -34,6 +34,7 @@ final class RequestDetails {
           "key",
           "view",
           "number",
+          "kind",
           "offset",
           "ranges",
           "voters",
@@ -43,7 +44,8 @@ final class RequestDetails {
           "replicas");
 
   /** A file may be named after a user, and the key of a view may be a user's name. */
-  private static final List<String> PRIVATE = List.of("target", "source", "prefix");
+  private static final List<String> PRIVATE =
+      List.of("target", "source", "prefix", "receiver", "sender", "cause");
 
   private static final Pattern ADDRESSES = Pattern.compile("[0-9a-fA-F.:, ]{1,200}");
   private static final Pattern FIRST_SEGMENT = Pattern.compile("(/[a-z-]{1,32})(/.*)?");
@@ -70,7 +72,10 @@ final class RequestDetails {
       return order.withPrivate("path", request.getUri().getPathString());
     }
     ObjectNode fields = fieldsOf(request);
-    order = order.entities(entitiesIn(fields));
+    order =
+        order
+            .entities(entitiesIn(fields))
+            .entities(fields.path("deliveries").findValuesAsText("persistenceId"));
     match.segments().forEach(fields::put);
     for (String name :
         Stream.concat(CLEAR.stream(), PRIVATE.stream()).filter(fields::hasNonNull).toList()) {

@@ -50,6 +50,10 @@ final class Body {
       String why = e instanceof JacksonException it ? it.getOriginalMessage() : e.getMessage();
       throw Problem.badRequest(fix + ": " + why).raised();
     }
+    return withFields(object, known, fix);
+  }
+
+  private static Body withFields(JsonNode object, List<String> known, String fix) {
     if (!object.isObject()) {
       throw Problem.badRequest(fix + ".").raised();
     }
@@ -111,6 +115,15 @@ final class Body {
   Optional<List<String>> optionalTexts(String name) {
     return field(name, it -> it.isArray() && itemsOf(it).allMatch(JsonNode::isTextual), TEXTS)
         .map(it -> itemsOf(it).map(JsonNode::asText).toList());
+  }
+
+  /** Returns a list of objects, each of which may have only these fields. */
+  List<Body> objects(String name, String... fields) {
+    List<String> known = List.of(fields);
+    String fix = "In \"" + name + "\", send JSON objects with the fields " + known;
+    JsonNode array =
+        field(name, JsonNode::isArray, "a list").orElseThrow(() -> wrong(name, "a list"));
+    return itemsOf(array).map(item -> withFields(item, known, fix)).toList();
   }
 
   private static Stream<JsonNode> itemsOf(JsonNode array) {

@@ -5,13 +5,20 @@ import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Json;
 import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.DeliveryFilter;
+import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.spi.StuckDeliveries;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
 
-/** Lists the stuck sends and timers of the whole store, and drops one. */
+/** Lists the stuck sends and timers of the whole store, and drops some. */
 public final class DeliveryRoutes {
   /** With so many texts of the largest size, an answer is still one that the command takes. */
   private static final int MAX_LIMIT = 250;
@@ -20,9 +27,15 @@ public final class DeliveryRoutes {
   private final Store store;
   private final DataReads reads;
 
-  record StuckView(List<DeliveryView> deliveries, boolean more, List<Integer> silentShards) {}
+  record StuckView(
+      List<DeliveryView> deliveries,
+      boolean more,
+      @Nullable String next,
+      List<Integer> silentShards) {}
 
   record DroppedView(String persistenceId, String number) {}
+
+  record ManyDroppedView(List<DroppedView> dropped) {}
 
   public DeliveryRoutes(ActorSystem<?> system, Store store, DataReads reads) {
     this.system = system;
@@ -31,26 +44,66 @@ public final class DeliveryRoutes {
   }
 
   public void addTo(Router router) {
-    // Takes `?limit=50`. Answers `{deliveries[], more, silentShards[]}`: the stuck sends and timers
-    // of the whole store.
+    // Takes `?limit=50&from=F`, and the filters `type`, `receiver`, `sender`, `kind` and `cause`.
+    // Answers `{deliveries[], more, next, silentShards[]}`: the stuck [sends and
+    // timers](#sends-and-timers) of the whole store.
     router.get("/troupe/deliveries", Access.DATA, this::stuck);
     // Takes `{type, id, number}`. Answers `{persistenceId, number}`, once the send or timer is
     // dropped; 409 if it does not wait.
     router.post("/troupe/deliveries/drop", this::drop);
+    // Takes `{deliveries[]}`, up to 250 of `{persistenceId, number}`. Answers
+    // `{dropped[]}`, with the `{persistenceId, number}` of those that were waiting; 409 if none
+    // was.
+    router.post("/troupe/deliveries/drop-many", this::dropMany);
   }
 
   private CompletionStage<HttpResponse> stuck(Call call) {
     int limit = (int) call.number("limit", 1, MAX_LIMIT, 50);
+    DeliveryFilter filter = checked(() -> filterOf(call));
+    Optional<String> from = call.parameter("from");
     store.placed();
     return reads.run(
         "The shards",
-        () -> read(limit),
-        it -> Json.ok(new StuckView(DeliveryView.of(it.items()), it.hasMore(), it.silentShards())));
+        () -> checked(() -> read(filter, from, limit)),
+        it ->
+            Json.ok(
+                new StuckView(
+                    DeliveryView.of(it.items()),
+                    it.hasMore(),
+                    it.next().orElse(null),
+                    it.silentShards())));
   }
 
-  private CompletionStage<StuckDeliveries> read(int limit) {
+  private static DeliveryFilter filterOf(Call call) {
+    return new DeliveryFilter(
+        call.parameter("type"),
+        call.parameter("receiver"),
+        call.parameter("sender"),
+        call.parameter("kind").map(DeliveryRoutes::kindOf),
+        call.parameter("cause"));
+  }
+
+  private static DeliveryFilter.Kind kindOf(String word) {
+    return switch (word) {
+      case "send" -> DeliveryFilter.Kind.SEND;
+      case "timer" -> DeliveryFilter.Kind.TIMER;
+      default -> throw new IllegalArgumentException("the kind is send or timer");
+    };
+  }
+
+  private static <T> T checked(Supplier<T> fromRequest) {
     try {
-      return StuckDeliveries.read(system, limit).orElseThrow(DataReads.NOT_OPEN::raised);
+      return fromRequest.get();
+    } catch (IllegalArgumentException e) {
+      throw Problem.badRequest("The request is wrong: " + e.getMessage() + ".").raised();
+    }
+  }
+
+  private CompletionStage<StuckDeliveries> read(
+      DeliveryFilter filter, Optional<String> from, int limit) {
+    try {
+      return StuckDeliveries.read(system, filter, from, limit)
+          .orElseThrow(DataReads.NOT_OPEN::raised);
     } catch (IllegalStateException e) {
       throw new Problem(409, "Level too low", String.valueOf(e.getMessage())).raised();
     }
@@ -64,12 +117,33 @@ public final class DeliveryRoutes {
     return store
         .admin()
         .dropDelivery(type, id, number)
-        .thenApply(
-            result ->
-                result.match(
-                    done -> Json.ok(new DroppedView(type + "|" + id, Long.toString(number))),
-                    refused -> new Problem(409, "Nothing changed", refused.message()).toResponse(),
-                    unknown ->
-                        new Problem(504, "Outcome unknown", unknown.message()).toResponse()));
+        .thenApply(result -> responseTo(result, done -> viewOf(type + "|" + id, number)));
+  }
+
+  private CompletionStage<HttpResponse> dropMany(Call call) {
+    List<DeliveryName> names =
+        Body.of(call, "deliveries").objects("deliveries", "persistenceId", "number").stream()
+            .map(it -> new DeliveryName(it.text("persistenceId"), it.positiveNumber("number")))
+            .toList();
+    return store
+        .admin()
+        .dropDeliveries(names)
+        .thenApply(result -> responseTo(result, DeliveryRoutes::viewOf));
+  }
+
+  private static DroppedView viewOf(String persistenceId, long number) {
+    return new DroppedView(persistenceId, Long.toString(number));
+  }
+
+  private static ManyDroppedView viewOf(List<DeliveryName> dropped) {
+    return new ManyDroppedView(
+        dropped.stream().map(it -> viewOf(it.persistenceId(), it.number())).toList());
+  }
+
+  private static <T> HttpResponse responseTo(AdminResult<T> result, Function<T, Object> view) {
+    return result.match(
+        done -> Json.ok(view.apply(done.value())),
+        refused -> new Problem(409, "Nothing changed", refused.message()).toResponse(),
+        unknown -> new Problem(504, "Outcome unknown", unknown.message()).toResponse());
   }
 }

@@ -49,6 +49,7 @@ public final class ReplicaLink {
 
   private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
+  private volatile long oldestWait = WaitingDeliveries.NEVER;
   private volatile Supplier<Optional<String>> oldestReceiver = Optional::empty;
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
@@ -117,12 +118,20 @@ public final class ReplicaLink {
     return dueFeed;
   }
 
+  /** Returns the {@link #deliveries} for health: no timer counts as due before it was set. */
+  public WaitingDeliveries reportedDeliveries() {
+    WaitingDeliveries now = deliveries;
+    return new WaitingDeliveries(
+        now.sends(), now.timers(), now.failing(), oldestWait, now.nextAttempt());
+  }
+
   /** Returns the persistence id that gets the send or timer which is due first. */
   public Optional<String> oldestReceiver() {
     return oldestReceiver.get();
   }
 
-  void publish(WaitingDeliveries now, Supplier<Optional<String>> receiver) {
+  void publish(WaitingDeliveries now, long waitsFrom, Supplier<Optional<String>> receiver) {
+    oldestWait = waitsFrom;
     oldestReceiver = receiver;
     deliveries = now;
   }

@@ -250,7 +250,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   }
 
   private void publishNoRows() {
-    link.publish(WaitingDeliveries.NONE, Optional::empty);
+    link.publish(WaitingDeliveries.NONE, WaitingDeliveries.NEVER, Optional::empty);
     link.publish(StoredReceipts.NONE);
   }
 
@@ -258,7 +258,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private void publishRows() {
     if (!loading.isLoading() && rows.takeHasChanged()) {
       link.publish(rows.storedReceipts());
-      link.publish(rows.waitingDeliveries(), rows.oldestReceiver());
+      link.publish(rows.waitingDeliveries(), rows.oldestWait(), rows.oldestReceiver());
     }
     if (loading.isLoading()) {
       rows.withholdDue();

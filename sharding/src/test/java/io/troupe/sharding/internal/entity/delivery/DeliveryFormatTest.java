@@ -22,6 +22,17 @@ import troupe.shaded.protobuf.MessageLite;
 
 class DeliveryFormatTest {
   @Test
+  void the_query_for_a_page_of_an_index_keeps_its_bytes() throws IOException {
+    ReadDue.Builder query = ReadDue.newBuilder().setNow(9).setLimit(50);
+    query.getRangeBuilder().setIndex(DueOrder.FAILING).setTime(2).setNumber(3);
+
+    try (InputStream golden = getClass().getResourceAsStream("/golden/deliveries-level-5.txt")) {
+      assertThat(HexFormat.of().formatHex(query.build().toByteArray()))
+          .isEqualTo(new String(golden.readAllBytes(), UTF_8).strip());
+    }
+  }
+
+  @Test
   void the_fields_of_attempts_and_the_reason_for_a_stashed_command_keep_their_bytes()
       throws IOException {
     Stream<String> fields =

@@ -54,6 +54,7 @@ final class DueIndex {
   /** Those of the timed ones that have failed, by the time at which they were first due. */
   private final TimeIndex failing;
 
+  private final PastTimers past = new PastTimers();
   private final DueFeed feed;
   private final RowCounts counts;
   private final List<DueFeed.Item> unpublished = new ArrayList<>();
@@ -74,6 +75,7 @@ final class DueIndex {
     untried.reset();
     timed.reset();
     failing.reset();
+    past.clear();
     forgetChanges();
   }
 
@@ -99,6 +101,14 @@ final class DueIndex {
 
   void remove(Delivery delivery) {
     replace(delivery, null);
+    past.remove(delivery.getId().getNumber());
+  }
+
+  /** Notes the time of the write that has added a timer. */
+  void noteWrite(Delivery timer, long writeMillis) {
+    if (timer.getDue() < writeMillis) {
+      past.add(timer.getId().getNumber(), writeMillis);
+    }
   }
 
   void replace(@Nullable Delivery before, @Nullable Delivery after) {
@@ -147,6 +157,15 @@ final class DueIndex {
         .filter(entry -> entry.hasCommand() && entry.getId().equals(id));
   }
 
+  /** Returns the id of a delivery if it is among the first of an index. Else it may still wait. */
+  Optional<DeliveryId> idInMemory(long number) {
+    return failing
+        .inHead(number)
+        .or(() -> untried.inHead(number))
+        .or(() -> timed.inHead(number))
+        .map(entry -> parse(entry).getId());
+  }
+
   private static Delivery parse(ByteString entry) {
     return Overlay.parse(entry.asReadOnlyByteBuffer(), Delivery.parser());
   }
@@ -163,14 +182,43 @@ final class DueIndex {
     return delivery.getFailures() == 0 && !delivery.getId().hasTimer() ? untried : timed;
   }
 
+  private TimeIndex indexOf(DueOrder order) {
+    return switch (order) {
+      case UNTRIED -> untried;
+      case TIMED -> timed;
+      case FAILING, UNRECOGNIZED -> failing;
+    };
+  }
+
+  /** Returns the next entries of an index up to a time, for the list of the stuck ones. */
+  DueDeliveries.Builder readPage(ReadDue query) {
+    long limit = Math.min(Integer.toUnsignedLong(query.getLimit()), PageBuilder.MAX_ITEMS);
+    DueRange range = query.getRange();
+    Map<DuePlace, ByteString> entries = new LinkedHashMap<>();
+    DuePlace until =
+        indexOf(range.getIndex())
+            .scan(
+                new DuePlace(range.getTime(), range.getNumber()),
+                (place, entry) ->
+                    place.time() <= query.getNow()
+                        && entries.size() < limit
+                        && entries.put(place, entry) == null);
+    DueDeliveries.Builder answer = DueDeliveries.newBuilder();
+    int bytes = 0;
+    for (Map.Entry<DuePlace, ByteString> entry : entries.entrySet()) {
+      Delivery delivery = whole(parse(entry.getValue()));
+      bytes += delivery.getSerializedSize() + OVERHEAD_BYTES;
+      if (bytes > PageBuilder.MAX_BYTES && answer.getDeliveriesCount() > 0) {
+        return answer.setNextDue(entry.getKey().time());
+      }
+      answer.addDeliveries(delivery);
+    }
+    return until.equals(DuePlace.AFTER_ALL) ? answer : answer.setNextDue(until.time());
+  }
+
   /** Adds the next entries that are due to what the feed gets. */
   void readRange(DueRange range, long now) {
-    TimeIndex index =
-        switch (range.getIndex()) {
-          case UNTRIED -> untried;
-          case TIMED -> timed;
-          case FAILING, UNRECOGNIZED -> failing;
-        };
+    TimeIndex index = indexOf(range.getIndex());
     long lastTime = range.getIndex() == DueOrder.TIMED ? now : Long.MAX_VALUE;
     DuePlace from = new DuePlace(range.getTime(), range.getNumber());
     Map<DuePlace, Delivery> entries = new LinkedHashMap<>();
@@ -195,6 +243,12 @@ final class DueIndex {
   /** See {@link WaitingDeliveries#oldestDue}. */
   long oldestDue() {
     return Math.min(untried.firstTime(), Math.min(timed.firstTime(), failing.firstTime()));
+  }
+
+  /** Does the same as {@link #oldestDue}, but counts no timer from before its write. */
+  long oldestWait() {
+    return Math.min(
+        untried.firstTime(), Math.min(past.firstWaitIn(timed), past.firstWaitIn(failing)));
   }
 
   /** The entry is parsed only if somebody asks. */

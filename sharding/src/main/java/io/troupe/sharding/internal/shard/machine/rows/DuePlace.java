@@ -22,7 +22,8 @@ public record DuePlace(long time, long number) implements Comparable<DuePlace> {
         Math.max(earliest, delivery.getNextAttempt()), delivery.getId().getNumber());
   }
 
-  static DuePlace firstOf(Delivery delivery) {
+  /** Returns the place of the first attempt, by which the stuck ones are listed. */
+  public static DuePlace firstOf(Delivery delivery) {
     return new DuePlace(Math.max(0, delivery.getDue()), delivery.getId().getNumber());
   }
 

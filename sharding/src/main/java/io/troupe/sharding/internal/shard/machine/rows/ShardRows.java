@@ -169,12 +169,14 @@ public final class ShardRows implements RowWriter {
     for (TimerChange timer : rows.getTimersList()) {
       cancel(id, timer.getName());
       if (timer.hasCommand()) {
-        waiting.add(
+        Delivery set =
             Delivery.newBuilder()
                 .setId(newId(id, clock).setTimer(timer.getName()))
                 .setCommand(timer.getCommand())
                 .setDue(timer.getDue())
-                .build());
+                .build();
+        waiting.add(set);
+        due.noteWrite(set, rows.getTime());
       }
     }
     if (rows.hasKey() || rows.getSendsCount() > 0 || rows.getTimersCount() > 0) {
@@ -295,7 +297,9 @@ public final class ShardRows implements RowWriter {
   }
 
   private DueDeliveries.Builder read(ReadDue query) {
-    if (query.hasRange()) {
+    if (query.hasRange() && query.getLimit() != 0) {
+      return due.readPage(query);
+    } else if (query.hasRange()) {
       due.readRange(query.getRange(), query.getNow());
       publishDue();
       return DueDeliveries.newBuilder();
@@ -359,6 +363,11 @@ public final class ShardRows implements RowWriter {
         counts.get(Count.FAILING),
         due.oldestDue(),
         due.nextAttempt());
+  }
+
+  /** Returns the earliest time from which a delivery has been both stored and due. */
+  public long oldestWait() {
+    return due.oldestWait();
   }
 
   /** Returns the receiver of the delivery that is due first now. Any thread may ask for it. */

@@ -83,8 +83,16 @@ final class WaitingRows {
         .filter(found -> found.getId().getNumber() == id.getNumber());
   }
 
-  /** Looks through all deliveries of an id. Only an operator names one by its number alone. */
+  /** Only an operator names a delivery by its number alone, and mostly one of the oldest. */
   Optional<Delivery> find(String persistenceId, long number) {
+    return due.idInMemory(number)
+        .filter(id -> id.getPersistenceId().equals(persistenceId))
+        .flatMap(this::get)
+        .or(() -> search(persistenceId, number));
+  }
+
+  /** Looks through all deliveries of an id. */
+  private Optional<Delivery> search(String persistenceId, long number) {
     List<Delivery> found = new ArrayList<>(1);
     byte[] prefix = keys.deliveries(persistenceId);
     overlay.scan(

@@ -212,6 +212,17 @@ class RowsTest {
     assertThat(shard.link().receipts().count()).isZero();
   }
 
+  @Test
+  void health_counts_a_timer_whose_time_had_passed_from_its_write_and_still_sees_older_ones() {
+    write(writeRows(ANNA, rows().setTime(TIME - 90).addTimers(timer("overdue", TIME - 70))));
+    write(writeRows(ANNA, rows().addTimers(timer("past", 5))));
+    assertThat(shard.link().reportedDeliveries().oldestDue()).isEqualTo(TIME - 70);
+
+    write(writeRows(ANNA, rows().addTimers(cancel("overdue"))));
+    write(failed(deliveriesOf(shard, ANNA).get(0).getId(), 0, "why"));
+    assertThat(shard.link().reportedDeliveries().oldestDue()).isEqualTo(TIME);
+  }
+
   private Deliveries stuck(long dueBy, int limit) {
     ReadStuck.Builder query = ReadStuck.newBuilder().setDueBy(dueBy).setLimit(limit);
     return shard.machine().query(Query.newBuilder().setStuck(query).build()).getDeliveries();

@@ -1,0 +1,89 @@
+package io.troupe.cli.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.cli.client.NodeClient;
+import io.troupe.cli.client.Request;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that choose stuck sends and timers. */
+final class DeliveryFilterOptions {
+  /** The most that a node gives in one page. */
+  static final int MAX_LIMIT = 250;
+
+  @Option(
+      names = "--type",
+      paramLabel = "TYPE",
+      description = "Only sends to entities of this type, and timers of such entities.")
+  private @Nullable String type;
+
+  @Option(
+      names = "--receiver",
+      paramLabel = "TYPE|ID",
+      description = "Only sends to this entity, and its timers.")
+  private @Nullable String receiver;
+
+  @Option(
+      names = "--sender",
+      paramLabel = "TYPE|ID",
+      description = "Only sends from this entity, and its timers.")
+  private @Nullable String sender;
+
+  @Option(names = "--kind", paramLabel = "KIND", description = "Only this kind: send or timer.")
+  private @Nullable String kind;
+
+  @Option(
+      names = "--cause",
+      paramLabel = "TEXT",
+      description = "Only those whose last failure contains this text.")
+  private @Nullable String cause;
+
+  boolean isEmpty() throws CommandFailure {
+    return query().isEmpty();
+  }
+
+  /**
+   * Returns a page. A node of an older release would ignore the filter, and must not be trusted.
+   */
+  JsonNode read(NodeClient client, Optional<String> from, int limit) throws CommandFailure {
+    String choice = query() + from.map(place -> "&from=" + Request.encoded(place)).orElse("");
+    JsonNode page = client.send(Request.get("/deliveries?limit=" + limit + choice));
+    if (!choice.isEmpty() && !page.has("next")) {
+      throw new CommandFailure(
+          ExitCode.NO, "this node's release has neither filters nor pages: upgrade all nodes");
+    }
+    return page;
+  }
+
+  private String query() throws CommandFailure {
+    if (kind != null && !kind.equals("send") && !kind.equals("timer")) {
+      throw CommandFailure.usage("--kind is send or timer");
+    } else if (type != null && type.contains("|")) {
+      throw CommandFailure.usage("--type takes no id: name one entity with --receiver");
+    } else if (lacksType(receiver) || lacksType(sender)) {
+      throw CommandFailure.usage("give --receiver and --sender as 'TYPE|ID'");
+    }
+    return parameter("type", type)
+        + parameter("receiver", receiver)
+        + parameter("sender", sender)
+        + parameter("kind", kind)
+        + parameter("cause", cause);
+  }
+
+  private static boolean lacksType(@Nullable String entity) {
+    return entity != null && entity.indexOf('|') < 1;
+  }
+
+  /** An empty value, as from a variable that is not set, must not widen the choice. */
+  private static String parameter(String name, @Nullable String value) throws CommandFailure {
+    if (value == null) {
+      return "";
+    } else if (value.isEmpty()) {
+      throw CommandFailure.usage("--" + name + " is empty: give a value, or leave the option out");
+    }
+    return "&" + name + "=" + Request.encoded(Arguments.decoded(value));
+  }
+}

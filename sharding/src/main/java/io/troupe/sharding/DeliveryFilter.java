@@ -1,0 +1,72 @@
+package io.troupe.sharding;
+
+import java.util.Optional;
+
+/**
+ * Chooses sends and timers for {@link ShardingAdmin#stuckDeliveries}. Each must meet all conditions
+ * that are present. The entity that has a timer counts as its sender and as its receiver.
+ *
+ * @param type the name of the receiver's type
+ * @param receiver a persistence id, which is {@code TYPE|id}
+ * @param sender a persistence id
+ * @param cause a part of the text of the last failure, in the same case
+ */
+public record DeliveryFilter(
+    Optional<String> type,
+    Optional<String> receiver,
+    Optional<String> sender,
+    Optional<Kind> kind,
+    Optional<String> cause) {
+
+  /** Has no condition. */
+  public static final DeliveryFilter ALL =
+      new DeliveryFilter(
+          Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+
+  /** The kinds of delivery. */
+  public enum Kind {
+    SEND,
+    TIMER
+  }
+
+  /**
+   * Checks the conditions.
+   *
+   * @throws IllegalArgumentException if a text is empty, or does not have the form of its condition
+   */
+  public DeliveryFilter {
+    if (type.filter(it -> it.isEmpty() || it.contains("|")).isPresent()) {
+      throw new IllegalArgumentException("give the name of a type, without | and an id");
+    } else if (receiver.filter(it -> it.indexOf('|') < 1).isPresent()
+        || sender.filter(it -> it.indexOf('|') < 1).isPresent()) {
+      throw new IllegalArgumentException("give a receiver or a sender as TYPE|ID");
+    } else if (cause.filter(String::isEmpty).isPresent()) {
+      throw new IllegalArgumentException("the cause is empty: give a part of the last failure");
+    }
+  }
+
+  /** Returns this filter for receivers of one type. */
+  public DeliveryFilter withType(String name) {
+    return new DeliveryFilter(Optional.of(name), receiver, sender, kind, cause);
+  }
+
+  /** Returns this filter for one receiver. */
+  public DeliveryFilter withReceiver(String persistenceId) {
+    return new DeliveryFilter(type, Optional.of(persistenceId), sender, kind, cause);
+  }
+
+  /** Returns this filter for one sender. */
+  public DeliveryFilter withSender(String persistenceId) {
+    return new DeliveryFilter(type, receiver, Optional.of(persistenceId), kind, cause);
+  }
+
+  /** Returns this filter for sends, or for timers. */
+  public DeliveryFilter withKind(Kind only) {
+    return new DeliveryFilter(type, receiver, sender, Optional.of(only), cause);
+  }
+
+  /** Returns this filter for those whose last failure contains a text. */
+  public DeliveryFilter withCause(String part) {
+    return new DeliveryFilter(type, receiver, sender, kind, Optional.of(part));
+  }
+}
