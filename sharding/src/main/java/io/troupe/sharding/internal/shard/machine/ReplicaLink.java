@@ -50,6 +50,7 @@ public final class ReplicaLink {
 
   private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
+  private volatile long oldestWait = WaitingDeliveries.NEVER;
   private volatile Supplier<Optional<Delivery>> oldestDelivery = Optional::empty;
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
@@ -118,12 +119,20 @@ public final class ReplicaLink {
     return dueFeed;
   }
 
+  /** Returns the {@link #deliveries} for health: no timer counts as due before it was set. */
+  public WaitingDeliveries reportedDeliveries() {
+    WaitingDeliveries now = deliveries;
+    return new WaitingDeliveries(
+        now.sends(), now.timers(), now.failing(), oldestWait, now.nextAttempt());
+  }
+
   /** Returns the send or timer that is due first. */
   public Optional<Delivery> oldestDelivery() {
     return oldestDelivery.get();
   }
 
-  void publish(WaitingDeliveries now, Supplier<Optional<Delivery>> oldest) {
+  void publish(WaitingDeliveries now, long waitsFrom, Supplier<Optional<Delivery>> oldest) {
+    oldestWait = waitsFrom;
     oldestDelivery = oldest;
     deliveries = now;
   }
