@@ -96,13 +96,12 @@
   </dependencies>
 
   <profiles>
-    <!-- Builds the releases from the git history, and runs them beside this build. Takes minutes. -->
+    <!--
+      With the profile "ci": runs the releases, which build-releases builds, beside this build. With
+      -Dreleases.all=true, the earlier releases go through all that the latest does.
+    -->
     <profile>
       <id>releases</id>
-      <properties>
-        <tests.concurrent>false</tests.concurrent>
-        <releases.directory>${project.build.directory}/releases</releases.directory>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -110,7 +109,7 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <releases.directory>${releases.directory}</releases.directory>
+                <releases.built>true</releases.built>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -16,11 +16,14 @@ public abstract class Program {
 
   abstract void run(Path directory) throws Exception;
 
-  /** Takes the name of a program, its directory, and the file for what it sees. */
+  /** Takes, for each program, its name, its directory, and the file for what it sees. */
   public static void main(String[] arguments) throws Exception {
-    Program program = (Program) Class.forName(arguments[0]).getDeclaredConstructor().newInstance();
-    program.run(Files.createDirectories(Path.of(arguments[1])));
-    Files.write(Path.of(arguments[2]), program.lines);
+    for (int i = 0; i < arguments.length; i += 3) {
+      Program program =
+          (Program) Class.forName(arguments[i]).getDeclaredConstructor().newInstance();
+      program.run(Files.createDirectories(Path.of(arguments[i + 1])));
+      Files.write(Path.of(arguments[i + 2]), program.lines);
+    }
   }
 
   void see(String what, Object... values) {

@@ -21,7 +21,6 @@ final class BackedUpEntities {
   private static final String ERASED = "erased";
   private static final String BACKUPS = "backups";
   private static final String EXPORT = "export.jsonl";
-  private static final String ONE_NODE = "troupe.sharding.founding-nodes = [node-1]\n";
 
   private BackedUpEntities() {}
 
@@ -55,8 +54,8 @@ final class BackedUpEntities {
   }
 
   private static void checkRestore(Path directory, Engine engine, URI target) throws IOException {
-    String settings = Entities.settings(engine) + ONE_NODE + "troupe.sharding.await-restore = on";
-    try (Systems nodes = new Systems(directory.resolve("restored"), 1, engine, settings)) {
+    try (Systems nodes =
+        Entities.alone(directory.resolve("restored"), engine, Entities.AWAIT_RESTORE)) {
       Notebooks notebooks = Entities.start(nodes, 1, directory, name -> {});
       done(ShardingAdmin.get(nodes.system(1)).restore(target, step -> {}));
 
@@ -67,8 +66,7 @@ final class BackedUpEntities {
 
   /** An import gives new offsets. */
   private static void checkImport(Path directory, Engine engine) {
-    String settings = Entities.settings(engine) + ONE_NODE;
-    try (Systems nodes = new Systems(directory.resolve("imported"), 1, engine, settings)) {
+    try (Systems nodes = Entities.alone(directory.resolve("imported"), engine, "")) {
       Notebooks notebooks = Entities.start(nodes, 1, directory, name -> {});
       ShardingAdmin admin = ShardingAdmin.get(nodes.system(1));
       assertThat(done(admin.importFrom(directory.resolve(EXPORT), step -> {})).refused()).isEmpty();

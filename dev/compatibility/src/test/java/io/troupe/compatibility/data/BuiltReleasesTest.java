@@ -9,15 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Builds each release, and stores fresh data with it. Runs in the profile {@code releases}. */
-@EnabledIfSystemProperty(named = Release.BUILDS, matches = ".+")
+/** Stores fresh data with the jars of each release. */
+@NeedsBuiltReleases
+@Execution(ExecutionMode.CONCURRENT) // each case mostly waits for its nodes
 class BuiltReleasesTest {
   private static final long SEED = Long.getLong("releases.seed", System.nanoTime());
 
@@ -29,59 +32,74 @@ class BuiltReleasesTest {
     System.out.println("-Dreleases.seed=" + SEED);
   }
 
-  static List<Arguments> all() {
-    List<Arguments> all = new ArrayList<>();
-    for (Release release : Release.ALL) {
-      for (Scenario scenario : release.scenarios()) {
-        for (Engine engine : Engine.values()) {
-          all.add(Arguments.of(release, scenario, engine));
+  /** Keeps the data of a new release for {@link StoredDataTest}. */
+  @BeforeAll
+  static void keep_the_data_that_is_missing(@TempDir Path scratch) throws Exception {
+    Release release = Release.LATEST;
+    for (Scenario scenario : release.scenarios()) {
+      for (Engine engine : scenario.writers()) {
+        if (!Files.exists(release.archive(scenario, engine))) {
+          Path parent = scratch.resolve(engine.name());
+          Build.of(release)
+              .run(
+                  scratch.resolve("log"),
+                  Scenario.command(
+                      "write", parent, engine, SEED + engine.ordinal(), List.of(scenario)));
+          release.pack(scenario, engine, scenario.in(parent));
         }
       }
     }
-    return all;
   }
 
-  /** Also keeps the data for {@link StoredDataTest}, if none of this kind is kept yet. */
-  @ParameterizedTest
-  @MethodSource("all")
-  void what_a_release_stores_is_read_back(Release release, Scenario scenario, Engine engine)
-      throws Exception {
-    Path data = directory.resolve("data");
-    long seed = SEED + engine.ordinal();
-    Release.runJava(
-        release.classPath(), log(), Scenario.class, "write", scenario, data, engine, seed);
-    if (!Files.exists(release.archive(scenario, engine))) {
-      release.pack(scenario, engine, data);
+  /**
+   * Returns a case for each JVM. With {@code releases.all}, each scenario has its own, and so is
+   * killed right after its last write, as for the data that is kept.
+   */
+  static List<Arguments> jvms() {
+    List<Arguments> jvms = new ArrayList<>();
+    for (Release release : Release.ALL) {
+      for (Engine engine : Engine.values()) {
+        List<Scenario> scenarios =
+            release.scenarios().stream().filter(it -> it.writers().contains(engine)).toList();
+        if (Release.TRIES_ALL) {
+          scenarios.forEach(it -> jvms.add(Arguments.of(release, List.of(it), engine)));
+        } else if (engine == Engine.NATIVE || release.equals(Release.LATEST)) {
+          jvms.add(Arguments.of(release, scenarios, engine));
+        }
+      }
     }
-
-    scenario.check(data, engine);
+    return jvms;
   }
 
-  /** Entities are left out: their nodes raise the compatibility level. */
-  static List<Arguments> withoutEntities() {
-    return all().stream()
-        .filter(each -> each.get()[0] == Release.LATEST)
-        .filter(each -> each.get()[1] == Scenario.JOURNAL || each.get()[1] == Scenario.GROUPS)
-        .toList();
+  @ParameterizedTest(name = "{0}: {1}, on {2}")
+  @MethodSource("jvms")
+  void what_a_release_stores_is_read_back(Release release, List<Scenario> scenarios, Engine engine)
+      throws Exception {
+    long seed = SEED + engine.ordinal();
+    Build.of(release).run(log(), Scenario.command("write", directory, engine, seed, scenarios));
+
+    for (Scenario scenario : scenarios) {
+      scenario.check(scenario.in(directory), engine);
+    }
   }
 
+  /** Entities are left out: their nodes may raise the compatibility level. */
   @ParameterizedTest
-  @MethodSource("withoutEntities")
-  void the_latest_release_reads_back_what_is_stored_today(
-      Release release, Scenario scenario, Engine engine) throws Exception {
-    Path data = directory.resolve("data");
-    Release.runJava(
-        Release.todaysClassPath(), log(), Scenario.class, "write", scenario, data, engine, SEED);
+  @EnumSource
+  void the_latest_release_reads_back_what_is_stored_today(Engine engine) throws Exception {
+    List<Scenario> scenarios = List.of(Scenario.JOURNAL, Scenario.GROUPS);
+    Build.today().run(log(), Scenario.command("write", directory, engine, SEED, scenarios));
 
-    Release.runJava(release.classPath(), log(), Scenario.class, "check", scenario, data, engine);
+    Build.of(Release.LATEST)
+        .run(log(), Scenario.command("check", directory, engine, SEED, scenarios));
   }
 
   /** Keeps them for {@link WrittenBytesTest}, if they are not kept yet. */
   @Test
   void the_kept_encodings_are_those_of_the_latest_release() throws Exception {
     Path written = directory.resolve("encodings.txt");
-    Release.runJava(
-        Release.LATEST.classPath(), log(), Encodings.class, written, directory.resolve("data"));
+    Build.of(Release.LATEST)
+        .run(log(), List.of(Encodings.class.getName(), written, directory.resolve("data")));
     if (!Files.exists(Release.LATEST.encodings())) {
       Files.copy(written, Release.LATEST.encodings());
     }

@@ -43,7 +43,6 @@ import org.apache.pekko.projection.javadsl.Handler;
 final class Effects {
   private static final String SETTINGS =
       """
-      troupe.sharding.founding-nodes = [node-1]
       troupe.sharding.lease { heartbeat-timeout = 2s, heartbeat-interval = 200ms }
       """;
 
@@ -62,7 +61,7 @@ final class Effects {
   }
 
   private static Systems nodes(Path directory, Engine engine, String settings) {
-    return new Systems(directory, 1, engine, Entities.settings(engine) + SETTINGS + settings);
+    return Entities.alone(directory, engine, SETTINGS + settings);
   }
 
   static void write(Path directory, Engine engine) throws IOException {
@@ -92,8 +91,7 @@ final class Effects {
       node.checkAll();
       assertThat(node.acquire("reader")).isGreaterThan(token);
     }
-    try (Systems nodes =
-        nodes(directory.resolve("restored"), engine, "troupe.sharding.await-restore = on")) {
+    try (Systems nodes = nodes(directory.resolve("restored"), engine, Entities.AWAIT_RESTORE)) {
       Effects node = new Effects(nodes, true);
       done(
           ShardingAdmin.get(node.system).restore(directory.resolve("backups").toUri(), step -> {}));

@@ -17,6 +17,8 @@ final class Entities {
   private static final EntityTypeKey<Notebook.Command> TYPE =
       EntityTypeKey.create(Notebook.Command.class, Notebook.TYPE);
 
+  static final String AWAIT_RESTORE = "troupe.sharding.await-restore = on";
+
   private Entities() {}
 
   /** Returns settings with which the shards soon compact their logs. */
@@ -41,6 +43,15 @@ final class Entities {
     }
     """
         .formatted(engine == Engine.NATIVE);
+  }
+
+  /** Returns a store that one node founds alone. */
+  static Systems alone(Path directory, Engine engine, String more) {
+    return new Systems(
+        directory,
+        1,
+        engine,
+        settings(engine) + "troupe.sharding.founding-nodes = [node-1]\n" + more);
   }
 
   static void write(Path directory, Engine engine) throws IOException {

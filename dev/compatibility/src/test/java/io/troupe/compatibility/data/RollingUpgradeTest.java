@@ -1,5 +1,7 @@
 package io.troupe.compatibility.data;
 
+import static io.troupe.compatibility.data.Scenario.Engine.JAVA;
+import static io.troupe.compatibility.data.Scenario.Engine.NATIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.Compatibility;
@@ -21,21 +23,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three JVMs go from a release to this build under load. In the profile {@code releases}. It needs
- * a machine that is otherwise idle: a node that stands still for 0.6 s loses the messages that its
- * entities have not answered.
+ * Three JVMs go from a release to this build under load. It needs a machine that is otherwise idle:
+ * a node that stands still for 0.6 s loses the messages that its entities have not answered.
  */
-@Tag("ci")
-@EnabledIfSystemProperty(named = Release.BUILDS, matches = ".+")
+@NeedsBuiltReleases
+@Isolated
 class RollingUpgradeTest {
   private static final List<Integer> NODES = List.of(1, 2, 3);
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
@@ -49,7 +49,7 @@ class RollingUpgradeTest {
   private final List<Integer> ports = FreePorts.take(3);
   private final Map<Integer, JvmProcess> running = new HashMap<>();
   private final List<JvmGroup> started = new ArrayList<>();
-  private Engine engine;
+  private List<Engine> engines;
   private boolean hasSends;
 
   @AfterEach
@@ -57,32 +57,52 @@ class RollingUpgradeTest {
     started.forEach(JvmGroup::close);
   }
 
+  /** Returns each release with the engines of the three nodes. */
   static List<Arguments> upgrades() {
-    return List.of(
-        Arguments.of(Release.LATEST, Engine.NATIVE),
-        Arguments.of(Release.LATEST, Engine.JAVA),
-        Arguments.of(Release.SECOND, Engine.NATIVE));
+    List<Engine> usual = List.of(NATIVE, NATIVE, NATIVE);
+    List<Engine> mixed = List.of(NATIVE, NATIVE, JAVA);
+    List<Arguments> upgrades =
+        new ArrayList<>(
+            List.of(Arguments.of(Release.LATEST, mixed), Arguments.of(Release.SECOND, usual)));
+    if (Release.TRIES_ALL) {
+      for (Release release : List.of(Release.LATEST, Release.FOURTH)) {
+        upgrades.add(Arguments.of(release, usual));
+        upgrades.add(Arguments.of(release, List.of(JAVA, JAVA, JAVA)));
+      }
+    }
+    return upgrades;
   }
 
   @ParameterizedTest
   @MethodSource("upgrades")
-  void no_request_fails_and_the_way_back_is_open_until_the_level_rises(Release release, Engine used)
-      throws Exception {
-    engine = used;
+  void no_request_fails_and_the_way_back_is_open_until_the_level_rises(
+      Release release, List<Engine> used) throws Exception {
+    engines = used;
     hasSends = release.level() >= 3;
-    List<Path> released = release.classPath();
-    List<Path> today = Release.todaysClassPath();
-    String held = "-Dtroupe.compatibility.max-level=" + release.level();
+    Build released = Build.of(release);
+    Build today = Build.today();
+    Build held = today.withOptions("-Dtroupe.compatibility.max-level=" + release.level());
     NODES.forEach(node -> start(node, released));
     awaitRequests("all nodes run the release");
     Systems.await("all nodes are at the release's level", () -> allAreAt(release.level()));
 
-    NODES.forEach(node -> restart(node, today, "node " + node + " is upgraded and held", held));
+    NODES.forEach(node -> restart(node, held, "node " + node + " is upgraded and held"));
     assertThat(allAreAt(release.level())).as("held by max-level").isTrue();
     restart(3, released, "node 3 is rolled back");
+    if (release.level() < Compatibility.NEWEST) {
+      raiseLevel(release.level(), released, today);
+    }
+
+    running.values().forEach(JvmProcess::kill);
+    assertAllIsStored();
+    assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
+  }
+
+  /** Ends an upgrade in which nodes 1 and 2 are held, and node 3 runs the release. */
+  private void raiseLevel(int level, Build released, Build today) {
     restart(1, today, "node 1 is not held any more");
     restart(2, today, "node 2 is not held any more");
-    assertThat(allAreAt(release.level())).as("held by the node that runs the release").isTrue();
+    assertThat(allAreAt(level)).as("held by the node that runs the release").isTrue();
 
     restart(3, today, "node 3 is upgraded again");
     Systems.await("all nodes are at the newest level", () -> allAreAt(Compatibility.NEWEST));
@@ -98,15 +118,11 @@ class RollingUpgradeTest {
         .containsPattern("field format: expected 1.*, found " + Compatibility.NEWEST);
     start(1, today);
     awaitRequests("a late rollback is refused");
-
-    running.values().forEach(JvmProcess::kill);
-    assertAllIsStored();
-    assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
   }
 
-  private void restart(int node, List<Path> classPath, String step, String... properties) {
+  private void restart(int node, Build build, String step) {
     stop(node);
-    start(node, classPath, properties);
+    start(node, build);
     awaitRequests(step);
   }
 
@@ -114,19 +130,19 @@ class RollingUpgradeTest {
     Optional.ofNullable(running.remove(node)).orElseThrow().stop(TIMEOUT);
   }
 
-  private JvmProcess start(int node, List<Path> classPath, String... properties) {
-    List<String> arguments = new ArrayList<>(List.of("" + directory, "" + node, engine.name()));
+  private JvmProcess start(int node, Build build) {
+    List<String> arguments =
+        new ArrayList<>(List.of("" + directory, "" + node, engines.get(node - 1).name()));
     ports.forEach(port -> arguments.add(port.toString()));
-    List<String> options = new ArrayList<>(Release.JVM_OPTIONS);
+    List<String> options = new ArrayList<>(build.options());
     options.add("-Dtests.log=INFO");
     options.add("-D" + Courier.PROPERTY + "=" + hasSends);
-    options.addAll(List.of(properties));
     String name = "node-" + node;
     JvmSpec spec =
         JvmSpec.of(name, LoadedNode.class, directory.resolve(name + ".log"))
             .withArguments(arguments.toArray(String[]::new))
             .withOptions(options.toArray(String[]::new))
-            .withClassPath(classPath);
+            .withClassPath(build.classPath());
     JvmGroup jvm = JvmGroup.of(List.of(spec));
     started.add(jvm);
     jvm.startAll();
@@ -149,7 +165,7 @@ class RollingUpgradeTest {
                       .filter(now -> now >= count + REQUESTS);
                 }));
     System.out.printf(
-        "%s: %s; %d requests, %d failed%n", engine, step, outcomes().size(), failures().size());
+        "%s: %s; %d requests, %d failed%n", engines, step, outcomes().size(), failures().size());
   }
 
   private List<String> failures() {
@@ -158,6 +174,7 @@ class RollingUpgradeTest {
 
   /** Starts the killed nodes in this JVM, so that what they answer comes from their disks. */
   private void assertAllIsStored() {
+    Engine engine = engines.get(0);
     try (Systems nodes = new Systems(directory, engine, Entities.settings(engine))) {
       NODES.forEach(node -> Entities.init(nodes.start(node), name -> {}));
       if (hasSends) {

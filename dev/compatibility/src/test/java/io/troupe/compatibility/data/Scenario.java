@@ -1,6 +1,8 @@
 package io.troupe.compatibility.data;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 
@@ -60,6 +62,50 @@ enum Scenario {
     void check(Path directory, Engine engine) throws Exception {
       Effects.check(directory, engine);
     }
+  },
+  MENDS {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      Mends.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      Mends.check(directory, engine);
+    }
+  },
+  ENCRYPTED {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      EncryptedBackups.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      EncryptedBackups.check(directory, engine);
+    }
+  },
+  ROCKSDB {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      OnRocksdb.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      OnRocksdb.check(directory, engine);
+    }
+  },
+  FIVE_REPLICAS {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      FiveReplicas.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      FiveReplicas.check(directory, engine);
+    }
   };
 
   /** The two implementations of LevelDB. */
@@ -74,23 +120,49 @@ enum Scenario {
   /** Asserts that all the data is there, and that more can be stored. */
   abstract void check(Path directory, Engine engine) throws Exception;
 
+  /**
+   * Returns the engines that store it: only the default, if other scenarios compare the engines.
+   */
+  List<Engine> writers() {
+    return switch (this) {
+      case JOURNAL, GROUPS, ENTITIES, BACKUPS, EFFECTS -> List.of(Engine.values());
+      case MENDS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS -> List.of(Engine.NATIVE);
+    };
+  }
+
   String fileName(Engine engine) {
-    return (this + "-" + engine + ".zip").toLowerCase(Locale.ROOT);
+    return (this + "-" + engine + ".zip").toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns where {@link #main} puts the data of this scenario. */
+  Path in(Path parent) {
+    return parent.resolve(name());
+  }
+
+  /** Returns the command line of {@link #main}. */
+  static List<Object> command(
+      String step, Path parent, Engine engine, long seed, List<Scenario> scenarios) {
+    List<Object> words =
+        new ArrayList<>(List.of(Scenario.class.getName(), step, parent, engine, seed));
+    words.addAll(scenarios);
+    return words;
   }
 
   /**
-   * Runs {@code write} or {@code check} with a scenario, directory, engine and seed. The process
-   * ends as if it were killed, so the next start has to recover.
+   * Takes {@code write} or {@code check}, a directory, an engine, a seed, and scenarios, which run
+   * in turn. The process ends as if it were killed, so the next start has to recover.
    */
   public static void main(String[] arguments) {
     try {
-      Scenario scenario = valueOf(arguments[1]);
-      Path directory = Path.of(arguments[2]);
-      Engine engine = Engine.valueOf(arguments[3]);
-      if (arguments[0].equals("write")) {
-        scenario.write(directory, engine, new Random(Long.parseLong(arguments[4])));
-      } else {
-        scenario.check(directory, engine);
+      Engine engine = Engine.valueOf(arguments[2]);
+      for (String name : List.of(arguments).subList(4, arguments.length)) {
+        Scenario scenario = valueOf(name);
+        Path directory = scenario.in(Path.of(arguments[1]));
+        if (arguments[0].equals("write")) {
+          scenario.write(directory, engine, new Random(Long.parseLong(arguments[3])));
+        } else {
+          scenario.check(directory, engine);
+        }
       }
       Runtime.getRuntime().halt(0);
     } catch (Throwable failed) {

@@ -1,8 +1,7 @@
 package io.troupe.compatibility.data;
 
-import static io.troupe.compatibility.data.Scenario.Engine.JAVA;
+import static io.troupe.compatibility.data.Scenario.EFFECTS;
 import static io.troupe.compatibility.data.Scenario.Engine.NATIVE;
-import static io.troupe.compatibility.data.Scenario.GROUPS;
 import static io.troupe.compatibility.data.Scenario.JOURNAL;
 
 import io.troupe.compatibility.data.Scenario.Engine;
@@ -19,40 +18,53 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Opens the data directories that the releases wrote, which are kept in {@code stored/}. */
-@Tag("nodes")
+@Execution(ExecutionMode.CONCURRENT) // each case mostly waits for its nodes
 class StoredDataTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  /** Returns every journal and one cluster of each kind; in the profile, all with both engines. */
-  static List<Arguments> stored() {
-    boolean takesAll = System.getProperty(Release.BUILDS) != null;
-    List<Arguments> all = new ArrayList<>();
+  /** Returns every journal, and the node of the latest release that has the most kinds of rows. */
+  static List<Arguments> sample() {
+    return stored(true);
+  }
+
+  static List<Arguments> others() {
+    return stored(false);
+  }
+
+  private static List<Arguments> stored(boolean takesSample) {
+    List<Arguments> cases = new ArrayList<>();
     for (Release release : Release.ALL) {
       for (Scenario scenario : release.scenarios()) {
-        for (Engine writer : Engine.values()) {
-          boolean isUsual =
+        for (Engine writer : scenario.writers()) {
+          boolean isTypical =
               scenario == JOURNAL
-                  || (scenario == Scenario.EFFECTS && writer == NATIVE)
-                  || (release != Release.LATEST && writer == (scenario == GROUPS ? JAVA : NATIVE));
+                  || (release.equals(Release.LATEST) && scenario == EFFECTS && writer == NATIVE);
           for (Engine reader : Engine.values()) {
-            if (takesAll || (isUsual && reader == writer)) {
-              all.add(Arguments.of(release, scenario, writer, reader));
+            if (takesSample == (isTypical && reader == writer)) {
+              cases.add(Arguments.of(release, scenario, writer, reader));
             }
           }
         }
       }
     }
-    return all;
+    return cases;
   }
 
   @ParameterizedTest(name = "{0}: {1}, written by {2}, read by {3}")
-  @MethodSource("stored")
-  @Execution(ExecutionMode.CONCURRENT) // each mostly waits for its nodes
+  @MethodSource("sample")
   void it_opens_whole(Release release, Scenario scenario, Engine writer, Engine reader)
       throws Exception {
     release.unpack(scenario, writer, directory);
 
     scenario.check(directory, reader);
+  }
+
+  @ParameterizedTest(name = "{0}: {1}, written by {2}, read by {3}")
+  @MethodSource("others")
+  @Tag("ci")
+  void all_else_opens_whole(Release release, Scenario scenario, Engine writer, Engine reader)
+      throws Exception {
+    it_opens_whole(release, scenario, writer, reader);
   }
 }

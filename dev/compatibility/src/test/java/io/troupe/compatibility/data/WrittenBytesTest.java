@@ -29,7 +29,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
  * node can be rolled back. If one of these fails, the format needs a new number, a migration, and a
  * compatibility level from which on it is written.
  */
-@Tag("nodes")
 class WrittenBytesTest {
   private static final byte DELETED = 4;
   private static final byte PURGED = 5;

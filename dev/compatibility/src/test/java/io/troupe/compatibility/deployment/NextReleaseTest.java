@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys outlive a release of the application, and a deployment serves its clients. */
-@Tag("nodes")
 class NextReleaseTest {
   private static Path lastRelease;
   private static Path thisBuild;

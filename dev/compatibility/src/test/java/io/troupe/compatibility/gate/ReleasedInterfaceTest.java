@@ -10,12 +10,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Compares this build with the listings of every release. */
-@Tag("nodes")
 class ReleasedInterfaceTest {
   static final Path OFFERED = Path.of("src/test/resources/offered");
 

@@ -1,25 +1,21 @@
 package io.troupe.compatibility.programs;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.compatibility.data.Build;
+import io.troupe.compatibility.data.NeedsBuiltReleases;
 import io.troupe.compatibility.data.Release;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Compiles programs against the jars of their release, and runs the class files on this build. Runs
- * in the profile {@code releases}.
- */
-@EnabledIfSystemProperty(named = Release.BUILDS, matches = ".+")
+/** Compiles programs against the jars of their release, and runs the class files on this build. */
+@NeedsBuiltReleases
 class CompiledProgramsTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
@@ -28,40 +24,46 @@ class CompiledProgramsTest {
     return Release.ALL;
   }
 
-  /** Also keeps what a new program sees on its release, for {@link RecompiledProgramsTest}. */
   @ParameterizedTest
   @MethodSource("releases")
   void a_program_compiled_against_a_release_sees_the_same_on_this_build(Release release)
       throws Exception {
     Programs programs = new Programs(release.commit());
-    List<Path> released = release.classPath();
-    programs.compile(
-        released.stream().map(Path::toString).collect(joining(File.pathSeparator)), directory);
-
+    Build released = Build.of(release);
+    programs.compile(released.joinedClassPath(), directory);
     assertThat(programs.names()).isNotEmpty();
-    for (String name : programs.names()) {
-      Path before = run(name, released, "released");
-      if (!Files.exists(programs.expected(name))) {
-        Files.copy(before, programs.expected(name));
-      }
-      assertThat(before).hasSameTextualContentAs(programs.expected(name));
 
-      assertThat(run(name, Release.todaysClassPath(), "today")).hasSameTextualContentAs(before);
+    // Neither a release nor its programs change, so the latest one serves as a sample.
+    if (release.equals(Release.LATEST) || Release.TRIES_ALL) {
+      Path seen = run(programs, released, "released");
+      keepWhatIsNew(programs, seen);
+      assertAsKept(programs, seen);
+    }
+    assertAsKept(programs, run(programs, Build.today(), "today"));
+  }
+
+  private static void keepWhatIsNew(Programs programs, Path seen) throws Exception {
+    for (String name : programs.names()) {
+      if (!Files.exists(programs.expected(name))) {
+        Files.copy(seen.resolve(name + ".txt"), programs.expected(name));
+      }
     }
   }
 
-  /** Returns the file with what the program saw. */
-  private Path run(String name, List<Path> troupe, String label) throws Exception {
-    Path own = Files.createDirectory(directory.resolve(name + "-" + label));
-    List<Path> classPath = new ArrayList<>(troupe);
-    classPath.add(directory);
-    Release.runJava(
-        classPath,
-        own.resolve("log"),
-        "Program",
-        name,
-        own.resolve("data"),
-        own.resolve("seen.txt"));
-    return own.resolve("seen.txt");
+  private static void assertAsKept(Programs programs, Path seen) throws Exception {
+    for (String name : programs.names()) {
+      assertThat(seen.resolve(name + ".txt")).hasSameTextualContentAs(programs.expected(name));
+    }
+  }
+
+  /** Runs the programs in one JVM, and returns the directory with what each of them saw. */
+  private Path run(Programs programs, Build troupe, String label) throws Exception {
+    Path own = Files.createDirectory(directory.resolve(label));
+    List<Object> arguments = new ArrayList<>(List.of("Program"));
+    for (String name : programs.names()) {
+      arguments.addAll(List.of(name, own.resolve(name), own.resolve(name + ".txt")));
+    }
+    troupe.withClasses(directory).run(own.resolve("log"), arguments);
+    return own;
   }
 }

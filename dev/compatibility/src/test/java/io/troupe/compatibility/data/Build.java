@@ -1,0 +1,79 @@
+package io.troupe.compatibility.data;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.assertj.core.api.Assertions;
+
+/** The classes of a release or of this checkout, with those of these tests, for other JVMs. */
+public record Build(List<Path> classPath, List<String> options) {
+  private static final List<String> OPTIONS =
+      List.of(
+          "-Xmx1g",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:MetaspaceSize=256m",
+          "-XX:ReservedCodeCacheSize=256m",
+          "-Dpekko.logger-startup-timeout=60s",
+          "--add-opens=java.base/java.nio=ALL-UNNAMED");
+
+  /** Builds the release from the git history, unless the cache of the builder has it. */
+  public static Build of(Release release) throws Exception {
+    List<Path> entries = new ArrayList<>();
+    Files.readAllLines(listOfJars(release)).forEach(jar -> entries.add(Path.of(jar)));
+    entries.add(placeOf(Assertions.class));
+    entries.add(placeOf(Build.class));
+    return new Build(entries, OPTIONS);
+  }
+
+  public static Build today() throws Exception {
+    return new Build(
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+            .map(Path::of)
+            .toList(),
+        OPTIONS);
+  }
+
+  private static Path listOfJars(Release release) throws IOException, InterruptedException {
+    Path output = Files.createTempFile("build-releases", ".log");
+    try {
+      Processes.run(output, List.of("bash", "build-releases", release.commit()));
+      List<String> lines = Files.readAllLines(output);
+      return Path.of(lines.get(lines.size() - 1));
+    } finally {
+      Files.delete(output);
+    }
+  }
+
+  private static Path placeOf(Class<?> type) throws URISyntaxException {
+    return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+  }
+
+  public Build withClasses(Path directory) {
+    return new Build(Stream.concat(classPath.stream(), Stream.of(directory)).toList(), options);
+  }
+
+  Build withOptions(String... more) {
+    return new Build(classPath, Stream.concat(options.stream(), Stream.of(more)).toList());
+  }
+
+  /** Returns the class path as the tools of the JDK take it. */
+  public String joinedClassPath() {
+    return String.join(File.pathSeparator, classPath.stream().map(Path::toString).toList());
+  }
+
+  /** Runs a JVM to its end. The arguments begin with the name of its main class. */
+  public void run(Path log, List<?> arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.addAll(List.of("-cp", joinedClassPath()));
+    arguments.forEach(argument -> command.add(argument.toString()));
+    Processes.run(log, command);
+  }
+}
