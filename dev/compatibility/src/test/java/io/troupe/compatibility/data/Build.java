@@ -6,7 +6,10 @@ import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 
@@ -22,21 +25,42 @@ public record Build(List<Path> classPath, List<String> options) {
           "-Dpekko.logger-startup-timeout=60s",
           "--add-opens=java.base/java.nio=ALL-UNNAMED");
 
+  /** The class data archives that this JVM has found or written. Guards their writing. */
+  private static final Set<Path> ARCHIVES = new HashSet<>();
+
   /** Builds the release from the git history, unless the cache of the builder has it. */
   public static Build of(Release release) throws Exception {
-    List<Path> entries = new ArrayList<>();
-    Files.readAllLines(listOfJars(release)).forEach(jar -> entries.add(Path.of(jar)));
-    entries.add(placeOf(Assertions.class));
-    entries.add(placeOf(Build.class));
-    return new Build(entries, OPTIONS);
+    List<Path> jars = Files.readAllLines(listOfJars(release)).stream().map(Path::of).toList();
+    Build build =
+        new Build(jars, OPTIONS)
+            .withClasses(placeOf(Assertions.class))
+            .withClasses(placeOf(Build.class));
+    // The other releases start too seldom. The first jar is in the directory of this very build.
+    return release.equals(Release.LATEST)
+        ? build.withArchive(jars.get(0).resolveSibling(ClassArchive.fileName()), true)
+        : build;
   }
 
+  /** Has the jars before the directories, as only those can be archived. */
   public static Build today() throws Exception {
-    return new Build(
+    List<Path> entries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .map(Path::of)
-            .toList(),
-        OPTIONS);
+            .sorted(Comparator.comparing(Files::isDirectory))
+            .toList();
+    return new Build(entries, OPTIONS)
+        .withArchive(placeOf(Build.class).resolveSibling(ClassArchive.fileName()), false);
+  }
+
+  /** An archive of an earlier run is of use only if the jars never change. */
+  private Build withArchive(Path archive, boolean outlastsRun) throws Exception {
+    synchronized (ARCHIVES) {
+      if (!ARCHIVES.contains(archive) && !(outlastsRun && Files.exists(archive))) {
+        ClassArchive.write(this, archive);
+      }
+      ARCHIVES.add(archive);
+    }
+    return withOptions("-XX:SharedArchiveFile=" + archive);
   }
 
   private static Path listOfJars(Release release) throws IOException, InterruptedException {
@@ -54,8 +78,8 @@ public record Build(List<Path> classPath, List<String> options) {
     return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
   }
 
-  public Build withClasses(Path directory) {
-    return new Build(Stream.concat(classPath.stream(), Stream.of(directory)).toList(), options);
+  public Build withClasses(Path place) {
+    return new Build(Stream.concat(classPath.stream(), Stream.of(place)).toList(), options);
   }
 
   Build withOptions(String... more) {
