@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
@@ -108,9 +109,16 @@ final class Systems implements AutoCloseable {
     get(system.getWhenTerminated());
   }
 
+  /**
+   * Ends the nodes without their coordinated shutdown. If all members leave a Pekko Cluster at
+   * once, the last one may wait ten seconds for gossip that never comes.
+   */
   @Override
   public void close() {
-    running.values().forEach(ActorSystem::terminate);
+    for (ActorSystem<?> system : running.values()) {
+      ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
+      classic.stop(classic.guardian());
+    }
     running.values().forEach(system -> get(system.getWhenTerminated()));
   }
 
