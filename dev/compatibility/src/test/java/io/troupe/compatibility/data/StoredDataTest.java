@@ -28,6 +28,7 @@ class StoredDataTest {
     return stored(true);
   }
 
+  /** Only with {@code releases.all} do the nodes of earlier releases also change their engine. */
   static List<Arguments> others() {
     return stored(false);
   }
@@ -41,7 +42,12 @@ class StoredDataTest {
               scenario == JOURNAL
                   || (release.equals(Release.LATEST) && scenario == EFFECTS && writer == NATIVE);
           for (Engine reader : Engine.values()) {
-            if (takesSample == (isTypical && reader == writer)) {
+            boolean isTried =
+                reader == writer
+                    || scenario == JOURNAL
+                    || release.equals(Release.LATEST)
+                    || Release.TRIES_ALL;
+            if (isTried && takesSample == (isTypical && reader == writer)) {
               cases.add(Arguments.of(release, scenario, writer, reader));
             }
           }
