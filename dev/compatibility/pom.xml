@@ -108,13 +108,12 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
-    <!-- Builds the releases from the git history, and runs them beside this build. Takes minutes. -->
+    <!--
+      With the profile "ci": runs the releases, which build-releases builds, beside this build. With
+      -Dreleases.all=true, the earlier releases go through all that the latest does.
+    -->
     <profile>
       <id>releases</id>
-      <properties>
-        <tests.concurrent>false</tests.concurrent>
-        <releases.directory>${project.build.directory}/releases</releases.directory>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -122,7 +121,7 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <releases.directory>${releases.directory}</releases.directory>
+                <releases.built>true</releases.built>
               </systemPropertyVariables>
             </configuration>
           </plugin>
