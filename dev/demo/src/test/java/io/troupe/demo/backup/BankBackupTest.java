@@ -241,7 +241,7 @@ class BankBackupTest {
         cluster(ports.get(number - 1))
             + "troupe { node-id = %s, data-dir = \"%s\" }"
                 .formatted(name, directory.resolve(name)));
-    return JvmSpec.of(name, BankNode.class, directory.resolve(name + ".log"))
+    return JvmSpec.of(name, WrongClockMain.class, directory.resolve(name + ".log"))
         .withOptions(
             "-Xmx256m",
             "-XX:+UseSerialGC",
@@ -253,7 +253,7 @@ class BankBackupTest {
   private String cluster(int port) {
     String seeds =
         ports.subList(0, 3).stream()
-            .map(each -> "\"pekko://" + BankNode.SYSTEM + "@127.0.0.1:" + each + "\"")
+            .map(each -> "\"pekko://" + WrongClockMain.SYSTEM + "@127.0.0.1:" + each + "\"")
             .collect(Collectors.joining(", "));
     return COMMON
         + """
@@ -269,7 +269,7 @@ class BankBackupTest {
   private static ActorSystem<?> start(String settings) {
     return ActorSystem.create(
         Behaviors.empty(),
-        BankNode.SYSTEM,
+        WrongClockMain.SYSTEM,
         ConfigFactory.load(ConfigFactory.parseString(settings)));
   }
 

@@ -1,6 +1,5 @@
 package io.troupe.cli;
 
-import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -24,11 +23,10 @@ class EncryptedBackupTest {
     jar.run("backup", "key", "create", keys).done();
     assertThat(jar.run("backup", "key", "create", keys).failed(1)).contains("exists already");
 
-    try (NotesNode node = new NotesNode(directory.resolve("old"), files, settings)) {
+    try (NotesApplication node =
+        NotesApplication.start(directory.resolve("old"), files, settings)) {
       node.add("anna", "before the rotation");
-      // A new cluster refuses until it has agreed on its compatibility level.
-      until("a backup", () -> node.run("backup", "create", target), ran -> ran.exitCode() != 1)
-          .done();
+      node.run("backup", "create", target).done();
       jar.run("backup", "key", "rotate", keys).done();
       node.add("anna", "after the rotation");
       node.run("backup", "create", target).done();
@@ -39,9 +37,8 @@ class EncryptedBackupTest {
     assertThat(withoutKeys.out()).contains("--key-file");
     assertThat(jar.run("backup", "list", target, "--key-file", keys).done()).contains("increment");
     assertThat(jar.run("backup", "verify", target, "--key-file", keys).done()).contains("intact");
-    try (NotesNode next =
-        new NotesNode(
-            directory.resolve("next"), files, settings + "troupe.sharding.await-restore = on")) {
+    try (NotesApplication next =
+        NotesApplication.awaitingRestore(directory.resolve("next"), files, settings)) {
       next.run("restore", target).done();
       assertThat(next.run("entity", "Notes", "anna").done())
           .contains("before the rotation", "after the rotation");

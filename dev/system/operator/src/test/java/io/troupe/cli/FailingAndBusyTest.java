@@ -5,8 +5,10 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.TroupeManagement;
+import io.troupe.rig.Rig;
+import io.troupe.rig.samples.Notebook;
+import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -16,12 +18,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,30 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code troupe entities --failing} and {@code troupe top}. */
 class FailingAndBusyTest {
 
-  private static final EntityTypeKey<String> CART = EntityTypeKey.create(String.class, "Cart");
+  private static final EntityTypeKey<Write> CART = EntityTypeKey.create(Write.class, "Cart");
 
   /** Cannot recover if its id begins with "bad". */
-  private static final class Cart extends EventSourcedBehavior<String, String, String> {
-    Cart(String id) {
+  private static final class Fragile extends Notebook {
+    Fragile(String id) {
       super(
-          PersistenceId.of("Cart", id),
+          "Cart|" + id,
           SupervisorStrategy.restartWithBackoff(Duration.ofHours(1), Duration.ofHours(1), 0)
               .withLoggingEnabled(false));
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public CommandHandler<String, String, String> commandHandler() {
-      return (state, command) -> Effect().none();
-    }
-
-    @Override
-    public EventHandler<String, String> eventHandler() {
-      return (state, event) -> event;
     }
 
     @Override
@@ -73,30 +55,23 @@ class FailingAndBusyTest {
   @Test
   @Tag("ci")
   void one_node_lists_the_entities_of_all_also_after_a_failover(@TempDir Path directory) {
-    String settings =
-        """
-        pekko.management.http.port = 0
-        pekko.persistence.journal.plugin = troupe.sharding.journal
-        pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-        troupe.sharding.shards = 3
-        """;
-    try (TestCluster cluster =
-        TestCluster.in(directory)
-            .settings(settings)
+    try (Rig cluster =
+        Rig.of(3, directory)
             .onStart(
                 node ->
                     ReplicatedSharding.get(node)
-                        .init(Entity.of(CART, it -> new Cart(it.getEntityId()))))
+                        .init(Entity.of(CART, it -> new Fragile(it.getEntityId()))))
             .start()) {
       ActorSystem<?> system = cluster.system("node-1");
       String at =
           "127.0.0.1:" + get(TroupeManagement.get(system).address()).orElseThrow().getPort();
       List<String> bad = IntStream.range(100, 250).mapToObj(i -> "bad " + i).toList();
       ReplicatedSharding sharding = ReplicatedSharding.get(system);
+      Write look = new Write("", system.ignoreRef());
       Runnable load =
           () -> {
-            bad.forEach(id -> sharding.entityRefFor(CART, id).tell("look"));
-            IntStream.range(0, 50).forEach(i -> sharding.entityRefFor(CART, "hot").tell("look"));
+            bad.forEach(id -> sharding.entityRefFor(CART, id).tell(look));
+            IntStream.range(0, 50).forEach(i -> sharding.entityRefFor(CART, "hot").tell(look));
           };
       system
           .scheduler()

@@ -177,7 +177,7 @@ class MendingManualTest {
       Path own = Files.createDirectories(directory.resolve(node));
       Files.writeString(own.resolve("node.conf"), settings(node));
       specs.add(
-          JvmSpec.of(node, AccountsNode.class, directory.resolve(node + ".log"))
+          JvmSpec.of(node, ReleaseMain.class, directory.resolve(node + ".log"))
               .withArguments(own.toString(), kind)
               .withOptions("-Xmx512m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     }

@@ -26,13 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 class RealNodeTest {
   private Path directory;
   private Path files;
-  private NotesNode node;
+  private NotesApplication node;
 
   @BeforeAll
   void start(@TempDir Path temporary) throws IOException {
     directory = temporary;
     files = Files.createDirectory(directory.resolve("my files"));
-    node = new NotesNode(directory.resolve("data"), files, "");
+    node = NotesApplication.start(directory.resolve("data"), files, "");
     node.add("anna", "one", "two", "three");
   }
 
@@ -95,7 +95,7 @@ class RealNodeTest {
   @Test
   @Tag("ci")
   void a_mend_shows_its_plan_needs_a_yes_names_what_it_refuses_and_is_undone() throws IOException {
-    try (NotesNode own = new NotesNode(directory.resolve("mended"), files, "")) {
+    try (NotesApplication own = NotesApplication.start(directory.resolve("mended"), files, "")) {
       own.add("anna", "good", "bad", "worse");
       String ids =
           Files.writeString(directory.resolve("ids.txt"), "Notes|anna\nnobody\n").toString();
@@ -210,7 +210,8 @@ class RealNodeTest {
   void a_copy_leaves_a_waiting_send_behind_only_if_it_is_told_to() {
     String journal = "troupe.persistence.leveldb.journal";
     String settings = "%s.dir = \"%s\"".formatted(journal, files.resolve("left"));
-    try (NotesNode own = new NotesNode(directory.resolve("copied"), files, settings)) {
+    try (NotesApplication own =
+        NotesApplication.start(directory.resolve("copied"), files, settings)) {
       own.add("dora", "mail one");
       assertThat(own.run("copy", "--journal", journal).failed(1)).contains("1 send and 0 timers");
 
@@ -231,17 +232,18 @@ class RealNodeTest {
             .formatted(journal, files.resolve("events"), snapshots, files.resolve("snapshots"));
     Path ids = directory.resolve("ids.txt");
     Files.writeString(ids, "Notes|emil\r\n");
-    try (NotesNode first = new NotesNode(directory.resolve("first"), files, settings)) {
+    try (NotesApplication first =
+        NotesApplication.start(directory.resolve("first"), files, settings)) {
       first.add("emil", "one", "two", "three");
       first.run("copy", "--journal", journal, "--snapshot-store", snapshots).done();
     }
-    try (NotesNode next = new NotesNode(directory.resolve("second"), files, settings)) {
+    try (NotesApplication next =
+        NotesApplication.start(directory.resolve("second"), files, settings)) {
       String[] copy = {
         "copy", "--from", journal, "--snapshot-store", snapshots, "--no-tags", "--ids", "" + ids
       };
 
-      // A new cluster refuses until it has agreed on its compatibility level.
-      Ran ran = until("a copy", () -> next.run(copy), it -> !it.err().contains("level"));
+      Ran ran = next.run(copy);
 
       assertThat(ran.done()).contains("ids 1, events 3, snapshots 1");
       assertThat(next.run("entity", "Notes", "emil").done()).contains("three", "newest snapshot");
@@ -256,7 +258,7 @@ class RealNodeTest {
 
     assertThat(node.run("export", file.toString(), "--type", "Notes", "--entity", "ben").done())
         .contains("events 1");
-    try (NotesNode next = new NotesNode(directory.resolve("other"), files, "")) {
+    try (NotesApplication next = NotesApplication.start(directory.resolve("other"), files, "")) {
       next.run("import", file.toString()).done();
 
       assertThat(next.run("entity", "Notes", "ben").done()).contains("a text");
@@ -271,16 +273,14 @@ class RealNodeTest {
     jar.run("backup", "list", target).failed(1);
     jar.run("backup", "verify", target).failed(1);
 
-    // A new cluster refuses until it has agreed on its compatibility level.
-    until("a backup", () -> node.run("backup", "create", target), ran -> ran.exitCode() != 1)
-        .done();
+    node.run("backup", "create", target).done();
 
     Path interrupted = Files.createDirectory(Path.of(target, "1-1"));
     Files.createFile(interrupted.resolve("000000000-0123456789abcdef-0.piece"));
     assertThat(jar.run("backup", "list", target).done()).contains("full", "1-1.0 has pieces");
     assertThat(jar.run("backup", "verify", target).done()).contains("intact", "1-1.0 has pieces");
-    try (NotesNode next =
-        new NotesNode(directory.resolve("next"), files, "troupe.sharding.await-restore = on")) {
+    try (NotesApplication next =
+        NotesApplication.awaitingRestore(directory.resolve("next"), files, "")) {
       next.run("restore", target, "--before", "2001-01-01 10:00+01:00").failed(1);
       next.run("restore", target).done();
       assertThat(next.run("entity", "Notes", "anna").done())

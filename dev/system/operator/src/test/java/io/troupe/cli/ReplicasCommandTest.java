@@ -12,8 +12,9 @@ class ReplicasCommandTest {
   @Test
   void the_number_is_shown_lowered_after_a_confirmation_and_not_raised_without_nodes(
       @TempDir Path directory) {
-    try (NotesNode node =
-        new NotesNode(directory.resolve("data"), directory, "troupe.sharding.replicas = 3")) {
+    try (NotesApplication node =
+        NotesApplication.start(
+            directory.resolve("data"), directory, "troupe.sharding.replicas = 3")) {
       node.add("anna", "one");
       assertThat(node.run("replicas").done()).contains("3 replicas; 0 of 2 shards");
       assertThat(node.run("replicas", "3").done()).contains("too few nodes", "has 1 replica");
@@ -21,8 +22,7 @@ class ReplicasCommandTest {
       assertThat(node.run("replicas", "8").failed(1)).contains("from 1 to 7");
       assertThat(node.run("replicas", "1").failed(2)).contains("loses data", "--yes");
 
-      // The compatibility level rises soon after the start.
-      untilAsserted(() -> node.run("replicas", "1", "--yes").done());
+      node.run("replicas", "1", "--yes").done();
 
       untilAsserted(() -> assertThat(node.run("replicas").done()).contains("1 replica; 2 of 2"));
       untilAsserted(

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.ShardingAdmin;
 import java.net.URLEncoder;
 import java.nio.file.Path;
@@ -20,24 +21,21 @@ class AuditTrailTest {
   private static final String NODE = "audited";
   private static final String TOKEN = "the-token-of-this-test";
   private static final String[] BEARER = {"Authorization", "Bearer " + TOKEN};
-  private static ManagedNode node;
+  private static Rig cluster;
+  private static ManagementClient node;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    node =
-        new ManagedNode(
-            ManagedNode.STORE
-                + Notes.SETTINGS
-                + settings(NODE, directory)
-                + "troupe.sharding.founding-nodes = ["
-                + NODE
-                + "]");
-    node.awaitReady();
+    cluster =
+        ManagedStores.alone(
+                settings(NODE, directory) + "troupe.sharding.founding-nodes = [" + NODE + "]")
+            .start();
+    node = new ManagementClient(cluster.system());
   }
 
   @AfterAll
   static void stop() {
-    node.close();
+    cluster.close();
   }
 
   @Test
@@ -73,7 +71,7 @@ class AuditTrailTest {
     Notes.add(node, "Patient|real", "its note");
 
     String answer =
-        ManagedNode.send(
+        ManagementClient.send(
                 node.port(),
                 "GET",
                 "/troupe/entity/events?type=Patient&id=real&id=decoy",
@@ -115,9 +113,10 @@ class AuditTrailTest {
 
   @Test
   void wrong_tokens_are_summed_up_and_none_is_lost_when_the_node_stops(@TempDir Path directory) {
-    try (ManagedNode flooded =
-        new ManagedNode(
+    try (PlainApplication own =
+        new PlainApplication(
             settings("flooded", directory) + "troupe.management.trust-loopback = off")) {
+      ManagementClient flooded = new ManagementClient(own.system());
       for (int i = 0; i < 68; i++) {
         flooded
             .get("/troupe/entity?type=T&id=" + i, "Authorization", "Bearer a-guess-" + i)

@@ -4,10 +4,11 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.ManagementClient.Answer;
+import io.troupe.rig.Rig;
+import io.troupe.rig.samples.EventLog.Append;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,15 +26,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The routes on a cluster of three founding nodes. */
 class ClusterRoutesTest {
-  private TestCluster cluster;
+  private Rig cluster;
 
   @BeforeEach
-  void describe(@TempDir Path directory) {
-    cluster =
-        TestCluster.in(directory)
-            .settings(ManagedNode.DEFAULTS)
-            .settings(ManagedNode.STORE + Notes.SETTINGS)
-            .build();
+  void describe() {
+    cluster = ManagedStores.of(3).build();
   }
 
   @AfterEach
@@ -43,7 +40,7 @@ class ClusterRoutesTest {
 
   @Test
   void two_of_three_founders_are_alive_and_not_ready() {
-    ManagedNode first = start(1);
+    ManagementClient first = start(1);
     start(2);
 
     Answer status =
@@ -62,9 +59,9 @@ class ClusterRoutesTest {
   @Test
   @Tag("soak")
   void a_node_is_drained_and_then_still_shows_an_entity() {
-    List<ManagedNode> nodes = Stream.of(1, 2, 3, 4).map(this::start).toList();
-    nodes.forEach(ManagedNode::awaitReady);
-    ManagedNode first = nodes.get(0);
+    List<ManagementClient> nodes = Stream.of(1, 2, 3, 4).map(this::start).toList();
+    cluster.awaitReady();
+    ManagementClient first = nodes.get(0);
     Notes.add(first, "Note|1", "one");
     until(
         "four nodes are known",
@@ -89,17 +86,19 @@ class ClusterRoutesTest {
   @Test
   @Tag("ci")
   void any_node_shows_the_failed_asks_jobs_and_running_entities_of_the_others(@TempDir Path files) {
-    List<ManagedNode> nodes = Stream.of(1, 2, 3).map(this::start).toList();
-    EntityTypeKey<Notes.Add> notes = EntityTypeKey.create(Notes.Add.class, "Note");
+    List<ManagementClient> nodes = Stream.of(1, 2, 3).map(this::start).toList();
+    EntityTypeKey<Append> notes = EntityTypeKey.create(Append.class, "Note");
     EntityTypeKey<String> mute = EntityTypeKey.create(String.class, "Mute");
-    for (ManagedNode node : nodes) {
+    for (ManagementClient node : nodes) {
       ReplicatedSharding sharding = ReplicatedSharding.get(node.system());
       sharding.init(Entity.of(notes, it -> new Notes("Note|" + it.getEntityId())));
       sharding.init(Entity.of(mute, it -> Behaviors.ignore()));
     }
-    nodes.forEach(ManagedNode::awaitReady);
-    ManagedNode first = nodes.get(0);
-    ManagedNode second = nodes.get(1);
+    cluster.awaitReady();
+    nodes.forEach(
+        node -> until("the probe agrees", () -> node.get("/ready"), it -> it.status() == 200));
+    ManagementClient first = nodes.get(0);
+    ManagementClient second = nodes.get(1);
     Notes.add(first, "Note|a b", "one", "two");
     until("all nodes report", first::dashboard, it -> it.at("/now/counted").size() == 3);
 
@@ -118,7 +117,7 @@ class ClusterRoutesTest {
     assertThat(shown.toString()).doesNotContain("secret");
     ActorRef<Object> region =
         sharding.init(Entity.of(notes, it -> Behaviors.empty())).unsafeUpcast();
-    for (ManagedNode node : nodes) {
+    for (ManagementClient node : nodes) {
       until(
           "the state is shown",
           () -> {
@@ -129,8 +128,8 @@ class ClusterRoutesTest {
     }
   }
 
-  private ManagedNode start(int number) {
-    ManagedNode node = new ManagedNode(cluster.start("node-" + number));
+  private ManagementClient start(int number) {
+    ManagementClient node = new ManagementClient(cluster.startUnready("node-" + number));
     node.get("/ready");
     return node;
   }

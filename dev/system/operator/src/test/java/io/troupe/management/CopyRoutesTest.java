@@ -1,10 +1,10 @@
 package io.troupe.management;
 
-import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.ManagementClient.Answer;
+import io.troupe.rig.Rig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,38 +18,36 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CopyRoutesTest {
   private static final String EMBEDDED = "troupe.persistence.leveldb";
 
-  private static ManagedNode node;
+  private static Rig cluster;
+  private static ManagementClient node;
   private static Path directory;
 
   @BeforeAll
   static void start(@TempDir Path temporary) {
     directory = temporary;
-    node = nodeWithJournalIn("outside");
+    cluster = nodeWithJournalIn("outside");
+    node = new ManagementClient(cluster.system());
   }
 
-  private static ManagedNode nodeWithJournalIn(String place) {
-    ManagedNode started =
-        new ManagedNode(
-            ManagedNode.STORE
-                + Notes.SETTINGS
-                + """
-                troupe.management.locations = ["%1$s/allowed"]
-                troupe.persistence.leveldb.journal.dir = "%1$s/%2$s/journal"
-                troupe.persistence.leveldb.snapshot-store.dir = "%1$s/allowed/../outside/snapshots"
-                pekko.persistence.journal.leveldb.dir = "%1$s/outside/leveldb"
-                pekko.persistence.journal.leveldb-shared.store.dir = "%1$s/outside/shared"
-                pekko.persistence.snapshot-store.local.dir = "%1$s/outside/local"
-                pekko.persistence.journal.proxy.target-journal-plugin = pekko.persistence.journal.inmem
-                renamed.class = org.apache.pekko.persistence.journal.inmem.InmemJournal
-                """
-                    .formatted(directory, place));
-    started.awaitReady();
-    return started;
+  private static Rig nodeWithJournalIn(String place) {
+    return ManagedStores.alone(
+            """
+            troupe.management.locations = ["%1$s/allowed"]
+            troupe.persistence.leveldb.journal.dir = "%1$s/%2$s/journal"
+            troupe.persistence.leveldb.snapshot-store.dir = "%1$s/allowed/../outside/snapshots"
+            pekko.persistence.journal.leveldb.dir = "%1$s/outside/leveldb"
+            pekko.persistence.journal.leveldb-shared.store.dir = "%1$s/outside/shared"
+            pekko.persistence.snapshot-store.local.dir = "%1$s/outside/local"
+            pekko.persistence.journal.proxy.target-journal-plugin = pekko.persistence.journal.inmem
+            renamed.class = org.apache.pekko.persistence.journal.inmem.InmemJournal
+            """
+                .formatted(directory, place))
+        .start();
   }
 
   @AfterAll
   static void stop() {
-    node.close();
+    cluster.close();
   }
 
   private static Answer post(String route, String json) {
@@ -120,7 +118,8 @@ class CopyRoutesTest {
   @Tag("ci")
   void events_move_out_with_offsets_for_projections_and_in_with_their_tags() {
     String journal = "'journal':'" + EMBEDDED + ".journal'";
-    try (ManagedNode first = nodeWithJournalIn("allowed")) {
+    try (Rig own = nodeWithJournalIn("allowed")) {
+      ManagementClient first = new ManagementClient(own.system());
       Notes.add(first, "Notes|anna", "one", "two");
 
       JsonNode out = first.job("/troupe/copy", ("{" + journal + "}").replace('\'', '"'));
@@ -128,7 +127,8 @@ class CopyRoutesTest {
       assertThat(out.at("/result/events").asInt()).as("%s", out).isEqualTo(2);
       assertThat(out.at("/result/offsets/notes").asText()).as("%s", out).matches("[0-9]+");
     }
-    try (ManagedNode next = nodeWithJournalIn("allowed")) {
+    try (Rig own = nodeWithJournalIn("allowed")) {
+      ManagementClient next = new ManagementClient(own.system());
       JsonNode in = copyFrom(next, "{" + journal + ",'tags':['notes']}");
       JsonNode again = copyFrom(next, "{" + journal + ",'tags':['notes'],'changes':true}");
 
@@ -139,11 +139,7 @@ class CopyRoutesTest {
     }
   }
 
-  /** A new cluster refuses until it has agreed on its compatibility level. */
-  private static JsonNode copyFrom(ManagedNode target, String json) {
-    return until(
-        "a copy",
-        () -> target.job("/troupe/copy-from", json.replace('\'', '"')),
-        job -> !job.path("message").asText().contains("compatibility level"));
+  private static JsonNode copyFrom(ManagementClient target, String json) {
+    return target.job("/troupe/copy-from", json.replace('\'', '"'));
   }
 }

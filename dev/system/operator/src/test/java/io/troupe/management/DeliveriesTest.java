@@ -4,13 +4,12 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.ManagementClient.Answer;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Relay;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.testkit.cluster.TestCluster;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Operators see and drop the sends and timers of a store. Each test leaves none waiting. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -26,25 +24,24 @@ class DeliveriesTest {
   private static final String TOKEN = "the-token-of-this-test";
   private static final String DROP = "/troupe/deliveries/drop";
   private static final String SETTINGS =
-      ManagedNode.STORE
-          + """
-          troupe.sharding.entities.overdue-after = 1s
-          troupe.management { token = %s, trust-loopback = off }
-          """
-              .formatted(TOKEN);
+      """
+      troupe.sharding.entities.overdue-after = 1s
+      troupe.management { token = %s, trust-loopback = off }
+      """
+          .formatted(TOKEN);
 
-  private ManagedNode node;
+  private Rig cluster;
+  private ManagementClient node;
 
   @BeforeAll
   void start() {
-    node = new ManagedNode(SETTINGS);
-    Relay.start(node.system(), "Relay");
-    awaitLevel(node);
+    cluster = ManagedStores.alone(SETTINGS).onStart(system -> Relay.start(system, "Relay")).start();
+    node = new ManagementClient(cluster.system());
   }
 
   @AfterAll
   void stop() {
-    node.close();
+    cluster.close();
   }
 
   @Test
@@ -61,7 +58,7 @@ class DeliveriesTest {
         .doesNotContain("secret", "|ben");
     assertThat(node.get("/troupe/ready").status()).isEqualTo(200);
     assertThat(stuck).hasSize(1);
-    assertThat(Logged.audit("local", "GET /troupe/deliveries", "4bf62349808d7068"))
+    assertThat(Logged.audit("node-1", "GET /troupe/deliveries", "4bf62349808d7068"))
         .as("the audit trail has the digest of Relay|secret")
         .isNotEmpty();
     assertThat(stuck.at("/0/number").isTextual()).as("JavaScript cannot round it").isTrue();
@@ -152,8 +149,8 @@ class DeliveriesTest {
   @Test
   @Tag("ci")
   void a_store_below_level_3_has_none_and_says_why() {
-    try (ManagedNode old = new ManagedNode(SETTINGS + "troupe.compatibility.max-level = 2")) {
-      old.awaitReady();
+    try (Rig own = ManagedStores.alone(SETTINGS + "troupe.compatibility.max-level = 2").start()) {
+      ManagementClient old = new ManagementClient(own.system());
 
       get(old, "/troupe/deliveries").assertRefused(409, "need compatibility level 3");
       drop(old, "a", 1).assertRefused(409, "need compatibility level 3");
@@ -164,23 +161,20 @@ class DeliveriesTest {
 
   @Test
   @Tag("soak")
-  void three_nodes_count_each_once_through_a_failover_and_name_the_shards_that_do_not_answer(
-      @TempDir Path directory) {
-    try (TestCluster cluster =
-        TestCluster.in(directory)
-            .settings(ManagedNode.DEFAULTS)
+  void three_nodes_count_each_once_through_a_failover_and_name_the_shards_that_do_not_answer() {
+    try (Rig cluster =
+        ManagedStores.of(3)
             .settings(SETTINGS + "troupe.sharding.hold-timeout = 15s")
             .onStart(system -> Relay.start(system, "Relay"))
             .start()) {
-      List<ManagedNode> nodes = cluster.systems().stream().map(ManagedNode::new).toList();
-      nodes.forEach(DeliveriesTest::awaitLevel);
-      ManagedNode last = nodes.get(2);
+      List<ManagementClient> nodes = cluster.systems().stream().map(ManagementClient::new).toList();
+      ManagementClient last = nodes.get(2);
       for (int id = 0; id < 10; id++) {
         tell(last, "sender-" + id, "send,Never,a,1", "send,Never,a,2", "timer,t,86400,3");
       }
 
       awaitSums(nodes, 20, 10, 10);
-      for (ManagedNode each : nodes) {
+      for (ManagementClient each : nodes) {
         until("all know", () -> each.get("/troupe/health").body(), it -> it.contains("been due"));
         assertThat(get(each, "/troupe/deliveries").json().get("deliveries")).hasSize(10);
       }
@@ -198,24 +192,19 @@ class DeliveriesTest {
     }
   }
 
-  private static void awaitLevel(ManagedNode node) {
-    node.awaitReady();
-    until("the level is reached", () -> get(node, "/troupe/deliveries"), it -> it.status() == 200);
-  }
-
   /** With a key, so that no change of a leader loses a command. */
-  private static void tell(ManagedNode node, String id, String... commands) {
+  private static void tell(ManagementClient node, String id, String... commands) {
     for (String command : commands) {
       ReplicatedSharding.get(node.system()).entityRefOnce(Relay.TYPE, id).tell(command);
     }
   }
 
-  private static Answer get(ManagedNode node, String path) {
+  private static Answer get(ManagementClient node, String path) {
     return node.get(path, "Authorization", "Bearer " + TOKEN);
   }
 
-  private static Answer drop(ManagedNode node, String id, Object number) {
-    return ManagedNode.send(
+  private static Answer drop(ManagementClient node, String id, Object number) {
+    return ManagementClient.send(
         node.port(),
         "POST",
         DROP,
@@ -243,7 +232,7 @@ class DeliveriesTest {
   }
 
   private static void awaitSums(
-      List<ManagedNode> nodes, double sends, double timers, double failing) {
+      List<ManagementClient> nodes, double sends, double timers, double failing) {
     until(
         "the nodes count each once",
         () ->
@@ -258,7 +247,7 @@ class DeliveriesTest {
     return sum(List.of(node), "deliveries_oldest_due_seconds");
   }
 
-  private static double sum(List<ManagedNode> nodes, String metric) {
+  private static double sum(List<ManagementClient> nodes, String metric) {
     return nodes.stream()
         .flatMap(it -> it.get("/metrics").body().lines())
         .filter(line -> line.startsWith("troupe_" + metric + "{"))

@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.ManagementClient.Answer;
+import io.troupe.rig.Rig;
+import io.troupe.rig.samples.EventLog;
+import io.troupe.rig.samples.EventLog.Append;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
@@ -32,7 +35,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -42,11 +44,6 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -55,49 +52,25 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The metrics and the dashboard's routes of one node. Each test has an entity type of its own. */
 class MetricsTest {
-  private static ManagedNode node;
-
-  private record Store(List<Object> events, ActorRef<String> replyTo) {}
-
-  private static final class Stores extends EventSourcedBehavior<Store, Object, String> {
-    private Stores(String type, String id) {
-      super(PersistenceId.of(type, id));
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public CommandHandler<Store, Object, String> commandHandler() {
-      return (state, store) ->
-          Effect().persist(store.events()).thenReply(store.replyTo(), after -> "stored");
-    }
-
-    @Override
-    public EventHandler<String, Object> eventHandler() {
-      return (state, event) -> state;
-    }
-  }
+  private static Rig cluster;
+  private static ManagementClient node;
 
   @BeforeAll
   static void start() {
-    node =
-        new ManagedNode(
-            ManagedNode.STORE
-                + Notes.SETTINGS
-                + """
+    cluster =
+        ManagedStores.alone(
+                """
                 pekko.cluster.sharding.buffer-size = 2
                 troupe.sharding.entities.stop-timeout = 500ms
-                """);
-    node.awaitReady();
+                """)
+            .start();
+    node = new ManagementClient(cluster.system());
     awaitValue("troupe_ready", "", 1);
   }
 
   @AfterAll
   static void stop() {
-    node.close();
+    cluster.close();
   }
 
   @Test
@@ -146,7 +119,7 @@ class MetricsTest {
   @Tag("ci")
   void an_entity_that_cannot_recover_counts_by_its_type_until_it_is_erased() {
     Notes.add(node, "Unread|secret-3", "fine", "unreadable");
-    entity("Unread", "secret-3").tell(new Store(List.of(), node.system().ignoreRef()));
+    entity("Unread", "secret-3").tell(new Append(List.of(), node.system().ignoreRef()));
 
     awaitValue("troupe_entities_failing", "Unread", 1);
     assertThat(node.get("/troupe/entities/failing").json().at("/entities/0").toString())
@@ -160,7 +133,8 @@ class MetricsTest {
   void a_rejected_event_counts_as_a_failure_and_its_ask_as_a_timeout() {
     List<Object> unserializable = List.of(new Object());
 
-    entity("Broken", "a").<String>ask(it -> new Store(unserializable, it), Duration.ofMillis(100));
+    entity("Broken", "a")
+        .<Integer>ask(it -> new Append(unserializable, it), Duration.ofMillis(100));
 
     awaitValue("troupe_persist_failures_total", "Broken", 1);
     awaitValue("troupe_ask_timeouts_total", "Broken", 1);
@@ -258,7 +232,7 @@ class MetricsTest {
 
   @Test
   void the_state_of_a_running_entity_is_shown_and_one_that_does_not_run_is_not_started() {
-    EntityTypeKey<Notes.Add> type = EntityTypeKey.create(Notes.Add.class, "Present");
+    EntityTypeKey<Append> type = EntityTypeKey.create(Append.class, "Present");
     AtomicInteger starts = new AtomicInteger();
     ClusterSharding sharding = ReplicatedSharding.get(node.system());
     sharding.init(
@@ -276,12 +250,12 @@ class MetricsTest {
     assertThat(starts).hasValue(0);
 
     // It is looked into while it recovers, writes and takes snapshots. Its state counts its events.
-    EntityRef<Notes.Add> entity = sharding.entityRefFor(type, "a/ü");
+    EntityRef<Append> entity = sharding.entityRefFor(type, "a/ü");
     CompletionStage<Integer> added = CompletableFuture.completedStage(1);
     for (int note = 0; note < 49; note++) {
       added =
           added.thenCompose(
-              before -> entity.ask(it -> new Notes.Add("snap", it), ManagedNode.TIMEOUT));
+              before -> entity.ask(it -> Notes.note("snap", it), ManagementClient.TIMEOUT));
     }
     until(
         "all events are in the state",
@@ -300,30 +274,30 @@ class MetricsTest {
   @Test
   void an_entity_that_is_not_event_sourced_does_not_notice_a_look_at_its_state() {
     EntityTypeKey<Object> type = EntityTypeKey.create(Object.class, "Plain");
-    TestProbe<Object> got = node.kit.createTestProbe();
+    TestProbe<Object> got = TestProbe.create(node.system());
     ClusterSharding sharding = ReplicatedSharding.get(node.system());
     sharding.init(
         Entity.of(type, it -> Behaviors.monitor(Object.class, got.getRef(), Behaviors.ignore())));
     sharding.entityRefFor(type, "a").tell("first");
-    got.expectMessage(ManagedNode.TIMEOUT, "first");
+    got.expectMessage(ManagementClient.TIMEOUT, "first");
 
     node.get("/troupe/entity/present?type=Plain&id=a")
         .assertRefused(404, "no EventSourcedBehavior");
 
     sharding.entityRefFor(type, "a").tell("second");
-    got.expectMessage(ManagedNode.TIMEOUT, "second");
+    got.expectMessage(ManagementClient.TIMEOUT, "second");
   }
 
   @Test
   void a_view_whose_rows_cannot_be_made_is_not_ready_and_has_entities_left() {
-    EntityTypeKey<Notes.Add> type = EntityTypeKey.create(Notes.Add.class, "Viewed");
+    EntityTypeKey<Append> type = EntityTypeKey.create(Append.class, "Viewed");
     Notes.add(node, "Viewed|a", "one");
     Notes.add(node, "Viewed|b", "one", "two");
 
     ReplicatedSharding.get(node.system())
         .init(
             Entity.of(type, it -> new Notes("Viewed|" + it.getEntityId())),
-            DurableEffects.ofEvents(type, Notes.Note.class, Integer.class)
+            DurableEffects.ofEvents(type, Object.class, Integer.class)
                 .view(
                     View.of("good", String.class), (count, rows) -> rows.put(ViewKey.of(count), ""))
                 .view(
@@ -338,14 +312,14 @@ class MetricsTest {
 
   @Test
   void the_state_of_an_entity_with_durable_effects_is_shown() {
-    EntityTypeKey<Notes.Add> type = EntityTypeKey.create(Notes.Add.class, "Keyed");
+    EntityTypeKey<Append> type = EntityTypeKey.create(Append.class, "Keyed");
     ReplicatedSharding sharding = ReplicatedSharding.get(node.system());
     sharding.init(Entity.of(type, it -> new Notes("Keyed|a")), DurableEffects.none(type));
 
     Waiting.get(
         sharding
             .entityRefOnce(type, "a")
-            .<Integer>ask(it -> new Notes.Add("one", it), ManagedNode.TIMEOUT));
+            .<Integer>ask(it -> Notes.note("one", it), ManagementClient.TIMEOUT));
 
     assertThat(node.get("/troupe/entity/present?type=Keyed&id=a").json().path("text").asText())
         .isEqualTo("1");
@@ -423,16 +397,16 @@ class MetricsTest {
     assertThat(second.at("/now/types").findValuesAsText("name")).contains("Shown");
   }
 
-  private static EntityRef<Store> entity(String type, String id) {
-    EntityTypeKey<Store> key = EntityTypeKey.create(Store.class, type);
+  private static EntityRef<Append> entity(String type, String id) {
+    EntityTypeKey<Append> key = EntityTypeKey.create(Append.class, type);
     ClusterSharding sharding = ReplicatedSharding.get(node.system());
-    sharding.init(Entity.of(key, context -> new Stores(type, context.getEntityId())));
+    sharding.init(Entity.of(key, context -> new EventLog(type + "|" + context.getEntityId())));
     return sharding.entityRefFor(key, id);
   }
 
-  private static void store(EntityRef<Store> entity, Object... events) {
+  private static void store(EntityRef<Append> entity, Object... events) {
     entity
-        .<String>ask(replyTo -> new Store(List.of(events), replyTo), ManagedNode.TIMEOUT)
+        .<Integer>ask(replyTo -> new Append(List.of(events), replyTo), ManagementClient.TIMEOUT)
         .toCompletableFuture()
         .join();
   }

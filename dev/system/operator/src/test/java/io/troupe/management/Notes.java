@@ -2,25 +2,24 @@ package io.troupe.management;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.rig.samples.EventLog;
 import java.io.NotSerializableException;
+import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
-/** A persistent actor that counts notes, and takes a snapshot after each whose text is "snap". */
-public final class Notes extends EventSourcedBehavior<Notes.Add, Notes.Note, Integer> {
+/** Counts notes, tags them, and takes a snapshot after each whose text is "snap". */
+public final class Notes extends EventLog {
   static final String SETTINGS =
       """
       pekko.actor.serializers.note = "io.troupe.management.Notes$NoteSerializer"
       pekko.actor.serialization-bindings."io.troupe.management.Notes$Note" = note
       """;
-
-  record Add(String text, ActorRef<Integer> replyTo) {}
 
   /** Has no {@code toString}. */
   public static final class Note {
@@ -32,42 +31,34 @@ public final class Notes extends EventSourcedBehavior<Notes.Add, Notes.Note, Int
   }
 
   Notes(String persistenceId) {
-    super(PersistenceId.ofUniqueId(persistenceId));
+    super(persistenceId);
+  }
+
+  static Append note(String text, ActorRef<Integer> replyTo) {
+    return new Append(List.of(new Note(text)), replyTo);
   }
 
   /** Returns when the notes are stored. */
-  static void add(ManagedNode node, String persistenceId, String... texts) {
-    TestProbe<Integer> probe = node.kit.createTestProbe();
-    ActorRef<Add> notes = node.kit.spawn(new Notes(persistenceId));
+  static void add(ManagementClient node, String persistenceId, String... texts) {
+    TestProbe<Integer> probe = TestProbe.create(node.system());
+    ActorRef<Append> notes =
+        node.system()
+            .systemActorOf(new Notes(persistenceId), "notes-" + UUID.randomUUID(), Props.empty());
     for (String text : texts) {
-      notes.tell(new Add(text, probe.getRef()));
-      probe.receiveMessage(ManagedNode.TIMEOUT);
+      notes.tell(note(text, probe.getRef()));
+      probe.receiveMessage(ManagementClient.TIMEOUT);
     }
-    node.kit.stop(notes, ManagedNode.TIMEOUT);
+    node.system().classicSystem().stop(Adapter.toClassic(notes));
+    probe.expectTerminated(notes, ManagementClient.TIMEOUT);
   }
 
   @Override
-  public Integer emptyState() {
-    return 0;
+  public boolean shouldSnapshot(Integer count, Object note, long sequenceNr) {
+    return ((Note) note).text.equals("snap");
   }
 
   @Override
-  public CommandHandler<Add, Note, Integer> commandHandler() {
-    return (count, add) -> Effect().persist(new Note(add.text())).thenReply(add.replyTo(), n -> n);
-  }
-
-  @Override
-  public EventHandler<Integer, Note> eventHandler() {
-    return (count, note) -> count + 1;
-  }
-
-  @Override
-  public boolean shouldSnapshot(Integer count, Note note, long sequenceNr) {
-    return note.text.equals("snap");
-  }
-
-  @Override
-  public Set<String> tagsFor(Note note) {
+  public Set<String> tagsFor(Object note) {
     return Set.of("notes");
   }
 

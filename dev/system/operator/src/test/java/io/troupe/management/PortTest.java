@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import io.troupe.rig.NodeSettings;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,12 +42,14 @@ public class PortTest {
   @Test
   void a_taken_default_port_is_replaced_by_a_free_one_on_loopback() throws IOException {
     try (ServerSocket taken = takePort();
-        ManagedNode node = new ManagedNode(withDefaultPort(taken.getLocalPort()))) {
+        PlainApplication application =
+            new PlainApplication(withDefaultPort(taken.getLocalPort()))) {
+      ManagementClient node = new ManagementClient(application.system());
       InetSocketAddress address = addressOf(node).orElseThrow();
 
       assertThat(address.getAddress().isLoopbackAddress()).isTrue();
       assertThat(address.getPort()).isNotEqualTo(taken.getLocalPort());
-      node.awaitReady();
+      until("the node is ready", () -> node.get("/ready"), it -> it.status() == 200);
       until("the status is known", () -> node.get("/troupe/status"), it -> it.status() != 503)
           .assertRefused(404, "/troupe/groups");
       assertThat(node.get("/troupe/groups").json()).isEmpty();
@@ -56,7 +59,9 @@ public class PortTest {
   @Test
   void a_taken_port_that_the_application_chose_is_not_replaced() throws IOException {
     try (ServerSocket taken = takePort();
-        ManagedNode node = new ManagedNode(ON + PORT + " = " + taken.getLocalPort())) {
+        PlainApplication application =
+            new PlainApplication(ON + PORT + " = " + taken.getLocalPort())) {
+      ManagementClient node = new ManagementClient(application.system());
       assertThat(addressOf(node)).isEmpty();
       assertThat(node.system().getWhenTerminated()).isNotDone();
     }
@@ -66,7 +71,8 @@ public class PortTest {
   void an_application_that_starts_pekko_management_gets_the_port_and_the_guarded_routes() {
     int port = FreePorts.take(1).get(0);
     String http = "pekko.management.http { hostname = 127.0.0.1, base-path = ops, port = %d }";
-    try (ManagedNode node = new ManagedNode(ON + http.formatted(port))) {
+    try (PlainApplication application = new PlainApplication(ON + http.formatted(port))) {
+      ManagementClient node = new ManagementClient(application.system());
       assertThat(node.port()).isEqualTo(port);
 
       PekkoManagement.get(node.system()).start().toCompletableFuture().join();
@@ -74,26 +80,31 @@ public class PortTest {
       assertThat(addressOf(node)).isEmpty();
       until(
           "the node is ready",
-          () -> ManagedNode.send(port, "GET", "/ops/ready", ""),
+          () -> ManagementClient.send(port, "GET", "/ops/ready", ""),
           it -> it.status() == 200);
-      assertThat(ManagedNode.send(port, "GET", "/ops/troupe/jobs", "").status()).isEqualTo(200);
-      ManagedNode.send(port, "GET", "/ops/troupe/jobs", "", "Forwarded", "for=192.0.2.7")
+      assertThat(ManagementClient.send(port, "GET", "/ops/troupe/jobs", "").status())
+          .isEqualTo(200);
+      ManagementClient.send(port, "GET", "/ops/troupe/jobs", "", "Forwarded", "for=192.0.2.7")
           .assertRefused(403, "troupe.management.token-file");
-      ManagedNode.send(port, "GET", "/ops/troupe/jobs", "", "Origin", "http://evil.example")
+      ManagementClient.send(port, "GET", "/ops/troupe/jobs", "", "Origin", "http://evil.example")
           .assertRefused(403, "other origins");
     }
   }
 
   @Test
   void routes_of_other_libraries_are_left_to_the_application() {
-    try (ManagedNode node =
-        new ManagedNode(
-            ManagedNode.STORE + OTHER_ROUTES + "pekko.management.http.hostname = 127.0.0.1")) {
+    try (PlainApplication application =
+        new PlainApplication(
+            NodeSettings.PLUGINS
+                + "troupe.sharding.shards = 2\n"
+                + OTHER_ROUTES
+                + "pekko.management.http.hostname = 127.0.0.1")) {
+      ManagementClient node = new ManagementClient(application.system());
       assertThat(addressOf(node)).isEmpty();
 
       int port = PekkoManagement.get(node.system()).start().toCompletableFuture().join().getPort();
 
-      assertThat(ManagedNode.send(port, "GET", "/other", "").body()).isEqualTo("other");
+      assertThat(ManagementClient.send(port, "GET", "/other", "").body()).isEqualTo("other");
     }
   }
 
@@ -105,14 +116,16 @@ public class PortTest {
         troupe.management { trust-loopback = off, token = "%s" }
         pekko.management.http.route-providers-read-only = true
         """;
-    try (ManagedNode node = new ManagedNode(ON + OTHER_ROUTES + settings.formatted(token))) {
+    try (PlainApplication application =
+        new PlainApplication(ON + OTHER_ROUTES + settings.formatted(token))) {
+      ManagementClient node = new ManagementClient(application.system());
       String[] bearer = {"Authorization", "Bearer " + token};
 
       assertThat(node.get("/other").body()).isEqualTo("other");
       node.post("/other", "").assertRefused(401, "Authorization: Bearer");
       node.get("/troupe/jobs").assertRefused(401, "Authorization: Bearer");
       assertThat(node.get("/troupe/jobs", bearer).status()).isEqualTo(200);
-      ManagedNode.send(node.port(), "POST", "/troupe/nodes/a/drain", "", bearer)
+      ManagementClient.send(node.port(), "POST", "/troupe/nodes/a/drain", "", bearer)
           .assertRefused(403, "troupe.management.read-only = off");
     }
   }
@@ -130,7 +143,7 @@ public class PortTest {
                 .withOrigin(ConfigFactory.defaultReference().getValue(PORT).origin()));
   }
 
-  private static Optional<InetSocketAddress> addressOf(ManagedNode node) {
+  private static Optional<InetSocketAddress> addressOf(ManagementClient node) {
     return TroupeManagement.get(node.system()).address().toCompletableFuture().join();
   }
 }

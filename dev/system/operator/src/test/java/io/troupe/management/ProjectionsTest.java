@@ -4,7 +4,8 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.ManagementClient.Answer;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.spi.ProjectionClaim;
 import io.troupe.sharding.spi.ProjectionFeed;
 import io.troupe.sharding.spi.StoredProjections;
@@ -26,25 +27,25 @@ import org.junit.jupiter.api.io.TempDir;
 class ProjectionsTest {
   private static final String TOKEN = "the-token-of-this-test";
 
-  private ManagedNode node;
+  private Rig cluster;
+  private ManagementClient node;
   private StoredProjections store;
 
   @BeforeAll
   void start(@TempDir Path directory) throws IOException {
     Path tokens = Files.writeString(directory.resolve("tokens"), "wanda watch w-" + TOKEN);
-    node =
-        new ManagedNode(
-            ManagedNode.STORE
-                + Notes.SETTINGS
-                + "\ntroupe.management { token = %s, named-tokens-file = \"%s\" }"
-                    .formatted(TOKEN, tokens));
-    node.awaitReady();
+    cluster =
+        ManagedStores.alone(
+                "troupe.management { token = %s, named-tokens-file = \"%s\" }"
+                    .formatted(TOKEN, tokens))
+            .start();
+    node = new ManagementClient(cluster.system());
     store = new StoredProjections(node.system());
   }
 
   @AfterAll
   void stop() {
-    node.close();
+    cluster.close();
   }
 
   @Test
@@ -130,7 +131,7 @@ class ProjectionsTest {
   }
 
   private Answer post(String action, String body) {
-    return ManagedNode.send(
+    return ManagementClient.send(
         node.port(),
         "POST",
         "/troupe/projections/" + action,

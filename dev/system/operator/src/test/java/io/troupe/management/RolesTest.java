@@ -2,10 +2,11 @@ package io.troupe.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.ManagementClient.Answer;
 import io.troupe.management.internal.node.ManagementNode;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Router;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +31,8 @@ class RolesTest {
   /** The manual's words, by the number of roles that are too low, plus one for having no token. */
   private static final List<String> NEEDS = List.of("open", "watch", "data", "change");
 
-  private static ManagedNode node;
+  private static Rig cluster;
+  private static ManagementClient node;
   private static Path tokens;
   private static int lastName;
 
@@ -44,13 +46,13 @@ class RolesTest {
         troupe.sharding { founding-nodes = [%1$s], audit-key-file = "%2$s/key" }
         troupe.management.named-tokens-file = "%2$s/tokens"
         """;
-    node = new ManagedNode(ManagedNode.STORE + settings.formatted(NODE, directory));
-    node.awaitReady();
+    cluster = ManagedStores.alone(settings.formatted(NODE, directory)).start();
+    node = new ManagementClient(cluster.system());
   }
 
   @AfterAll
   static void stop() {
-    node.close();
+    cluster.close();
   }
 
   /** Leaves out the dashboard's files, and its endless stream. */
@@ -130,7 +132,7 @@ class RolesTest {
   }
 
   private static Answer call(Router.Route route, String... headers) {
-    return ManagedNode.send(
+    return ManagementClient.send(
         node.port(), route.method(), route.pattern().replaceAll("\\{.*?}", "nobody"), "", headers);
   }
 

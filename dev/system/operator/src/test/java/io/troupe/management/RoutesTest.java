@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.troupe.management.ManagedNode.Answer;
+import io.troupe.management.ManagementClient.Answer;
 import io.troupe.management.internal.server.Exchanges;
 import io.troupe.management.spi.HttpLimits;
+import io.troupe.rig.Rig;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.file.Files;
@@ -30,23 +31,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application with one node that has only added the dependency, asked over HTTP. */
 class RoutesTest {
-  private static ManagedNode node;
+  private static Rig cluster;
+  private static ManagementClient node;
   private static Path files;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
     files = directory;
-    node =
-        new ManagedNode(
-            ManagedNode.STORE
-                + Notes.SETTINGS
-                + "troupe.management.locations = [\"%s\"]".formatted(directory));
-    node.awaitReady();
+    cluster =
+        ManagedStores.alone("troupe.management.locations = [\"%s\"]".formatted(directory)).start();
+    node = new ManagementClient(cluster.system());
   }
 
   @AfterAll
   static void stop() {
-    node.close();
+    cluster.close();
   }
 
   @Test
@@ -82,10 +81,10 @@ class RoutesTest {
     String members = "/troupe/groups/ring/members?";
 
     for (String query : List.of("voters=" + self() + "&from=gone", "from=gone")) {
-      ManagedNode.send(node.port(), "PUT", members + query, "")
+      ManagementClient.send(node.port(), "PUT", members + query, "")
           .assertRefused(409, "starts from [gone], but the members are " + self());
     }
-    assertThat(ManagedNode.send(node.port(), "PUT", members + "from=" + self(), "").status())
+    assertThat(ManagementClient.send(node.port(), "PUT", members + "from=" + self(), "").status())
         .isEqualTo(200);
   }
 
@@ -208,7 +207,7 @@ class RoutesTest {
           """)
   void bad_input_is_refused_with_the_fix(
       String method, String path, String body, int status, String detail) {
-    ManagedNode.send(node.port(), method, path, body, "Content-Type", "application/json")
+    ManagementClient.send(node.port(), method, path, body, "Content-Type", "application/json")
         .assertRefused(status, detail);
   }
 
@@ -224,7 +223,8 @@ class RoutesTest {
         node.job("/troupe/backup", "{\"target\": \"%s\", \"full\": true}".formatted(target));
 
     assertThat(backup.at("/result/full").asBoolean()).as(backup.toString()).isTrue();
-    try (ManagedNode empty = new ManagedNode(ManagedNode.STORE + Notes.SETTINGS + settings)) {
+    try (Rig own = ManagedStores.alone(settings).startUnready()) {
+      ManagementClient empty = new ManagementClient(own.system());
       String events = "/troupe/entity/events?type=Saved&id=1";
       until("the status is known", () -> empty.get("/troupe/status"), it -> it.status() == 200);
       empty.get(events).assertRefused(503, "wait for a restore");
@@ -279,7 +279,8 @@ class RoutesTest {
 
   @Test
   void a_form_of_a_page_is_no_body() {
-    ManagedNode.send(node.port(), "POST", "/troupe/recover", "{}", "Content-Type", "text/plain")
+    ManagementClient.send(
+            node.port(), "POST", "/troupe/recover", "{}", "Content-Type", "text/plain")
         .assertRefused(415, "application/json");
   }
 

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.internal.node.ManagementNode;
+import io.troupe.rig.Rig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -23,8 +24,9 @@ class SlowConnectionsTest {
 
   @Test
   void clients_are_served_beside_more_slow_connections_than_the_limit() throws IOException {
-    try (ManagedNode node =
-        new ManagedNode("troupe.management { server = on, max-connections = 16 }")) {
+    try (PlainApplication own =
+        new PlainApplication("troupe.management { server = on, max-connections = 16 }")) {
+      ManagementClient node = new ManagementClient(own.system());
       openSlowConnections(node, 100, 16, () -> {});
     }
   }
@@ -33,8 +35,8 @@ class SlowConnectionsTest {
   @Test
   @Tag("soak")
   void clients_and_entities_go_on_beside_ten_thousand_slow_connections() throws IOException {
-    try (ManagedNode node = new ManagedNode(ManagedNode.STORE + Notes.SETTINGS)) {
-      node.awaitReady();
+    try (Rig own = ManagedStores.alone("").start()) {
+      ManagementClient node = new ManagementClient(own.system());
 
       openSlowConnections(node, 10_000, 512, () -> Notes.add(node, "busy", "one"));
 
@@ -47,7 +49,8 @@ class SlowConnectionsTest {
   @Test
   void a_request_or_body_that_never_ends_is_ended() {
     String limits = "troupe.management { server = on, idle-timeout = 1 s, body-timeout = 100 ms }";
-    try (ManagedNode node = new ManagedNode(limits)) {
+    try (PlainApplication own = new PlainApplication(limits)) {
+      ManagementClient node = new ManagementClient(own.system());
       assertThat(answerOrNothing(node, GET)).isEmpty();
       // On a busy machine the idle timeout may come first.
       until(
@@ -59,8 +62,8 @@ class SlowConnectionsTest {
   }
 
   /** Asks on a new connection, and runs the work, twenty times on the way. */
-  private static void openSlowConnections(ManagedNode node, int count, int limit, Runnable work)
-      throws IOException {
+  private static void openSlowConnections(
+      ManagementClient node, int count, int limit, Runnable work) throws IOException {
     List<Socket> slow = new ArrayList<>();
     try {
       while (slow.size() < count) {
@@ -83,7 +86,7 @@ class SlowConnectionsTest {
     }
   }
 
-  private static int connectionCount(ManagedNode node) {
+  private static int connectionCount(ManagementClient node) {
     return ManagementNode.get(node.system())
         .port()
         .binding()
@@ -94,7 +97,7 @@ class SlowConnectionsTest {
   }
 
   /** Fails if the connection neither ends nor is reset. */
-  private static String answerOrNothing(ManagedNode node, String request) {
+  private static String answerOrNothing(ManagementClient node, String request) {
     try {
       return node.raw(request);
     } catch (SocketException reset) {

@@ -49,7 +49,8 @@ class TlsTest {
         """
             .formatted(directory, PASSWORD);
 
-    try (ManagedNode node = new ManagedNode(settings)) {
+    try (PlainApplication application = new PlainApplication(settings)) {
+      ManagementClient node = new ManagementClient(application.system());
       String at = "https://127.0.0.1:" + node.port();
 
       assertThat(status(operator, trusted, at + "/troupe/jobs")).isEqualTo(200);
@@ -87,7 +88,7 @@ class TlsTest {
     SSLContext context = SSLContext.getInstance("TLS");
     context.init(own.getKeyManagers(), others.getTrustManagers(), null);
     HttpClient client = HttpClient.newBuilder().sslContext(context).build();
-    return ManagedNode.send(client, url, "GET", "").status();
+    return ManagementClient.send(client, url, "GET", "").status();
   }
 
   private static KeyStore generate(Path file, String name) throws Exception {

@@ -2,15 +2,17 @@ package io.troupe.rig;
 
 import io.troupe.sharding.AdminResult;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /** Waits for the changes that a test asks of {@code ShardingAdmin}. */
 public final class Jobs {
 
   private Jobs() {}
 
-  /** Returns the value of a change, which must be done. Waits as long as the change takes. */
+  /** Returns the value of a change, which must be done. It may take up to 15 minutes. */
   public static <T> T done(CompletionStage<AdminResult<T>> change) {
-    AdminResult<T> result = change.toCompletableFuture().join();
+    AdminResult<T> result =
+        change.toCompletableFuture().copy().orTimeout(15, TimeUnit.MINUTES).join();
     if (result instanceof AdminResult.Done<T> done) {
       return done.value();
     }

@@ -3,8 +3,8 @@ package io.troupe.projection;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.spi.ProjectionStatus.State;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,8 +23,8 @@ class FailoverTest {
   @Test
   void workers_go_on_without_a_node_that_is_cut_off_and_count_each_event_once(
       @TempDir Path directory) {
-    try (TestCluster cluster =
-        TestCluster.in(directory)
+    try (Rig cluster =
+        Rig.of(3, directory)
             .settings(ConfigFactory.parseResources("projection.conf"))
             .settings("pekko.cluster.downing-provider-class = \"\"")
             .onStart(Cart::init)

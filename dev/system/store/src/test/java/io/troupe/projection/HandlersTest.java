@@ -60,7 +60,6 @@ class HandlersTest {
         """
         pekko.jvm-exit-on-fatal-error = off
         pekko.cluster.sharded-daemon-process.keep-alive-interval = 200ms
-        troupe.sharding.shards = 3
         """;
     kit =
         ActorTestKit.create(

@@ -7,13 +7,14 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.ProjectionStatus.State;
 import io.troupe.sharding.spi.StoredProjections;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,7 +58,7 @@ class MovedOffsetsTest {
   @BeforeAll
   static void fill(@TempDir Path directory) {
     MovedOffsetsTest old = new MovedOffsetsTest();
-    try (TestCluster cluster = old.cluster(directory, otherJournal())) {
+    try (Rig cluster = old.cluster(directory, otherJournal()).start()) {
       ActorSystem<?> system = cluster.system("node-1");
       Cart.add(system, "tea", 1, 4);
       old.byTag.awaitOnce(1, 4);
@@ -68,10 +69,10 @@ class MovedOffsetsTest {
       pause(system, "sliced");
       Cart.add(system, "tea", 9, 12);
       ShardingAdmin admin = ShardingAdmin.get(system);
-      Results.done(admin.backup(files.resolve("backups").toUri(), true, progress -> {}));
-      Results.done(admin.export(files.resolve("all.jsonl"), progress -> {}));
+      Jobs.done(admin.backup(files.resolve("backups").toUri(), true, progress -> {}));
+      Jobs.done(admin.export(files.resolve("all.jsonl"), progress -> {}));
       var copied =
-          Results.done(
+          Jobs.done(
               admin.copyTo(
                   Optional.of(OTHER), Optional.empty(), Optional.of(OTHER_STATES), progress -> {}));
       assertThat(copied.states()).as("offsets stay behind").isZero();
@@ -82,10 +83,9 @@ class MovedOffsetsTest {
     return "troupe.persistence.leveldb.journal.dir = \"%s\"".formatted(files.resolve("other"));
   }
 
-  private TestCluster cluster(Path directory, String settings) {
-    return TestCluster.in(directory)
+  private Rig.Builder cluster(Path directory, String settings) {
+    return Rig.of(1, directory)
         .settings(ConfigFactory.parseResources("projection.conf"))
-        .size(1)
         .settings(settings)
         .onStart(Cart::init)
         .onStart(
@@ -93,8 +93,7 @@ class MovedOffsetsTest {
               ProjectionWorkers workers = ProjectionWorkers.get(system);
               workers.init("tea", 1, number -> byTag.byTag(system, "tea"));
               workers.initBySlices("sliced", 2, range -> bySlices.bySlices(system, range, "tea"));
-            })
-        .start();
+            });
   }
 
   private static void pause(ActorSystem<?> system, String name) {
@@ -115,11 +114,11 @@ class MovedOffsetsTest {
 
   @Test
   void projections_go_on_after_a_restore_into_other_shards(@TempDir Path directory) {
-    try (TestCluster cluster =
-        cluster(directory, "troupe.sharding { shards = 5, await-restore = on }")) {
+    try (Rig cluster =
+        cluster(directory, "troupe.sharding { shards = 5, await-restore = on }").startUnready()) {
       ActorSystem<?> system = cluster.system("node-1");
 
-      Results.done(
+      Jobs.done(
           ShardingAdmin.get(system).restore(files.resolve("backups").toUri(), progress -> {}));
 
       goOn(system);
@@ -128,13 +127,13 @@ class MovedOffsetsTest {
 
   @Test
   void running_projections_go_on_after_an_import_that_is_repeated(@TempDir Path directory) {
-    try (TestCluster cluster = cluster(directory, "troupe.sharding.shards = 5")) {
+    try (Rig cluster = cluster(directory, "troupe.sharding.shards = 5").start()) {
       ActorSystem<?> system = cluster.system("node-1");
       Seen.await(system, "tea", it -> it.state() == State.RUNNING);
 
       for (int run = 0; run < 2; run++) {
         var copied =
-            Results.done(
+            Jobs.done(
                 ShardingAdmin.get(system).importFrom(files.resolve("all.jsonl"), progress -> {}));
         assertThat(copied.refused()).isEmpty();
         assertThat(copied.warnings()).isEmpty();
@@ -147,7 +146,7 @@ class MovedOffsetsTest {
   @Test
   void projections_wait_for_an_import_that_was_interrupted_after_its_events(
       @TempDir Path directory) {
-    try (TestCluster cluster = cluster(directory, "")) {
+    try (Rig cluster = cluster(directory, "").start()) {
       Path file = files.resolve("all.jsonl");
       CompletableFuture<Boolean> hasEvents = new CompletableFuture<>();
       CompletableFuture<Boolean> isKilled = new CompletableFuture<>();
@@ -168,7 +167,7 @@ class MovedOffsetsTest {
       ActorSystem<?> system = cluster.start("node-1");
       Seen.await(system, "tea", it -> it.state() == State.IMPORTING);
 
-      Results.done(ShardingAdmin.get(system).importFrom(file, progress -> {}));
+      Jobs.done(ShardingAdmin.get(system).importFrom(file, progress -> {}));
 
       goOn(system);
     }
@@ -176,11 +175,11 @@ class MovedOffsetsTest {
 
   @Test
   void a_projection_starts_from_its_offset_in_a_journal_that_has_moved_in(@TempDir Path directory) {
-    try (TestCluster cluster = cluster(directory, otherJournal())) {
+    try (Rig cluster = cluster(directory, otherJournal()).start()) {
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
       CopySource source = CopySource.empty().withJournal(OTHER).withTags(List.of("tea"));
-      Results.done(admin.copyFrom(source, progress -> {}));
+      Jobs.done(admin.copyFrom(source, progress -> {}));
       Offset offset = Waiting.get(admin.offsetsOfCopy(OTHER)).get("tea");
       ProjectionId id = ProjectionId.of("moved", "all");
       ProjectionWorkers workers = ProjectionWorkers.get(system);
@@ -253,12 +252,12 @@ class MovedOffsetsTest {
   @Test
   void totals_go_on_from_their_rows_although_moves_fail_overlap_and_are_repeated(
       @TempDir Path directory) {
-    try (TestCluster cluster = cluster(directory, otherJournal())) {
+    try (Rig cluster = cluster(directory, otherJournal()).start()) {
       ActorSystem<?> system = cluster.system("node-1");
       Item.init(system);
       ShardingAdmin admin = ShardingAdmin.get(system);
       CopySource source = CopySource.empty().withJournal(OTHER).withTags(List.of("tea"));
-      Results.done(admin.copyFrom(source, progress -> {}));
+      Jobs.done(admin.copyFrom(source, progress -> {}));
       Offset offset = Waiting.get(admin.offsetsOfCopy(OTHER)).get("tea");
       ProjectionId id = ProjectionId.of("totals", "all");
       Map<ProjectionId, Offset> offsets = Map.of(id, offset);
@@ -315,14 +314,14 @@ class MovedOffsetsTest {
 
   @Test
   void an_import_skips_no_event_that_the_store_has_of_its_own(@TempDir Path directory) {
-    try (TestCluster cluster = cluster(directory, "")) {
+    try (Rig cluster = cluster(directory, "").start()) {
       ActorSystem<?> system = cluster.system("node-1");
       Seen.await(system, "tea", it -> it.state() == State.RUNNING);
       pause(system, "tea");
       Cart.add(system, "tea", 13, 13);
 
       var copied =
-          Results.done(
+          Jobs.done(
               ShardingAdmin.get(system).importFrom(files.resolve("all.jsonl"), progress -> {}));
       Waiting.get(new StoredProjections(system).slot("tea", "all").resume());
 
@@ -338,10 +337,9 @@ class MovedOffsetsTest {
   @Test
   void an_import_skips_no_event_for_a_source_whose_query_is_unknown(@TempDir Path directory) {
     Path file = directory.resolve("hidden.jsonl");
-    try (TestCluster old =
-        TestCluster.in(directory.resolve("old"))
+    try (Rig old =
+        Rig.of(1, directory.resolve("old"))
             .settings(ConfigFactory.parseResources("projection.conf"))
-            .size(1)
             .onStart(Cart::init)
             .start()) {
       ActorSystem<?> system = old.system("node-1");
@@ -349,18 +347,17 @@ class MovedOffsetsTest {
       // An offset that is stored without a query, as that of an application's own source is.
       Offset offset = Offset.sequence(TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
       Waiting.get(ProjectionWorkers.get(system).startFrom(ProjectionId.of("tea", "all"), offset));
-      Results.done(ShardingAdmin.get(system).export(file, progress -> {}));
+      Jobs.done(ShardingAdmin.get(system).export(file, progress -> {}));
     }
-    try (TestCluster next =
-        TestCluster.in(directory.resolve("next"))
+    try (Rig next =
+        Rig.of(1, directory.resolve("next"))
             .settings(ConfigFactory.parseResources("projection.conf"))
-            .size(1)
             .onStart(Cart::init)
             .start()) {
       ActorSystem<?> system = next.system("node-1");
       Cart.add(system, "tea", 2, 2);
 
-      var copied = Results.done(ShardingAdmin.get(system).importFrom(file, progress -> {}));
+      var copied = Jobs.done(ShardingAdmin.get(system).importFrom(file, progress -> {}));
       ProjectionWorkers.get(system).init("tea", 1, number -> byTag.byTag(system, "tea"));
 
       assertThat(copied.warnings()).singleElement().asString().contains("[tea] are left out");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.Jobs;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
@@ -489,7 +490,7 @@ class ReplicatedProjectionTest {
     Cart.add(system, "erased", "gin", 5);
     Waiting.untilAsserted(() -> assertThat(Item.total(system, "gin")).isEqualTo(5));
 
-    Results.done(ShardingAdmin.get(system).erase("Cart", "erased", progress -> {}));
+    Jobs.done(ShardingAdmin.get(system).erase("Cart", "erased", progress -> {}));
     Cart.add(system, "erased", "gin", 5);
     Waiting.untilAsserted(() -> assertThat(Item.total(system, "gin")).isEqualTo(10));
 
@@ -503,7 +504,7 @@ class ReplicatedProjectionTest {
   void a_projection_that_is_of_no_use_any_more_can_be_erased() {
     Waiting.get(store.slot("gone", "all").reset(7L));
 
-    Results.done(ShardingAdmin.get(system).erase("troupe-projection", "gone|all", progress -> {}));
+    Jobs.done(ShardingAdmin.get(system).erase("troupe-projection", "gone|all", progress -> {}));
 
     assertThat(Waiting.get(store.slots("gone"))).isEmpty();
   }

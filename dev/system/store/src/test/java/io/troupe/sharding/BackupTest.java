@@ -2,8 +2,8 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,17 +21,17 @@ class BackupTest {
       @TempDir Path directory) throws IOException {
     Path data = directory.resolve("data");
     Path backup = directory.resolve("backup");
-    try (TestCluster cluster = Clusters.withAccounts(data, 3, "")) {
+    try (Rig cluster = Rig.of(3, data).onStart(Accounts::init).start()) {
       Accounts.deposit(cluster.system("node-1"), "anna", 5);
       cluster.nodes().forEach(cluster::stop);
       copy(data, backup);
-      cluster.nodes().forEach(cluster::start);
+      cluster.startAll();
       assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 100)).isEqualTo(105);
 
       cluster.nodes().forEach(cluster::stop);
       Files.move(data, directory.resolve("mistaken"));
       copy(backup, data);
-      cluster.nodes().forEach(cluster::start);
+      cluster.startAll();
 
       assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(6);
     }

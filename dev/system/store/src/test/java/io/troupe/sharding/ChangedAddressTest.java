@@ -5,8 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,10 +20,10 @@ class ChangedAddressTest {
   @Test
   void at_another_address_it_serves_no_empty_store_and_says_how_to_go_on_with_the_old_one() {
     String small =
-        Clusters.UNNAMED
+        NodeSettings.UNNAMED
             + "troupe { data-dir = \"%s\", sharding.replicas = 1 }\n".formatted(directory);
     String name;
-    try (TestCluster cluster = Clusters.start(directory, 1, small)) {
+    try (Rig cluster = Rig.of(1, directory).settings(small).start()) {
       assertThat(deposit(cluster)).isEqualTo(5);
       name = ReplicaHost.get(cluster.system("node-1")).self().orElseThrow().value();
     }
@@ -30,20 +31,22 @@ class ChangedAddressTest {
     String dataDir = "troupe.data-dir = \"" + directory.resolve(name) + "\"";
     String founders = "troupe.sharding.founding-nodes = [" + name + "]";
 
-    try (TestCluster cluster = Clusters.start(directory, 1, small)) {
+    try (Rig cluster = Rig.of(1, directory).settings(small).startUnready()) {
       assertThatExceptionOfType(TroupeConfigurationException.class)
           .isThrownBy(() -> deposit(cluster))
           .withMessageContainingAll(nodeId, dataDir, founders);
     }
     assertThat(directory.toFile().list()).containsExactly(name);
 
-    try (TestCluster cluster =
-        Clusters.start(directory, 1, small + String.join("\n", nodeId, dataDir, founders))) {
+    try (Rig cluster =
+        Rig.of(1, directory)
+            .settings(small + String.join("\n", nodeId, dataDir, founders))
+            .start()) {
       assertThat(deposit(cluster)).isEqualTo(10);
     }
   }
 
-  private static long deposit(TestCluster cluster) {
+  private static long deposit(Rig cluster) {
     Accounts.init(cluster.system("node-1"));
     return Accounts.deposit(cluster.system("node-1"), "anna", 5);
   }

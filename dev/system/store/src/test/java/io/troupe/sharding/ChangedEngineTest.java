@@ -11,7 +11,6 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.shard.database.EngineChange;
@@ -118,7 +117,7 @@ class ChangedEngineTest {
       accounts.cluster.stop("node-3");
       DamagedStateTest.flipBits(accounts.stateOf("node-3"));
 
-      accounts.cluster.start("node-3", ROCKSDB.settings());
+      accounts.cluster.startUnready("node-3", ROCKSDB.settings());
 
       accounts.shards("node-3");
       until("it is repaired", () -> accounts.problems("node-3"), List::isEmpty);
@@ -129,11 +128,6 @@ class ChangedEngineTest {
   private StoredAccounts filled(List<String> nodes, String settings) {
     StoredAccounts accounts = new StoredAccounts(directory, nodes.size(), NATIVE, settings);
     accounts.depositUntilCompacted(nodes, 2 * StoredAccounts.ACCOUNTS);
-    for (String node : nodes) {
-      until(
-          "the level has risen",
-          () -> ReplicaHost.get(accounts.cluster.system(node)).compatibility().level() >= 4);
-    }
     return accounts;
   }
 
@@ -141,7 +135,7 @@ class ChangedEngineTest {
   private static void restart(StoredAccounts accounts, String settings) {
     accounts.deposit(ALONE);
     accounts.cluster.kill(ALONE);
-    accounts.cluster.start(ALONE, settings);
+    accounts.cluster.startUnready(ALONE, settings);
   }
 
   private static void assertRunsOn(TestEngine engine, StoredAccounts accounts, String node)
@@ -178,7 +172,7 @@ class ChangedEngineTest {
       logger.setLevel(Level.INFO);
       logger.setAdditive(false);
       logger.addAppender(this);
-      admin = ShardingAdmin.get(accounts.cluster.start(node, engine.settings()));
+      admin = ShardingAdmin.get(accounts.cluster.startUnready(node, engine.settings()));
     }
 
     @Override

@@ -105,7 +105,7 @@ class DamagedStateTest {
       NODES.forEach(accounts.cluster::stop);
       Files.writeString(state.resolve("db/CURRENT"), "damaged");
 
-      accounts.cluster.start("node-1");
+      accounts.cluster.startUnready("node-1");
       accounts.shards("node-1");
 
       until(
@@ -113,8 +113,8 @@ class DamagedStateTest {
           () -> accounts.problems("node-1").toString().contains("stays in place"));
       assertThat(accounts.problems("node-1").toString()).contains("CURRENT is damaged");
       assertThat(state.resolve("db/CURRENT")).hasContent("damaged");
-      accounts.cluster.start("node-2");
-      accounts.cluster.start("node-3");
+      accounts.cluster.startUnready("node-2");
+      accounts.cluster.startUnready("node-3");
 
       accounts.assertServed("node-2");
       assertHealed(accounts);
@@ -133,8 +133,8 @@ class DamagedStateTest {
       Files.move(first.resolve("db"), first.resolve("damaged-1"));
       StateDatabase.setAside(second, "damaged-1");
 
-      accounts.cluster.start("node-1");
-      accounts.cluster.start("node-2");
+      accounts.cluster.startUnready("node-1");
+      accounts.cluster.startUnready("node-2");
 
       accounts.assertServed("node-3");
       assertHealed(accounts);
@@ -152,7 +152,7 @@ class DamagedStateTest {
       for (Path state : states) {
         Files.writeString(state.resolve("db/CURRENT"), "damaged");
       }
-      NODES.forEach(accounts.cluster::start);
+      NODES.forEach(accounts.cluster::startUnready);
       NODES.forEach(accounts::shards);
 
       until(
@@ -188,7 +188,7 @@ class DamagedStateTest {
       damageOnly(0, states.get(1));
       damageOnly(2, states.get(2));
 
-      List.of("node-2", "node-3", "node-1").forEach(accounts.cluster::start);
+      List.of("node-2", "node-3", "node-1").forEach(accounts.cluster::startUnready);
       NODES.forEach(accounts::shards);
 
       accounts.assertServed("node-1");
@@ -206,7 +206,7 @@ class DamagedStateTest {
       NodeId survivor = accounts.store("node-1").run().self();
       Path state = stopAll(accounts).get(0);
       damageOnly(1, state);
-      accounts.cluster.start("node-1");
+      accounts.cluster.startUnready("node-1");
       accounts.shards("node-1");
       until(
           "the damage is found", () -> accounts.problems("node-1").toString().contains("damaged"));
@@ -235,7 +235,7 @@ class DamagedStateTest {
       for (Path table : tables(stopAll(accounts).get(0))) {
         flipBit(table, Files.size(table) - 3);
       }
-      accounts.cluster.start("node-1");
+      accounts.cluster.startUnready("node-1");
       accounts.shards("node-1");
 
       get(ShardingAdmin.get(accounts.cluster.system("node-1")).recover(List.of(survivor)));
@@ -308,7 +308,7 @@ class DamagedStateTest {
       accounts.cluster.stop(follower);
       deleteKeysWith(id, state);
 
-      accounts.cluster.start(follower);
+      accounts.cluster.startUnready(follower);
       accounts.shards(follower);
       until(
           "it is outvoted",

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.done;
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -18,7 +19,6 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.RowCommands;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,8 +40,6 @@ import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Tag;
@@ -125,7 +123,7 @@ class ErasureTest {
 
   @Test
   void no_file_and_no_query_has_an_erased_entity() {
-    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
       init(system);
@@ -152,32 +150,16 @@ class ErasureTest {
                   Write tick = new Write("tick", context.getSystem().ignoreRef());
                   timers.startTimerWithFixedDelay(tick, Duration.ofMillis(20));
                   Duration backoff = Duration.ofMillis(20);
-                  return new EventSourcedBehavior<Write, String, String>(
-                      PersistenceId.of(TYPE.name(), id),
-                      SupervisorStrategy.restartWithBackoff(backoff, backoff, 0)) {
-                    @Override
-                    public String emptyState() {
-                      return "";
-                    }
-
-                    @Override
-                    public CommandHandler<Write, String, String> commandHandler() {
-                      return (state, write) ->
-                          Effect().persist("tick").thenReply(write.replyTo(), after -> after);
-                    }
-
-                    @Override
-                    public EventHandler<String, String> eventHandler() {
-                      return (state, event) -> event;
-                    }
-                  };
+                  return new Notebook(
+                      TYPE.name() + "|" + id,
+                      SupervisorStrategy.restartWithBackoff(backoff, backoff, 0));
                 }));
   }
 
   @Test
   @Tag("ci")
   void an_entity_that_writes_and_restarts_by_itself_is_stopped_before_it_is_erased() {
-    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
       ActorSystem<?> system = cluster.system("node-1");
       ReplicatedSharding.get(system).init(Entity.of(TYPE, it -> restless(it.getEntityId())));
       write(system, SECRET, "start");
@@ -225,7 +207,7 @@ class ErasureTest {
   @Tag("ci")
   void no_file_has_an_erased_entity_and_a_node_that_was_away_follows(
       TestEngine engine, TestEngine later) {
-    try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS + engine.settings())) {
+    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS + engine.settings()).start()) {
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
@@ -243,7 +225,7 @@ class ErasureTest {
       assertThat(filesWithSecret("node-2")).isEmpty();
       assertQueriesFindOnlyOthers(system);
 
-      init(cluster.start("node-3", later.settings()));
+      init(cluster.startUnready("node-3", later.settings()));
       Waiting.until(
           "the third node has erased it",
           SCRUB,
@@ -255,7 +237,7 @@ class ErasureTest {
 
   @Test
   void an_id_under_which_nothing_is_stored_is_refused_and_so_are_children_without_their_entity() {
-    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
       init(cluster.system("node-1"));
       write(cluster.system("node-1"), "a", "a");
       ShardingAdmin admin = ShardingAdmin.get(cluster.system("node-1"));
@@ -294,7 +276,7 @@ class ErasureTest {
   @Tag("soak")
   void an_entity_that_is_only_remembered_is_erased_when_no_persistence_id_is_named() {
     EntityTypeKey<Write> echo = EntityTypeKey.create(Write.class, "Echo");
-    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS)) {
+    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
       init(system);
@@ -322,7 +304,7 @@ class ErasureTest {
   @Tag("soak")
   void a_remembered_entity_that_waits_for_its_restart_is_not_started_again() {
     String backoff = ", pekko.cluster.sharding.entity-restart-backoff = 5s";
-    try (TestCluster cluster = Clusters.start(directory, 1, SETTINGS + backoff)) {
+    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS + backoff).start()) {
       ActorSystem<?> system = cluster.system("node-1");
       HostedEntities hosted = StoreNode.get(system).shards().hosted();
       init(system);
@@ -344,12 +326,13 @@ class ErasureTest {
   @EnumSource
   @Tag("soak")
   void nor_has_a_node_that_held_its_shard_earlier_or_got_it_under_load(TestEngine engine) {
-    try (TestCluster cluster = Clusters.start(directory, 3, SETTINGS + engine.settings())) {
+    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS + engine.settings()).start()) {
       cluster.systems().forEach(ErasureTest::init);
       ActorSystem<?> system = cluster.system("node-1");
       ShardingAdmin admin = ShardingAdmin.get(system);
       fill(system);
-      init(cluster.start("node-4"));
+      init(cluster.startUnready("node-4"));
+      cluster.awaitReady();
       until(
           "four members that the first one reaches",
           () -> get(admin.status()).placement().members(),

@@ -11,6 +11,7 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
@@ -19,7 +20,6 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,7 +40,7 @@ class ExpiryInRealTimeTest {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void receipts_go_after_ten_minutes_and_their_send_does_not_count_again(@TempDir Path directory) {
-    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+    try (Rig cluster = Rig.of(1, directory).start()) {
       Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
       Shard sender = shards.of(ANNA);
       Shard receiver = shards.of(BOB);

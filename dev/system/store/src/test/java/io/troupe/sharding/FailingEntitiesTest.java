@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.FailingEntity;
 import io.troupe.sharding.spi.StoreMetrics;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -80,9 +80,6 @@ class FailingEntitiesTest {
 
   private static final String SETTINGS =
       """
-      pekko.persistence.journal.plugin = troupe.sharding.journal
-      pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-      pekko.persistence.state.plugin = troupe.sharding.durable-state
       troupe.sharding { shards = 2, replicas = 1, entities.stop-timeout = 10m }
       pekko.loglevel = ERROR
       pekko.logging-filter = org.apache.pekko.event.DefaultLoggingFilter
@@ -96,12 +93,12 @@ class FailingEntitiesTest {
   record Text(String value) {}
 
   private final Map<String, BiConsumer<String, String>> senders = new HashMap<>();
-  private TestCluster cluster;
+  private Rig cluster;
   private ActorSystem<?> system;
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    cluster = TestCluster.in(directory).size(1).settings(SETTINGS).start();
+    cluster = Rig.of(1, directory).settings(SETTINGS).start();
     system = cluster.system("node-1");
     typed("Stopping", id -> new Events(id));
     typed("Restarting", id -> new Events(id, BACKOFF));
@@ -129,7 +126,6 @@ class FailingEntitiesTest {
                 Props.create(Classic.class, () -> new Classic("Child")), "child", SOON, SOON, 0)
             .withFinalStopMessage("stop"::equals)
             .props());
-    until("the node is ready", () -> ShardingAdmin.get(system).readiness(), HealthAnswer::isYes);
   }
 
   @AfterAll

@@ -4,14 +4,15 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
+import io.troupe.rig.samples.Sheet;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Claim;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -20,9 +21,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,27 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
 class FencingTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Thing");
 
-  private static final class WithState extends DurableStateBehavior<Write, String> {
-    WithState(String id) {
-      super(PersistenceId.ofUniqueId(id));
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Write, String>
-        commandHandler() {
-      return (state, read) -> Effect().reply(read.replyTo(), state);
-    }
-  }
-
   /** Returns a persistent actor, or for {@code of-NAME} the parent of the one with that name. */
   private static Behavior<Write> create(String name, String id) {
     if (name.startsWith("state")) {
-      return new WithState(id);
+      return new Sheet(id);
     } else if (name.startsWith("events")) {
       return new Notebook(id);
     }
@@ -69,14 +50,7 @@ class FencingTest {
   @Test
   void an_entity_whose_persistence_id_is_not_made_of_its_type_and_id_is_fenced_by_its_term(
       @TempDir Path directory) {
-    String settings =
-        """
-        pekko.persistence.state.plugin = troupe.sharding.durable-state
-        troupe.sharding.shards = 7
-        """;
-    try (TestCluster cluster = Clusters.start(directory, 1, settings)) {
-      Shards first = get(StoreNode.get(cluster.system("node-1")).shards().open());
-      first.all().forEach(shard -> get(shard.findLeader()));
+    try (Rig cluster = Rig.of(1, directory).settings("troupe.sharding.shards = 7").start()) {
       cluster.stop("node-1");
       cluster.start("node-1"); // term 1 is over in every shard
       ClusterSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));

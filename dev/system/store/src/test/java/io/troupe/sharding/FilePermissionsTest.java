@@ -3,7 +3,7 @@ package io.troupe.sharding;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Rig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,8 +34,7 @@ class FilePermissionsTest {
         """
             .formatted(access, isNative);
     try (LoggedWarnings warnings = new LoggedWarnings(SYSTEM);
-        TestCluster cluster =
-            TestCluster.in(directory).size(1).systemName(SYSTEM).settings(settings).start()) {
+        Rig cluster = Rig.of(1, directory).systemName(SYSTEM).settings(settings).start()) {
       Path data = cluster.directory("node-1");
       Path backups = directory.resolve("backups");
       Path export = directory.resolve("export.jsonl");
@@ -53,7 +52,7 @@ class FilePermissionsTest {
       for (Path each : List.of(data, data.resolve("journal"), data.resolve("shards"))) {
         Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
-      get(ShardingAdmin.get(cluster.start("node-1")).status());
+      cluster.start("node-1");
       assertThat(warnings.lines())
           .filteredOn(line -> line.contains("chmod"))
           .singleElement()

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,9 +71,9 @@ class FirstConfigurationTest {
 
   private void assertQuiet(String name, int size, String settings) {
     try (LoggedWarnings warnings = new LoggedWarnings(name);
-        TestCluster cluster = build(name, size, settings)) {
+        Rig cluster = build(name, size, settings)) {
       long begunNanos = System.nanoTime();
-      cluster.nodes().forEach(cluster::start);
+      cluster.nodes().forEach(cluster::startUnready);
       cluster.systems().forEach(Accounts::init);
 
       assertThat(deposit(cluster.system("node-1"))).containsOnly(1L);
@@ -92,8 +93,8 @@ class FirstConfigurationTest {
   @Test
   @Tag("soak")
   void a_third_node_that_is_no_seed_node_gets_replicas_so_that_the_first_may_leave() {
-    try (TestCluster cluster = build("twoSeeds", 2, "troupe.sharding.shards = 31")) {
-      List.of("node-1", "node-2", "node-3").forEach(cluster::start);
+    try (Rig cluster = build("twoSeeds", 2, "troupe.sharding.shards = 31")) {
+      List.of("node-1", "node-2", "node-3").forEach(cluster::startUnready);
       cluster.systems().forEach(Accounts::init);
       assertThat(deposit(cluster.system("node-1"))).containsOnly(1L);
 
@@ -106,8 +107,8 @@ class FirstConfigurationTest {
   @Test
   @Tag("soak")
   void a_second_node_beside_a_single_seed_node_keeps_nothing_and_so_may_leave() {
-    try (TestCluster cluster = build("oneSeed", 1, "")) {
-      List.of("node-1", "node-2").forEach(node -> Accounts.init(cluster.start(node)));
+    try (Rig cluster = build("oneSeed", 1, "")) {
+      List.of("node-1", "node-2").forEach(node -> Accounts.init(cluster.startUnready(node)));
       assertThat(deposit(cluster.system("node-2"))).containsOnly(1L);
 
       cluster.stop("node-2");
@@ -121,8 +122,8 @@ class FirstConfigurationTest {
   @Test
   void fewer_nodes_than_replicas_are_warned_of() {
     try (LoggedWarnings warnings = new LoggedWarnings("tooFew");
-        TestCluster cluster = build("tooFew", 1, "")) {
-      Accounts.init(cluster.start("node-1"));
+        Rig cluster = build("tooFew", 1, "")) {
+      Accounts.init(cluster.startUnready("node-1"));
       deposit(cluster.system("node-1"));
 
       assertThat(warnings.lines())
@@ -135,14 +136,14 @@ class FirstConfigurationTest {
   @Test
   void a_node_that_has_lost_its_node_id_and_has_no_downing_provider_is_told_so() {
     try (LoggedWarnings warnings = new LoggedWarnings("unnamed");
-        TestCluster cluster = build("unnamed", 1, "")) {
+        Rig cluster = build("unnamed", 1, "")) {
       String settings =
           """
           troupe { node-id = ${?UNSET_NODE_ID}, sharding.founding-nodes = "node-1,node-2,node-3" }
           pekko.cluster.downing-provider-class = ""
           """;
 
-      Accounts.init(cluster.start("node-1", settings));
+      Accounts.init(cluster.startUnready("node-1", settings));
 
       assertThat(String.join("\n", warnings.lines()))
           .contains(
@@ -151,8 +152,9 @@ class FirstConfigurationTest {
     }
   }
 
-  private TestCluster build(String name, int seedNodes, String settings) {
-    return Clusters.describe(directory, seedNodes, Clusters.UNNAMED)
+  private Rig build(String name, int seedNodes, String settings) {
+    return Rig.of(seedNodes, directory)
+        .settings(NodeSettings.UNNAMED)
         .systemName(name)
         .settings(DEFAULTS_OF_PEKKO)
         .settings(SETTINGS + settings)

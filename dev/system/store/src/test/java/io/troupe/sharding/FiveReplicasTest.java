@@ -5,9 +5,10 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Jobs;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.testkit.cluster.TestCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,15 +36,16 @@ class FiveReplicasTest {
   void three_replicas_become_five_which_survive_two_kills_and_become_three_again() {
     URI backups = directory.resolve("backups").toUri();
     try (LoggedWarnings warnings = new LoggedWarnings(SYSTEM);
-        TestCluster cluster =
-            Clusters.describe(directory.resolve("old"), 3, SETTINGS)
+        Rig cluster =
+            Rig.of(3, directory.resolve("old"))
+                .settings(SETTINGS)
                 .systemName(SYSTEM)
                 .onStart(Accounts::init)
                 .start()) {
       ActorSystem<?> client = cluster.system("node-3");
       ShardingAdmin admin = ShardingAdmin.get(client);
       depositIntoAll(client);
-      Clusters.done(admin.backup(backups, true, progress -> {}));
+      Jobs.done(admin.backup(backups, true, progress -> {}));
       cluster.start("node-4");
       cluster.start("node-5");
       awaitFiveSoundNodes(cluster);
@@ -70,13 +72,17 @@ class FiveReplicasTest {
       assertThat(warnings.lines()).noneMatch(line -> line.contains("correct the configuration"));
 
       changeUnderLoad(client, 3);
-      Clusters.done(admin.backup(backups, false, progress -> {}));
+      Jobs.done(admin.backup(backups, false, progress -> {}));
     }
 
     String restoring = "troupe.sharding { shards = 2, replicas = 1, await-restore = on }";
-    try (TestCluster cluster = Clusters.withAccounts(directory.resolve("new"), 1, restoring)) {
+    try (Rig cluster =
+        Rig.of(1, directory.resolve("new"))
+            .settings(restoring)
+            .onStart(Accounts::init)
+            .startUnready()) {
       ActorSystem<?> node = cluster.system("node-1");
-      Clusters.done(ShardingAdmin.get(node).restore(backups, progress -> {}));
+      Jobs.done(ShardingAdmin.get(node).restore(backups, progress -> {}));
       assertThat(placement(node).replicas()).isEqualTo(1);
       depositIntoAll(node);
     }
@@ -103,7 +109,7 @@ class FiveReplicasTest {
     IDS.forEach(id -> assertThat(Accounts.deposit(node, id, 1)).as(id).isEqualTo(balance));
   }
 
-  private static void awaitFiveSoundNodes(TestCluster cluster) {
+  private static void awaitFiveSoundNodes(Rig cluster) {
     for (ActorSystem<?> node : cluster.systems()) {
       untilAsserted(
           () -> {

@@ -3,9 +3,10 @@ package io.troupe.sharding;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
@@ -24,12 +25,12 @@ class FoundingTest {
 
   @Test
   void a_node_that_names_itself_as_founder_beside_a_cluster_founds_nothing_and_ends() {
-    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+    try (Rig cluster = Rig.of(1, directory).start()) {
       Accounts.init(cluster.system("node-1"));
       Accounts.deposit(cluster.system("node-1"), "anna", 5);
 
       // It joins after its store has started, as the refusal ends its ActorSystem.
-      cluster.start(
+      cluster.startUnready(
           "node-2",
           """
           troupe { sharding.founding-nodes = [node-2], gateway.contact-points = [] }
@@ -58,9 +59,9 @@ class FoundingTest {
   @Test
   @Tag("ci")
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
-    try (TestCluster cluster = Clusters.describe(directory, 1, "").build()) {
-      get(StoreNode.get(cluster.start("node-1", Clusters.UNNAMED)).shards().open());
-      cluster.start("node-2", "troupe.sharding.founding-nodes = [node-2]");
+    try (Rig cluster = Rig.of(1, directory).build()) {
+      get(StoreNode.get(cluster.startUnready("node-1", NodeSettings.UNNAMED)).shards().open());
+      cluster.startUnready("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
           LoggingTestKit.warn("has a store already")
@@ -80,9 +81,9 @@ class FoundingTest {
         pekko.remote.artery.trusted-selection-paths = [
           "/system/cluster/core/daemon", "/system/cluster/heartbeatReceiver"]
         """;
-    try (TestCluster cluster = Clusters.describe(directory, 1, untrusted).build()) {
-      get(StoreNode.get(cluster.start("node-1", Clusters.UNNAMED)).shards().open());
-      cluster.start("node-2", "troupe.sharding.founding-nodes = [node-2]");
+    try (Rig cluster = Rig.of(1, directory).settings(untrusted).build()) {
+      get(StoreNode.get(cluster.startUnready("node-1", NodeSettings.UNNAMED)).shards().open());
+      cluster.startUnready("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
           LoggingTestKit.warn("has a store already")
@@ -97,12 +98,12 @@ class FoundingTest {
   @Tag("ci")
   void founders_that_may_not_found_serve_their_store_and_no_empty_one() {
     String off = "troupe.sharding.may-found = off\n";
-    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+    try (Rig cluster = Rig.of(1, directory).start()) {
       Accounts.init(cluster.system("node-1"));
       Accounts.deposit(cluster.system("node-1"), "anna", 5);
       cluster.stop("node-1");
 
-      cluster.start(
+      cluster.startUnready(
           "node-1", off + "troupe.data-dir = \"" + directory.resolve("not-mounted") + "\"");
       StoreNode empty =
           LoggingTestKit.warn("may-found is off")
@@ -111,7 +112,7 @@ class FoundingTest {
       assertThat(empty.ring().placement()).isEmpty();
       cluster.stop("node-1");
 
-      cluster.start("node-1", off);
+      cluster.startUnready("node-1", off);
       Accounts.init(cluster.system("node-1"));
       assertThat(Accounts.balance(cluster.system("node-1"), "anna")).isEqualTo(5);
     }

@@ -6,10 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,11 +30,11 @@ class GrownStoreTest {
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 
   @TempDir Path directory;
-  private TestCluster cluster;
+  private Rig cluster;
 
   @BeforeEach
   void grow() {
-    cluster = Clusters.describe(directory, 1, "troupe.sharding.shards = 2").build();
+    cluster = Rig.of(1, directory).settings("troupe.sharding.shards = 2").build();
     Accounts.deposit(start("node-1", ""), "anna", 100);
     assertThat(problems("node-1")).noneMatch(it -> it.contains("outgrown"));
     start("node-2", "");
@@ -64,13 +65,13 @@ class GrownStoreTest {
   @Test
   void the_founder_waits_for_its_seed_nodes_and_can_be_replaced() {
     NODES.forEach(cluster::kill);
-    ActorSystem<?> founder = cluster.start("node-1", allSeeds() + disk("empty"));
+    ActorSystem<?> founder = cluster.startUnready("node-1", allSeeds() + disk("empty"));
     expectWarning("is the only founder, and has not heard from", () -> Accounts.init(founder));
 
     // Their applications have not started the store yet.
     expectWarning(
         "has a store already",
-        () -> NODES.subList(1, 3).forEach(node -> cluster.start(node, allSeeds())));
+        () -> NODES.subList(1, 3).forEach(node -> cluster.startUnready(node, allSeeds())));
     assertThat(StoreNode.get(founder).ring().placement()).isEmpty();
 
     cluster.kill("node-1");
@@ -81,7 +82,7 @@ class GrownStoreTest {
     untilAsserted(
         () ->
             assertThat(problems("node-2")).anyMatch(it -> it.contains("`troupe replace node-1`")));
-    Clusters.done(ShardingAdmin.get(cluster.system("node-2")).replace(new NodeId("node-1")));
+    Jobs.done(ShardingAdmin.get(cluster.system("node-2")).replace(new NodeId("node-1")));
     assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(101);
     assertThat(problems("node-1")).noneMatch(it -> it.contains("outgrown"));
   }
@@ -111,7 +112,7 @@ class GrownStoreTest {
   }
 
   private ActorSystem<?> start(String node, String settings) {
-    ActorSystem<?> system = cluster.start(node, settings);
+    ActorSystem<?> system = cluster.startUnready(node, settings);
     Accounts.init(system);
     return system;
   }

@@ -4,7 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Rig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -57,11 +57,12 @@ class JobRulesTest {
   @TempDir private static Path directory;
 
   /** Has data. The last test stops it. */
-  private static TestCluster store;
+  private static Rig store;
 
   @BeforeAll
   static void fillAndBackUp() {
     store = oneNode("store", SNAPSHOTS + ".dir = \"" + directory.resolve("snapshots") + '"');
+    store.awaitReady();
     assertDone(start(Kind.IMPORT, store, UNSEEN));
     assertDone(start(Kind.BACKUP, store, UNSEEN));
   }
@@ -74,9 +75,9 @@ class JobRulesTest {
   @ParameterizedTest
   @EnumSource(names = {"IMPORT", "EXPORT", "COPY", "BACKUP", "RESTORE"})
   void a_job_keeps_out_a_second_of_its_kind_and_goes_on_if_its_consumer_throws(Kind kind) {
-    try (TestCluster empty = kind == Kind.RESTORE ? oneNode("restored", AWAITS_RESTORE) : null;
+    try (Rig empty = kind == Kind.RESTORE ? oneNode("restored", AWAITS_RESTORE) : null;
         RudeConsumer consumer = new RudeConsumer()) {
-      TestCluster node = empty == null ? store : empty;
+      Rig node = empty == null ? store : empty;
       CompletionStage<? extends AdminResult<?>> first = consumer.hold(kind, node);
 
       assertRefused(start(kind, node, UNSEEN), BUSY);
@@ -91,8 +92,8 @@ class JobRulesTest {
   @ParameterizedTest
   @EnumSource(names = {"IMPORT", "EXPORT", "COPY", "BACKUP", "RESTORE"})
   void a_job_goes_on_if_its_consumer_throws_an_interrupted_exception(Kind kind) {
-    try (TestCluster empty = kind == Kind.RESTORE ? oneNode("refilled", AWAITS_RESTORE) : null) {
-      TestCluster node = empty == null ? store : empty;
+    try (Rig empty = kind == Kind.RESTORE ? oneNode("refilled", AWAITS_RESTORE) : null) {
+      Rig node = empty == null ? store : empty;
 
       assertDone(start(kind, node, progress -> throwUndeclared(new InterruptedException())));
     }
@@ -132,7 +133,7 @@ class JobRulesTest {
    */
   @Test
   void changes_of_members_run_side_by_side_and_no_job_begins_on_a_stopped_node() {
-    try (TestCluster node = oneNode("alone", "troupe.sharding.founding-nodes = [node-1, node-2]")) {
+    try (Rig node = oneNode("alone", "troupe.sharding.founding-nodes = [node-1, node-2]")) {
       ShardingAdmin admin = ShardingAdmin.get(node.system(NODE));
       List<CompletionStage<? extends AdminResult<?>>> jobs = new ArrayList<>();
       for (Kind kind : List.of(Kind.DRAIN, Kind.ADMIT, Kind.REPLACE, Kind.RECOVER)) {
@@ -155,7 +156,7 @@ class JobRulesTest {
   @Test
   @Order(Integer.MAX_VALUE)
   void a_job_ends_with_its_node_even_if_its_consumer_blocks() {
-    try (TestCluster empty = oneNode("unrestored", AWAITS_RESTORE);
+    try (Rig empty = oneNode("unrestored", AWAITS_RESTORE);
         RudeConsumer consumer = new RudeConsumer()) {
       List<CompletionStage<? extends AdminResult<?>>> jobs =
           List.of(
@@ -180,7 +181,7 @@ class JobRulesTest {
     private final CompletableFuture<Boolean> isLetGo = new CompletableFuture<>();
 
     /** Starts a job, and returns when that job is blocked in this consumer. */
-    CompletionStage<? extends AdminResult<?>> hold(Kind kind, TestCluster node) {
+    CompletionStage<? extends AdminResult<?>> hold(Kind kind, Rig node) {
       CompletableFuture<Object> reported = new CompletableFuture<>();
       Consumer<Progress> noting = reported::complete;
       CompletionStage<? extends AdminResult<?>> job = start(kind, node, noting.andThen(this));
@@ -206,8 +207,8 @@ class JobRulesTest {
     }
   }
 
-  private static TestCluster oneNode(String name, String settings) {
-    return TestCluster.in(directory.resolve(name)).size(1).settings(settings).start();
+  private static Rig oneNode(String name, String settings) {
+    return Rig.of(1, directory.resolve(name)).settings(settings).startUnready();
   }
 
   private static URI target() {
@@ -215,7 +216,7 @@ class JobRulesTest {
   }
 
   private static CompletionStage<? extends AdminResult<?>> start(
-      Kind kind, TestCluster node, Consumer<Progress> progress) {
+      Kind kind, Rig node, Consumer<Progress> progress) {
     return start(kind, ShardingAdmin.get(node.system(NODE)), progress);
   }
 

@@ -4,8 +4,8 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
@@ -36,12 +36,9 @@ class LeaseMajorityTest {
 
   @Test
   void the_survivors_stay_if_a_node_dies_with_the_resolvers_lease(@TempDir Path directory) {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, SETTINGS)) {
+    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS).onStart(Accounts::init).start()) {
       ActorSystem<?> survivor = cluster.system("node-1");
       Cluster members = Cluster.get(survivor);
-      until(
-          "all are up",
-          () -> members.state().members().count(it -> it.status().equals(MemberStatus.up())) == 3);
       Accounts.deposit(survivor, "anna", 5);
       LeaseProvider leases = LeaseProvider.get(cluster.system("node-3"));
       assertThat(get(leases.getLease("resolver", ReplicatedLease.CONFIG_PATH, "c").acquire()))

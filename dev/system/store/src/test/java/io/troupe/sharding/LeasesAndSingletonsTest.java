@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.actors.TroupeConfigurationException;
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
+import io.troupe.rig.samples.EventLog;
+import io.troupe.rig.samples.EventLog.Append;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,10 +34,6 @@ import org.apache.pekko.cluster.typed.ClusterSingletonSettings;
 import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
-import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +55,7 @@ class LeasesAndSingletonsTest {
       troupe.sharding.lease { heartbeat-timeout = 10m, lease-operation-timeout = 1m }
       """;
 
-  private static TestCluster cluster;
+  private static Rig cluster;
   private static ActorSystem<?> system;
 
   private record Where(ActorRef<String> replyTo) implements Serializable {}
@@ -108,7 +109,7 @@ class LeasesAndSingletonsTest {
         .asString()
         .contains("a lease cannot be erased");
     Path file = directory.resolve("all.jsonl");
-    Clusters.done(admin.export(file, progress -> {}));
+    Jobs.done(admin.export(file, progress -> {}));
     assertThat(Files.readString(file)).doesNotContain("troupe-lease");
   }
 
@@ -187,7 +188,7 @@ class LeasesAndSingletonsTest {
   @Test
   @Tag("soak")
   void the_singleton_of_pekko_passes_its_lease_on_when_its_node_leaves(@TempDir Path directory) {
-    try (TestCluster three = describe(directory, 3).start()) {
+    try (Rig three = describe(directory, 3).start()) {
       three.systems().forEach(node -> ClusterSingleton.get(node).init(located("moving")));
       ActorSystem<?> last = three.system("node-3");
       ActorRef<Where> singleton = ClusterSingleton.get(last).init(located("moving"));
@@ -204,40 +205,28 @@ class LeasesAndSingletonsTest {
   @Test
   @Tag("soak")
   void a_persistent_singleton_answers_a_node_without_shards(@TempDir Path directory) {
-    try (TestCluster two = describe(directory, 1).start()) {
-      SingletonActor<Where> counting = SingletonActor.of(new Counting(), "counting");
+    try (Rig two = describe(directory, 1).start()) {
+      SingletonActor<Append> counting = SingletonActor.of(new EventLog("Counting|one"), "counting");
       ReplicatedSingleton.get(two.system("node-1")).init(counting);
-      ActorSystem<?> guest = two.start("guest", Clusters.GUEST);
-      ActorRef<Where> singleton = ReplicatedSingleton.get(guest).init(counting);
+      ActorSystem<?> guest = two.start("guest", NodeSettings.GUEST);
+      ActorRef<Append> singleton = ReplicatedSingleton.get(guest).init(counting);
 
-      assertThat(where(guest, singleton)).isEqualTo("1");
-      assertThat(where(guest, singleton)).isEqualTo("2");
+      assertThat(count(guest, singleton)).isEqualTo(1);
+      assertThat(count(guest, singleton)).isEqualTo(2);
     }
   }
 
-  private static final class Counting extends EventSourcedBehavior<Where, String, Integer> {
-    Counting() {
-      super(PersistenceId.of("Counting", "one"));
-    }
-
-    @Override
-    public Integer emptyState() {
-      return 0;
-    }
-
-    @Override
-    public CommandHandler<Where, String, Integer> commandHandler() {
-      return (count, ask) -> Effect().persist("asked").thenReply(ask.replyTo(), String::valueOf);
-    }
-
-    @Override
-    public EventHandler<Integer, String> eventHandler() {
-      return (count, event) -> count + 1;
-    }
+  private static int count(ActorSystem<?> from, ActorRef<Append> singleton) {
+    return get(
+        AskPattern.<Append, Integer>ask(
+            singleton,
+            replyTo -> new Append(List.of("asked"), replyTo),
+            TIMEOUT,
+            from.scheduler()));
   }
 
-  private static TestCluster.Builder describe(Path directory, int size) {
-    return Clusters.describe(directory, size, SETTINGS).onStart(ReplicatedSharding::get);
+  private static Rig.Builder describe(Path directory, int size) {
+    return Rig.of(size, directory).settings(SETTINGS).onStart(ReplicatedSharding::get);
   }
 
   private static Lease lease(ActorSystem<?> node, String name, String owner) {

@@ -5,6 +5,8 @@ import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.contract.Streams.Live;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Append;
@@ -14,7 +16,6 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -58,14 +59,14 @@ class LiveQueriesTest {
       "troupe.sharding { shards = %d, query.refresh-interval = %d }"
           .formatted(SHARDS, REFRESH_MILLIS);
 
-  private TestCluster cluster;
+  private Rig cluster;
   private SharedKillSwitch end;
   private String prefix;
 
   @BeforeAll
   void start(@TempDir Path directory) {
-    cluster = Clusters.start(directory, 1, SETTINGS);
-    cluster.start(GUEST, Clusters.GUEST);
+    cluster = Rig.of(1, directory).settings(SETTINGS).start();
+    cluster.start(GUEST, NodeSettings.GUEST);
   }
 
   @BeforeEach
@@ -239,11 +240,11 @@ class LiveQueriesTest {
   @Test
   @Tag("soak")
   void a_cluster_at_level_1_serves_live_queries_of_a_node_without_shards(@TempDir Path directory) {
-    TestCluster usual = cluster;
-    try (TestCluster old =
-        Clusters.start(directory, 1, SETTINGS + "\ntroupe.compatibility.max-level = 1")) {
+    Rig usual = cluster;
+    try (Rig old =
+        Rig.of(1, directory).settings(SETTINGS + "\ntroupe.compatibility.max-level = 1").start()) {
       cluster = old;
-      old.start(GUEST, Clusters.GUEST);
+      old.startUnready(GUEST, NodeSettings.GUEST);
       List<String> both = List.of(HOLDER, GUEST);
       List<Live<Long>> all =
           IntStream.range(0, 6)

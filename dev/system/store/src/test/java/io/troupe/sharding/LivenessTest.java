@@ -4,7 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Rig;
 import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.ActorRef;
@@ -38,12 +38,10 @@ class LivenessTest {
 
   @Test
   void the_end_of_each_actor_shows_in_liveness(@TempDir Path directory) {
-    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
+    try (Rig cluster = Rig.of(1, directory).onStart(LivenessTest::startWorkers).start()) {
       ActorSystem<?> system = cluster.system("node-1");
-      ReplicatedDaemonProcess.get(system).init(String.class, "workers", 1, n -> Behaviors.empty());
       ShardingAdmin admin = ShardingAdmin.get(system);
 
-      untilAsserted(() -> assertThat(admin.readiness().isYes()).isTrue());
       assertThat(admin.liveness().isYes()).isTrue();
 
       for (String name : ACTORS) {
@@ -53,6 +51,10 @@ class LivenessTest {
             () -> assertThat(admin.liveness().reasons()).anyMatch(it -> it.contains(path + " ")));
       }
     }
+  }
+
+  private static void startWorkers(ActorSystem<?> system) {
+    ReplicatedDaemonProcess.get(system).init(String.class, "workers", 1, n -> Behaviors.empty());
   }
 
   private static ActorRef find(ActorSystem<?> system, String path) {

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.done;
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,12 +10,12 @@ import io.troupe.actors.GroupStatus;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,14 +35,16 @@ class LostDisksTest {
   private static final int ACCOUNTS = 12;
 
   @TempDir private Path directory;
-  private TestCluster cluster;
+  private Rig cluster;
 
   private long balance;
 
   private void start(int size, int replicas) {
     cluster =
-        Clusters.withAccounts(
-            directory, size, "troupe.sharding { shards = 5, replicas = " + replicas + " }");
+        Rig.of(size, directory)
+            .settings("troupe.sharding { shards = 5, replicas = " + replicas + " }")
+            .onStart(Accounts::init)
+            .start();
 
     deposit("node-1");
     until("all nodes have all deposits", this::areReplicasEqual);
@@ -149,9 +151,9 @@ class LostDisksTest {
       throws IOException {
     // The nodes that lose their disks must not have their shards moved first.
     cluster =
-        Clusters.start(
-            directory, 4, "troupe.sharding { shards = 5, replicas = 3, leave-timeout = 0 }");
-    cluster.nodes().forEach(this::admin);
+        Rig.of(4, directory)
+            .settings("troupe.sharding { shards = 5, replicas = 3, leave-timeout = 0 }")
+            .start();
     Shards shards = get(StoreNode.get(cluster.system("node-1")).shards().open());
     Placement placement = StoreNode.get(cluster.system("node-1")).ring().placement().orElseThrow();
     int own = shards.of("Account|a").number();
@@ -169,14 +171,13 @@ class LostDisksTest {
         Entity.of(Account.TYPE, context -> Account.storedAs(persistenceId));
     cluster.nodes().forEach(node -> ReplicatedSharding.get(cluster.system(node)).init(entity));
     assertThat(Accounts.deposit(cluster.system(other), "a", 1)).isEqualTo(1);
-    cluster.nodes().forEach(node -> until("it is ready", () -> admin(node).readiness().isYes()));
 
     cluster.stop(behind);
     raiseTerm(own, holders.subList(1, 3));
     assertThat(Accounts.deposit(cluster.system(other), "a", 1)).isEqualTo(2);
     lose(holders.get(1));
     lose(holders.get(2));
-    cluster.start(behind);
+    cluster.startUnready(behind);
     ReplicatedSharding.get(cluster.system(behind)).init(entity);
     List<NodeId> survivors = List.of(new NodeId(other), new NodeId(behind));
     for (String node : List.of(other, behind)) {
@@ -231,7 +232,7 @@ class LostDisksTest {
   }
 
   private void startEmpty(String node) {
-    cluster.start(node, "troupe.raft.begin-groups = off");
+    cluster.startUnready(node, "troupe.raft.begin-groups = off");
   }
 
   private void awaitUnreachable(String node, int count) {

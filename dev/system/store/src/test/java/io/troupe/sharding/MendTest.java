@@ -1,16 +1,16 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.done;
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.spi.EntityReader;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.net.URI;
 import java.nio.file.Path;
@@ -36,14 +36,13 @@ import org.junit.jupiter.api.io.TempDir;
 class MendTest {
   private static final String SETTINGS =
       """
-      pekko.persistence.state.plugin = troupe.sharding.durable-state
       pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 100ms }
       """;
   private static final Mend DROP = Mend.dropSnapshots("account", Instant.EPOCH);
 
   private final MendedBooks books = new MendedBooks();
   private Path directory;
-  private TestCluster cluster;
+  private Rig cluster;
   private Node node;
 
   private record Node(ActorSystem<?> system) {
@@ -106,8 +105,6 @@ class MendTest {
     }
 
     Mend.Plan plan(Mend mend, String... ids) {
-      Shard first = get(StoreNode.get(system).shards().open()).all().get(0);
-      Waiting.until("the level has risen", () -> first.level() >= 4);
       return done(admin().planMend(mend, List.of(ids), progress -> {}));
     }
 
@@ -136,14 +133,12 @@ class MendTest {
   @BeforeAll
   void start(@TempDir Path temporary) {
     directory = temporary;
-    cluster = start("first", "");
+    cluster = describe("first", "").start();
     node = new Node(cluster.system("node-1"));
   }
 
-  private TestCluster start(String name, String settings) {
-    return Clusters.describe(directory.resolve(name), 1, SETTINGS + settings)
-        .onStart(books::init)
-        .start();
+  private Rig.Builder describe(String name, String settings) {
+    return Rig.of(1, directory.resolve(name)).settings(SETTINGS + settings).onStart(books::init);
   }
 
   @AfterAll
@@ -291,7 +286,7 @@ class MendTest {
             .withIds(List.of("account|copied"));
     String settings =
         "pekko.persistence.snapshot-store.local.dir = \"" + directory.resolve("local") + "\"";
-    try (TestCluster own = start("copying", settings)) {
+    try (Rig own = describe("copying", settings).start()) {
       Node other = new Node(own.system("node-1"));
       other.write("copied", "abc");
       done(other.admin().copyTo(both, false, progress -> {}));
@@ -426,7 +421,7 @@ class MendTest {
     Path file = directory.resolve("export.jsonl");
     done(node.admin().export(file, "account", "imported", progress -> {}));
 
-    try (TestCluster second = start("second", "troupe.sharding.await-restore = on")) {
+    try (Rig second = describe("second", "troupe.sharding.await-restore = on").startUnready()) {
       Node other = new Node(second.system("node-1"));
       done(other.admin().restore(target, progress -> {}));
       done(other.admin().importFrom(file, progress -> {}));
@@ -438,7 +433,7 @@ class MendTest {
       assertThat(other.refusal(Mend.fromBackup("account", target, Instant.MAX), "restored"))
           .contains("another store");
     }
-    try (TestCluster older = start("older", "troupe.compatibility.max-level = 3")) {
+    try (Rig older = describe("older", "troupe.compatibility.max-level = 3").start()) {
       Node other = new Node(older.system("node-1"));
       other.write("early", "a");
       assertThat(other.refusal(DROP, "early")).contains("level 4");

@@ -1,7 +1,9 @@
 package io.troupe.sharding;
 
+import io.troupe.rig.samples.ClassicNotebook;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
+import io.troupe.rig.samples.Sheet;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.util.Locale;
@@ -15,19 +17,13 @@ import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardRegion;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.persistence.AbstractPersistentActor;
-import org.apache.pekko.persistence.SnapshotOffer;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
 import org.apache.pekko.persistence.typed.SnapshotSelectionCriteria;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.Recovery;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
-import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 
 /** Entities of each kind that keep their lines, with a bug that can be switched on for an id. */
 final class MendedBooks {
@@ -54,7 +50,9 @@ final class MendedBooks {
   void init(ActorSystem<?> system) {
     ReplicatedSharding sharding = ReplicatedSharding.get(system);
     sharding.init(Entity.of(EVENTS, it -> new Book(it.getEntityId())), withView(EVENTS));
-    sharding.init(Entity.of(STATES, it -> new Sheet(it.getEntityId())), withView(STATES));
+    sharding.init(
+        Entity.of(STATES, it -> new Sheet(STATES.name() + "|" + it.getEntityId())),
+        withView(STATES));
     ClassicReplicatedSharding.get(system.classicSystem())
         .start(
             CLASSIC,
@@ -106,6 +104,10 @@ final class MendedBooks {
 
     @Override
     public RetentionCriteria retentionCriteria() {
+      // Pekko would take a snapshot when the mended entity starts again, which races with the test.
+      if (id.equals("exported") && !withBug.contains(id)) {
+        return RetentionCriteria.disabled();
+      }
       var everySecond = RetentionCriteria.snapshotEvery(2, 1);
       return id.startsWith("short") ? everySecond.withDeleteEventsOnSnapshot() : everySecond;
     }
@@ -144,58 +146,17 @@ final class MendedBooks {
     }
   }
 
-  private static final class Sheet extends DurableStateBehavior<Write, String> {
-    private Sheet(String id) {
-      super(PersistenceId.of(STATES.name(), id));
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public CommandHandler<Write, String> commandHandler() {
-      return (state, write) ->
-          write.lines().isEmpty()
-              ? Effect().reply(write.replyTo(), state)
-              : Effect()
-                  .persist(state + write.lines().get(0))
-                  .thenReply(write.replyTo(), after -> after);
-    }
-  }
-
   /** Saves a wrong snapshot after each line. */
-  private static final class Classic extends AbstractPersistentActor {
-    private String state = "";
+  private static final class Classic extends ClassicNotebook {
 
-    @Override
-    public String persistenceId() {
-      return CLASSIC + "|one";
+    private Classic() {
+      super(CLASSIC + "|one");
     }
 
     @Override
-    public Receive createReceiveRecover() {
-      return receiveBuilder()
-          .match(String.class, line -> state += line)
-          .match(SnapshotOffer.class, offer -> state = (String) offer.snapshot())
-          .build();
-    }
-
-    @Override
-    public Receive createReceive() {
-      return receiveBuilder()
-          .matchEquals("", read -> getSender().tell(state, getSelf()))
-          .match(
-              String.class,
-              line ->
-                  persist(
-                      line,
-                      stored -> {
-                        state = "wrong";
-                        saveSnapshot(state);
-                      }))
-          .build();
+    protected void onStored(String line) {
+      super.onStored("wrong");
+      saveSnapshot("wrong");
     }
   }
 }

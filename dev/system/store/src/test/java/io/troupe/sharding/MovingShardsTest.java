@@ -5,6 +5,8 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Account.Deposited;
 import io.troupe.rig.samples.Accounts;
@@ -12,7 +14,6 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.ring.Health;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -35,26 +36,25 @@ class MovingShardsTest {
 
   @TempDir Path directory;
 
-  private static void deposit(TestCluster cluster, String node) {
+  private static void deposit(Rig cluster, String node) {
     for (int i = 0; i < ACCOUNTS; i++) {
       Accounts.deposit(cluster.system(node), "account-" + i, 5);
     }
   }
 
-  private static List<Shard> shards(TestCluster cluster, String node) {
+  private static List<Shard> shards(Rig cluster, String node) {
     return get(StoreNode.get(cluster.system(node)).shards().open()).all();
   }
 
   /** Waits until a node knows that the shards lie where they shall. */
-  private static void awaitShards(TestCluster cluster, String node, Predicate<List<Shard>> there) {
+  private static void awaitShards(Rig cluster, String node, Predicate<List<Shard>> there) {
     Waiting.until(
         "shards lie where they shall",
         PATIENCE.multipliedBy(4),
         () -> Optional.of(shards(cluster, node)).filter(there));
   }
 
-  private static List<EventEnvelope<Deposited>> events(
-      TestCluster cluster, String node, Offset after) {
+  private static List<EventEnvelope<Deposited>> events(Rig cluster, String node, Offset after) {
     return get(
         PersistenceQuery.get(cluster.system(node))
             .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
@@ -69,7 +69,11 @@ class MovingShardsTest {
   @Test
   @Tag("ci")
   void a_node_that_comes_gets_its_share_and_one_that_leaves_gives_up_all() {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "troupe.sharding.shards = 7")) {
+    try (Rig cluster =
+        Rig.of(3, directory)
+            .settings("troupe.sharding.shards = 7")
+            .onStart(Accounts::init)
+            .start()) {
       deposit(cluster, "node-1");
       Offset beforeMoves = events(cluster, "node-1", Offset.noOffset()).get(ACCOUNTS - 1).offset();
 
@@ -79,7 +83,7 @@ class MovingShardsTest {
       deposit(cluster, "node-4");
 
       NodeId leaving = new NodeId("node-1");
-      Clusters.done(ShardingAdmin.get(cluster.system("node-2")).drain(leaving));
+      Jobs.done(ShardingAdmin.get(cluster.system("node-2")).drain(leaving));
       awaitShards(cluster, "node-4", all -> heldBy(leaving, all) == 0);
       deposit(cluster, "node-1");
       cluster.stop("node-1");
@@ -102,11 +106,11 @@ class MovingShardsTest {
   @Tag("soak")
   void
       when_two_of_five_nodes_are_lost_the_other_shards_are_repaired_and_the_rest_can_be_recovered() {
-    try (TestCluster cluster =
-        Clusters.withAccounts(
-            directory,
-            5,
-            "troupe.sharding { shards = 13, moves-at-once = 1, replace-after = 10s }")) {
+    try (Rig cluster =
+        Rig.of(5, directory)
+            .settings("troupe.sharding { shards = 13, moves-at-once = 1, replace-after = 10s }")
+            .onStart(Accounts::init)
+            .start()) {
 
       deposit(cluster, "node-1");
       List<NodeId> lost = shards(cluster, "node-1").get(0).nodes().subList(0, 2);
@@ -146,7 +150,7 @@ class MovingShardsTest {
         () -> store.health().now().filter(wanted));
   }
 
-  private static void assertBalances(TestCluster cluster, String node, long cents) {
+  private static void assertBalances(Rig cluster, String node, long cents) {
     for (int i = 0; i < ACCOUNTS; i++) {
       assertThat(Accounts.balance(cluster.system(node), "account-" + i)).isEqualTo(cents);
     }
@@ -156,7 +160,11 @@ class MovingShardsTest {
   @Test
   @Tag("soak")
   void a_node_finds_the_shards_when_all_founding_nodes_have_left() {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "troupe.sharding.shards = 7")) {
+    try (Rig cluster =
+        Rig.of(3, directory)
+            .settings("troupe.sharding.shards = 7")
+            .onStart(Accounts::init)
+            .start()) {
       deposit(cluster, "node-1");
       List<String> founders = cluster.nodes();
       for (String node : List.of("node-4", "node-5", "node-6")) {
@@ -166,12 +174,12 @@ class MovingShardsTest {
       }
       for (String node : founders) {
         NodeId leaving = new NodeId(node);
-        Clusters.done(ShardingAdmin.get(cluster.system("node-4")).drain(leaving));
+        Jobs.done(ShardingAdmin.get(cluster.system("node-4")).drain(leaving));
         awaitShards(cluster, "node-4", all -> heldBy(leaving, all) == 0);
       }
       founders.forEach(cluster::stop);
 
-      cluster.start(
+      cluster.startUnready(
           "late", "pekko.cluster.seed-nodes = [\"%s\"]".formatted(cluster.address("node-4")));
 
       awaitShards(cluster, "late", all -> heldBy(new NodeId("late"), all) > 0);

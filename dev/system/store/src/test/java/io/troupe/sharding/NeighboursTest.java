@@ -8,10 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.Rig;
+import io.troupe.rig.Shared;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -88,7 +90,7 @@ class NeighboursTest {
         troupe.sharding { shards = 3, replicas = 2 }
         """;
     Semaphore end = new Semaphore(0);
-    try (TestCluster cluster = Clusters.start(directory, 3, config)) {
+    try (Rig cluster = Rig.of(3, directory).settings(config).startUnready()) {
       try {
         connectAll(cluster);
         for (String node : cluster.nodes()) {
@@ -103,7 +105,7 @@ class NeighboursTest {
 
         StoreNode store = StoreNode.get(cluster.system("node-1"));
         NodeId leaving = StoreNode.get(cluster.system("node-3")).run().self();
-        Clusters.done(ShardingAdmin.get(cluster.system("node-1")).drain(leaving));
+        Jobs.done(ShardingAdmin.get(cluster.system("node-1")).drain(leaving));
         until(
             "no shard on the drained node",
             () ->
@@ -117,43 +119,36 @@ class NeighboursTest {
   }
 
   @Test
-  void entities_run_on_the_default_dispatcher_and_extractors_not_on_that_of_consensus() {
-    ActorTestKit kit =
-        ActorTestKit.create(
-            ConfigFactory.parseString("troupe.sharding.shards = 3")
-                .withFallback(ConfigFactory.load()));
-    try {
-      TestProbe<String> threads = kit.createTestProbe();
-      Behavior<String> entity =
-          Behaviors.receiveMessage(
-              message -> {
-                threads.ref().tell(Thread.currentThread().getName());
-                return Behaviors.same();
-              });
-      ShardingMessageExtractor<String, String> extractor =
-          new HashCodeNoEnvelopeMessageExtractor<>(3) {
-            @Override
-            public String entityId(String message) {
+  void entities_run_on_the_default_dispatcher_and_extractors_not_on_that_of_consensus(
+      @Shared Rig cluster) {
+    TestProbe<String> threads = TestProbe.create(cluster.system());
+    Behavior<String> entity =
+        Behaviors.receiveMessage(
+            message -> {
               threads.ref().tell(Thread.currentThread().getName());
-              return message;
-            }
-          };
+              return Behaviors.same();
+            });
+    ShardingMessageExtractor<String, String> extractor =
+        new HashCodeNoEnvelopeMessageExtractor<>(3) {
+          @Override
+          public String entityId(String message) {
+            threads.ref().tell(Thread.currentThread().getName());
+            return message;
+          }
+        };
 
-      ReplicatedSharding.get(kit.system())
-          .init(
-              Entity.of(EntityTypeKey.create(String.class, "Threads"), context -> entity)
-                  .withMessageExtractor(extractor))
-          .tell("a");
+    ReplicatedSharding.get(cluster.system())
+        .init(
+            Entity.of(EntityTypeKey.create(String.class, "Threads"), context -> entity)
+                .withMessageExtractor(extractor))
+        .tell("a");
 
-      assertThat(threads.receiveMessage(PATIENCE)).contains("troupe.sharding.dispatcher");
-      assertThat(threads.receiveMessage(PATIENCE)).contains("default-dispatcher");
-    } finally {
-      kit.shutdownTestKit();
-    }
+    assertThat(threads.receiveMessage(PATIENCE)).contains("troupe.sharding.dispatcher");
+    assertThat(threads.receiveMessage(PATIENCE)).contains("default-dispatcher");
   }
 
   /** Artery itself needs the default dispatcher to accept a connection. */
-  private static void connectAll(TestCluster cluster) {
+  private static void connectAll(Rig cluster) {
     for (String from : cluster.nodes()) {
       for (String to : cluster.nodes()) {
         ActorSelection there =
@@ -171,7 +166,7 @@ class NeighboursTest {
     }
   }
 
-  private static void assertDeposits(TestCluster cluster, long balance) {
+  private static void assertDeposits(Rig cluster, long balance) {
     for (int account = 0; account < 9; account++) {
       assertThat(Accounts.deposit(cluster.systems().get(account % 3), "a" + account, 1))
           .isEqualTo(balance);

@@ -5,9 +5,10 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.spi.StoreListener;
 import io.troupe.sharding.spi.StoreMetrics;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -57,8 +58,8 @@ class OverloadedGuestTest {
 
   @Test
   void its_asks_are_refused_at_once_and_are_answered_again_afterwards(@TempDir Path directory) {
-    try (TestCluster cluster = Clusters.start(directory, 1, "")) {
-      ActorSystem<?> guest = cluster.start("guest", Clusters.GUEST);
+    try (Rig cluster = Rig.of(1, directory).start()) {
+      ActorSystem<?> guest = cluster.start("guest", NodeSettings.GUEST);
       ReplicatedSharding.get(cluster.system("node-1")).init(Entity.of(TYPE, context -> clerk()));
       ReplicatedSharding.get(guest).init(Entity.of(TYPE, context -> clerk()));
       EntityRef<Object> clerk = ReplicatedSharding.get(guest).entityRefFor(TYPE, "a");

@@ -6,12 +6,11 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Troupe;
-import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.UnreachableMembers;
 import io.troupe.sharding.spi.NodeHealth;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -67,7 +66,7 @@ class PekkoClusterTest {
   private final Set<String> singletons = ConcurrentHashMap.newKeySet();
   private final AtomicBoolean ranTwice = new AtomicBoolean();
   private String settings = "";
-  private TestCluster cluster;
+  private Rig cluster;
 
   @TempDir Path directory;
 
@@ -277,18 +276,11 @@ class PekkoClusterTest {
 
   private void found() {
     cluster =
-        Clusters.describe(directory, 3, SETTINGS)
-            .systemName(SYSTEM)
-            .onStart(Accounts::init)
-            .build();
+        Rig.of(3, directory).settings(SETTINGS).systemName(SYSTEM).onStart(Accounts::init).build();
     NODES.forEach(this::start);
     awaitOneCluster();
     assertThat(deposit("node-1")).isEqualTo(1);
-    until(
-        "level 3",
-        () ->
-            cluster.systems().stream()
-                .allMatch(system -> ReplicaHost.get(system).compatibility().level() >= 3));
+    cluster.awaitReady();
     // A quarantine ends a node only if that node last knew the replicas of the others to count.
     until(
         "each node has seen that all replicas count",
@@ -310,11 +302,11 @@ class PekkoClusterTest {
   }
 
   private void start(String node) {
-    cluster.start(node, settings);
+    cluster.startUnready(node, settings);
   }
 
   private void startElsewhere(String node) {
-    cluster.start(
+    cluster.startUnready(
         node, settings + "\npekko.remote.artery.canonical.port = " + elsewhere.port().get());
   }
 

@@ -1,14 +1,15 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.rig.NodeSettings.GUEST;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account.Command;
 import io.troupe.rig.samples.Account.GetBalance;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -33,7 +34,7 @@ class ReachTest {
   @Test
   void nodes_that_were_greeted_before_they_started_stay_within_reach() {
     String soon = "pekko.remote.artery.advanced.compression.actor-refs.advertisement-interval = 1s";
-    try (TestCluster cluster = Clusters.start(directory, 3, Clusters.UNNAMED + soon)) {
+    try (Rig cluster = Rig.of(3, directory).settings(NodeSettings.UNNAMED + soon).startUnready()) {
       List<TestProbe<SuppressedDeadLetter>> greetings = new ArrayList<>();
       for (String node : List.of("node-2", "node-3")) {
         TestProbe<SuppressedDeadLetter> probe =
@@ -67,7 +68,7 @@ class ReachTest {
 
   @Test
   void a_node_that_holds_nothing_reaches_all_entities_also_when_their_node_has_died() {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "")) {
+    try (Rig cluster = Rig.of(3, directory).onStart(Accounts::init).start()) {
       ActorSystem<?> guest = cluster.start("guest", GUEST);
       for (int i = 0; i < 20; i++) {
         assertThat(Accounts.deposit(guest, "account-" + i, 5)).isEqualTo(5);

@@ -1,17 +1,17 @@
 package io.troupe.sharding;
 
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
-import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
 import io.troupe.sharding.spi.StoreListener;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.InvalidObjectException;
 import java.io.ObjectStreamException;
 import java.io.Serializable;
@@ -47,7 +47,7 @@ class RefusedMessagesTest {
       """;
 
   @SuppressWarnings("NullAway.Init")
-  private static TestCluster cluster;
+  private static Rig cluster;
 
   private record Harmful() implements PossiblyHarmful, Serializable {}
 
@@ -61,11 +61,10 @@ class RefusedMessagesTest {
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    cluster = Clusters.start(directory, 1, UNTRUSTED.formatted("\"/system/troupe-entities\""));
+    cluster =
+        Rig.of(1, directory).settings(UNTRUSTED.formatted("\"/system/troupe-entities\"")).start();
     ReplicatedSharding.get(cluster.system("node-1"));
-    get(StoreNode.get(cluster.system("node-1")).shards().open());
-    ReplicatedSharding.get(cluster.start("node-2", Clusters.GUEST));
-    untilAsserted(() -> assertThat(host("node-2").compatibility().level()).isGreaterThan(1));
+    ReplicatedSharding.get(cluster.start("node-2", NodeSettings.GUEST));
   }
 
   @AfterAll
@@ -154,7 +153,7 @@ class RefusedMessagesTest {
   @Test
   void a_node_that_does_not_trust_the_path_of_entities_takes_no_batch_at_its_direct_port() {
     String wary = "wary";
-    cluster.start(wary, Clusters.GUEST + UNTRUSTED.formatted(""));
+    cluster.startUnready(wary, NodeSettings.GUEST + UNTRUSTED.formatted(""));
     ReplicatedSharding.get(cluster.system(wary));
     Queue<String> dropped = droppedOn(wary);
     RegionEnvelope emptyString =

@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
@@ -13,7 +14,6 @@ import io.troupe.sharding.internal.proto.store.ReadRemembered;
 import io.troupe.sharding.internal.proto.store.Remember;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -40,7 +40,7 @@ class RememberedEntitiesTest {
 
   private final List<Start> starts = new CopyOnWriteArrayList<>();
 
-  private void init(TestCluster cluster) {
+  private void init(Rig cluster) {
     for (String node : cluster.nodes()) {
       ReplicatedSharding.get(cluster.system(node))
           .init(
@@ -63,7 +63,7 @@ class RememberedEntitiesTest {
         });
   }
 
-  private static void tell(TestCluster cluster, String entityId, String message) {
+  private static void tell(Rig cluster, String entityId, String message) {
     ReplicatedSharding.get(cluster.system("node-2")).entityRefFor(TYPE, entityId).tell(message);
   }
 
@@ -80,7 +80,7 @@ class RememberedEntitiesTest {
 
   @Test
   void they_start_without_a_message_wherever_their_shard_is_led() {
-    try (TestCluster cluster = Clusters.start(directory, 3, REMEMBER)) {
+    try (Rig cluster = Rig.of(3, directory).settings(REMEMBER).start()) {
       init(cluster);
       for (String id : List.of("a", "b", "c")) {
         tell(cluster, id, "begin");
@@ -103,7 +103,7 @@ class RememberedEntitiesTest {
 
   @Test
   void one_that_is_passivated_is_forgotten() {
-    try (TestCluster cluster = Clusters.start(directory, 3, REMEMBER)) {
+    try (Rig cluster = Rig.of(3, directory).settings(REMEMBER).start()) {
       init(cluster);
       Shards shards = get(StoreNode.get(cluster.system("node-2")).shards().open());
       Shard shard = shards.all().get(shards.numberOf(TYPE.name() + "|a"));
@@ -119,7 +119,7 @@ class RememberedEntitiesTest {
 
   @Test
   void one_that_runs_under_a_new_leader_is_not_forgotten_by_the_old_one() {
-    try (TestCluster cluster = Clusters.start(directory, 1, REMEMBER)) {
+    try (Rig cluster = Rig.of(1, directory).settings(REMEMBER).start()) {
       init(cluster);
       ReplicatedSharding.get(cluster.system("node-1")).entityRefFor(TYPE, "a").tell("begin");
       awaitStart("a", 0);

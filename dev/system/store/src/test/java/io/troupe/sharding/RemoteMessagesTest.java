@@ -1,14 +1,14 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.rig.NodeSettings.GUEST;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
-import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Append;
@@ -16,7 +16,6 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.Serializable;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -36,7 +35,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -54,7 +52,7 @@ class RemoteMessagesTest {
   private static final int BYTE_ARRAY_SERIALIZER = 4;
 
   @SuppressWarnings("NullAway.Init")
-  private static TestCluster cluster;
+  private static Rig cluster;
 
   private record Question(ActorRef<Object> replyTo) implements Serializable {}
 
@@ -67,14 +65,10 @@ class RemoteMessagesTest {
   static void start(@TempDir Path directory) {
     // At worst, each message is a batch of its own, and Artery sends none until all are queued.
     String queue = "pekko.remote.artery.advanced.outbound-message-queue-size = 20000";
-    cluster = Clusters.start(directory, 1, "troupe.sharding.shards = 2, " + queue);
+    cluster = Rig.of(1, directory).settings("troupe.sharding.shards = 2, " + queue).start();
     cluster.start("node-2", GUEST);
     cluster.start("node-3", GUEST + "troupe.gateway.direct.enabled = off");
     cluster.systems().forEach(ReplicatedSharding::get);
-    for (String node : cluster.nodes()) {
-      ReplicaHost host = ReplicaHost.get(cluster.system(node));
-      untilAsserted(() -> assertThat(host.compatibility().level()).isGreaterThan(1));
-    }
   }
 
   @AfterAll
@@ -155,9 +149,6 @@ class RemoteMessagesTest {
 
   @Test
   void the_reference_for_a_reply_is_the_callers_and_can_be_watched_and_sent_on() {
-    // Only members are watched.
-    untilAsserted(
-        () -> assertThat(Cluster.get(cluster.system("node-1")).state().getMembers()).hasSize(3));
     CompletionStage<Object> answer = entity("node-2", "asked").ask(Question::new, PATIENCE);
     ActorRef<Object> replyTo = got.expectMessageClass(Question.class, PATIENCE).replyTo();
     String path = ActorRefResolver.get(cluster.system("node-1")).toSerializationFormat(replyTo);

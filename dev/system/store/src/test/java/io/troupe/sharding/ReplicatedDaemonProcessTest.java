@@ -3,7 +3,7 @@ package io.troupe.sharding;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Rig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +20,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,9 +39,10 @@ class ReplicatedDaemonProcessTest {
   @Test
   void with_quick_takeover_the_workers_of_a_node_that_ends_go_on_at_once_and_never_run_twice(
       @TempDir Path directory) {
-    try (TestCluster cluster =
-        Clusters.start(
-            directory, 3, SHARDS + "troupe.sharding.entities.quick-takeover = [workers]")) {
+    try (Rig cluster =
+        Rig.of(3, directory)
+            .settings(SHARDS + "troupe.sharding.entities.quick-takeover = [workers]")
+            .start()) {
       for (String node : cluster.nodes()) {
         start(cluster, node);
       }
@@ -75,7 +75,7 @@ class ReplicatedDaemonProcessTest {
   @Test
   void the_workers_of_a_node_that_is_cut_off_wait_until_it_has_stopped_them(
       @TempDir Path directory) {
-    try (TestCluster cluster = Clusters.describe(directory, 3, SHARDS).withProxies().start()) {
+    try (Rig cluster = Rig.of(3, directory).settings(SHARDS).withProxies().start()) {
       startAll(cluster);
 
       cluster.cutOff("node-1");
@@ -90,8 +90,8 @@ class ReplicatedDaemonProcessTest {
   @Test
   void the_workers_of_a_node_that_dies_wait_for_its_removal_and_the_margin(
       @TempDir Path directory) {
-    try (TestCluster cluster =
-        Clusters.start(directory, 3, SHARDS + "pekko.cluster.down-removal-margin = 3s")) {
+    try (Rig cluster =
+        Rig.of(3, directory).settings(SHARDS + "pekko.cluster.down-removal-margin = 3s").start()) {
       startAll(cluster);
 
       cluster.kill("node-1");
@@ -108,18 +108,16 @@ class ReplicatedDaemonProcessTest {
 
   @Test
   void a_restart_or_a_hand_over_needs_no_margin(@TempDir Path directory) {
-    try (TestCluster cluster =
-        Clusters.start(directory, 3, SHARDS + "pekko.cluster.down-removal-margin = 1h")) {
+    try (Rig cluster =
+        Rig.of(3, directory).settings(SHARDS + "pekko.cluster.down-removal-margin = 1h").start()) {
       startAll(cluster);
 
       cluster.kill("node-2");
       long stopped = System.nanoTime();
-      cluster.start("node-2");
+      cluster.startUnready("node-2");
       start(cluster, "node-2");
       awaitAllRunningSince(stopped);
-      untilAsserted(
-          () ->
-              assertThat(ShardingAdmin.get(cluster.system("node-2")).readiness().isYes()).isTrue());
+      cluster.awaitReady();
 
       untilAsserted(() -> assertThat(workersOn("node-1")).isNotEmpty());
       var unused =
@@ -130,7 +128,7 @@ class ReplicatedDaemonProcessTest {
     }
   }
 
-  private void startAll(TestCluster cluster) {
+  private void startAll(Rig cluster) {
     for (String node : cluster.nodes()) {
       start(cluster, node);
     }
@@ -139,9 +137,6 @@ class ReplicatedDaemonProcessTest {
           assertThat(latest()).hasSize(WORKERS);
           for (String node : cluster.nodes()) {
             assertThat(workersOn(node)).isNotEmpty();
-            assertThat(Cluster.get(cluster.system(node)).selfMember().status())
-                .isEqualTo(MemberStatus.up());
-            assertThat(ShardingAdmin.get(cluster.system(node)).readiness().isYes()).isTrue();
           }
         });
     awaitAllRunningSince(System.nanoTime());
@@ -155,7 +150,7 @@ class ReplicatedDaemonProcessTest {
   }
 
   /** Health names a wait only after some seconds, in which the shards have got other leaders. */
-  private void requireWaiting(TestCluster cluster, String node) {
+  private void requireWaiting(Rig cluster, String node) {
     untilAsserted(
         () ->
             assertThat(
@@ -169,7 +164,7 @@ class ReplicatedDaemonProcessTest {
   }
 
   /** Within this test, only a change of leader can start a worker. */
-  private void start(TestCluster cluster, String node) {
+  private void start(Rig cluster, String node) {
     ReplicatedDaemonProcess.get(cluster.system(node))
         .init(
             String.class,

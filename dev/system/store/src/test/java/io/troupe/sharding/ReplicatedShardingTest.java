@@ -5,9 +5,9 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -27,7 +27,7 @@ class ReplicatedShardingTest {
 
   @Test
   void entities_are_one_on_all_nodes_and_survive_the_end_of_any_and_of_all() {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 3, "")) {
+    try (Rig cluster = Rig.of(3, directory).onStart(Accounts::init).start()) {
       List<Long> balances = new ArrayList<>();
       for (int i = 0; i < 30; i++) {
         balances.add(Accounts.deposit(cluster.systems().get(i % 3), "account-" + i / 3, 5));
@@ -44,7 +44,7 @@ class ReplicatedShardingTest {
       }
 
       cluster.stopAll();
-      cluster.nodes().forEach(cluster::start);
+      cluster.nodes().forEach(cluster::startUnready); // the asks are held
       for (int i = 0; i < 10; i++) {
         assertThat(Accounts.balance(cluster.systems().get(i % 3), "account-" + i)).isEqualTo(15);
       }
@@ -52,7 +52,7 @@ class ReplicatedShardingTest {
   }
 
   /** An entity whose shard has just got another leader is in memory when it is asked again. */
-  private static void requireAllCounted(TestCluster cluster) {
+  private static void requireAllCounted(Rig cluster) {
     for (int i = 0; i < 10; i++) {
       Accounts.balance(cluster.system("node-1"), "account-" + i);
     }

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.done;
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
@@ -8,6 +8,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.ring.KeySpace;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Account.Deposit;
 import io.troupe.rig.samples.Accounts;
@@ -26,7 +28,6 @@ import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -68,22 +69,22 @@ class RestoreTest {
     this.target = directory.resolve("backups").toUri();
   }
 
-  private static ShardingAdmin admin(TestCluster cluster, String node) {
+  private static ShardingAdmin admin(Rig cluster, String node) {
     return ShardingAdmin.get(cluster.system(node));
   }
 
-  private static ReplicatedReadJournal queries(TestCluster cluster, String node) {
+  private static ReplicatedReadJournal queries(Rig cluster, String node) {
     return PersistenceQuery.get(cluster.system(node))
         .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
   }
 
-  private static Source<Long, ?> offsetsAfter(TestCluster cluster, long offset) {
+  private static Source<Long, ?> offsetsAfter(Rig cluster, long offset) {
     return queries(cluster, "node-1")
         .eventsBySlices("Account", 0, 1023, Offset.sequence(offset))
         .map(event -> ((Sequence) event.offset()).value());
   }
 
-  private static void awaitProblem(TestCluster cluster, String node, String words) {
+  private static void awaitProblem(Rig cluster, String node, String words) {
     untilPresent(
         "health says: " + words,
         () ->
@@ -106,13 +107,14 @@ class RestoreTest {
   }
 
   private void restoreBeside(TestEngine from, TestEngine into) throws IOException {
-    try (TestCluster old =
-            Clusters.start(
-                directory.resolve("old"),
-                1,
-                REMEMBER + "troupe.sharding.shards = 5" + from.settings());
-        TestCluster fresh =
-            Clusters.start(directory.resolve("new"), 1, REMEMBER + AWAIT + into.settings())) {
+    try (Rig old =
+            Rig.of(1, directory.resolve("old"))
+                .settings(REMEMBER + "troupe.sharding.shards = 5" + from.settings())
+                .start();
+        Rig fresh =
+            Rig.of(1, directory.resolve("new"))
+                .settings(REMEMBER + AWAIT + into.settings())
+                .startUnready()) {
       Accounts.init(old.system("node-1"));
       NAMES.forEach(name -> Accounts.deposit(old.system("node-1"), name, 5));
       done(admin(old, "node-1").backup(target, true, progress -> {}));
@@ -193,8 +195,8 @@ class RestoreTest {
             .filter(command -> command.getSerializedSize() <= maxBytes)
             .findFirst()
             .orElseThrow();
-    try (TestCluster old = Clusters.start(directory.resolve("old"), 1, limit);
-        TestCluster fresh = Clusters.start(directory.resolve("new"), 1, limit + AWAIT)) {
+    try (Rig old = Rig.of(1, directory.resolve("old")).settings(limit).start();
+        Rig fresh = Rig.of(1, directory.resolve("new")).settings(limit + AWAIT).startUnready()) {
       Shard shard = get(StoreNode.get(old.system("node-1")).shards().open()).of("large");
       assertThat(get(shard.write(largest)).hasDone()).isTrue();
       Backup backup = done(admin(old, "node-1").backup(target, true, progress -> {}));
@@ -207,7 +209,7 @@ class RestoreTest {
   @Tag("ci")
   void a_cluster_that_does_not_wait_for_it_is_refused_although_it_is_empty() throws IOException {
     writeBackup(1);
-    try (TestCluster cluster = Clusters.start(directory.resolve("new"), 1, "")) {
+    try (Rig cluster = Rig.of(1, directory.resolve("new")).start()) {
       assertThat(get(admin(cluster, "node-1").restore(target, progress -> {})))
           .isInstanceOf(AdminResult.Refused.class)
           .asString()
@@ -220,7 +222,7 @@ class RestoreTest {
   void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part() throws Exception {
     int entities = 20_000;
     writeBackup(entities);
-    try (TestCluster cluster = Clusters.start(directory.resolve("new"), 3, AWAIT)) {
+    try (Rig cluster = Rig.of(3, directory.resolve("new")).settings(AWAIT).startUnready()) {
       cluster.nodes().forEach(node -> admin(cluster, node));
       CountDownLatch halfWay = new CountDownLatch(1);
       CompletionStage<AdminResult<Backup>> first =
@@ -240,7 +242,7 @@ class RestoreTest {
           .asString()
           .contains("a restore is running");
       String careless = "careless";
-      cluster.start(careless, Clusters.GUEST + "troupe.sharding.await-restore = off");
+      cluster.startUnready(careless, NodeSettings.GUEST + "troupe.sharding.await-restore = off");
       CompletionStage<Long> seenByCareless = countIds(cluster, careless);
       get(StoreNode.get(cluster.system(careless)).shards().open());
       cluster.stop("node-2");
@@ -250,7 +252,7 @@ class RestoreTest {
       done(admin(cluster, "node-3").restore(target, progress -> {}));
 
       assertThat(get(seenByCareless)).isEqualTo(entities);
-      cluster.start("node-2");
+      cluster.startUnready("node-2");
       assertThat(get(countIds(cluster, "node-2"))).isEqualTo(entities);
     }
   }
@@ -258,7 +260,7 @@ class RestoreTest {
   @Test
   @Tag("ci")
   void shards_that_the_caller_left_closed_are_opened_by_the_waiting_nodes() {
-    try (TestCluster cluster = Clusters.start(directory.resolve("new"), 1, AWAIT)) {
+    try (Rig cluster = Rig.of(1, directory.resolve("new")).settings(AWAIT).startUnready()) {
       List<Shard> shards = get(StoreNode.get(cluster.system("node-1")).shards().placed()).all();
       get(shards.get(0).loadStatus());
       shards.forEach(shard -> get(shard.load(Load.newBuilder().setBegin("1-1.0").build())));
@@ -279,8 +281,10 @@ class RestoreTest {
   void many_entities_are_restored_into_three_nodes() throws IOException {
     int entities = Integer.getInteger("restore.entities", 50_000);
     writeBackup(entities);
-    try (TestCluster cluster =
-        Clusters.start(directory.resolve("new"), 3, AWAIT + "troupe.sharding.shards = 31")) {
+    try (Rig cluster =
+        Rig.of(3, directory.resolve("new"))
+            .settings(AWAIT + "troupe.sharding.shards = 31")
+            .startUnready()) {
       cluster.nodes().forEach(node -> admin(cluster, node));
       get(StoreNode.get(cluster.system("node-1")).shards().placed())
           .all()
@@ -302,7 +306,7 @@ class RestoreTest {
     return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
-  private static CompletionStage<Long> countIds(TestCluster cluster, String node) {
+  private static CompletionStage<Long> countIds(Rig cluster, String node) {
     return queries(cluster, node)
         .currentPersistenceIds()
         .runFold(0L, (count, id) -> count + 1, cluster.system(node));

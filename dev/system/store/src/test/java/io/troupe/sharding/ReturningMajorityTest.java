@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.NodeHealth;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,13 +50,13 @@ class ReturningMajorityTest {
   private String settings = "";
   private List<Integer> ports = FreePorts.take(5);
   private long balance;
-  private TestCluster cluster;
+  private Rig cluster;
 
   @TempDir Path directory;
 
   @BeforeEach
   void describe() {
-    cluster = Clusters.describe(directory, 3, SETTINGS).build();
+    cluster = Rig.of(3, directory).settings(SETTINGS).build();
   }
 
   @AfterEach
@@ -213,7 +213,7 @@ class ReturningMajorityTest {
             .toList();
     for (int node : nodes) {
       ActorSystem<?> system =
-          cluster.start(
+          cluster.startUnready(
               "node-" + node,
               """
               pekko { remote.artery.canonical.port = %d, cluster.seed-nodes = %s }

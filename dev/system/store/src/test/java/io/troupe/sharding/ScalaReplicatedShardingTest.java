@@ -2,8 +2,8 @@ package io.troupe.sharding;
 
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 
-import com.typesafe.config.ConfigFactory;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import io.troupe.rig.Rig;
+import io.troupe.rig.Shared;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -13,19 +13,11 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityContext;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class ScalaReplicatedShardingTest {
 
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Guest");
-
-  private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
-
-  @AfterEach
-  void shutDown() {
-    kit.shutdownTestKit();
-  }
 
   /** Tells what it receives, and then asks to be passivated. */
   private static Behavior<String> guest(EntityContext<String> entity, ActorRef<String> diary) {
@@ -48,9 +40,9 @@ class ScalaReplicatedShardingTest {
   }
 
   @Test
-  void entities_are_started_reached_and_passivated_from_scala() {
-    TestProbe<String> diary = kit.createTestProbe(String.class);
-    ClusterSharding sharding = ReplicatedSharding.get(kit.system()).asScala();
+  void entities_are_started_reached_and_passivated_from_scala(@Shared Rig cluster) {
+    TestProbe<String> diary = TestProbe.create(String.class, cluster.system());
+    ClusterSharding sharding = ReplicatedSharding.get(cluster.system()).asScala();
     sharding.init(Entity.apply(TYPE.asScala(), entity -> guest(entity, diary.ref())));
 
     sharding.entityRefFor(TYPE.asScala(), "anna").tell("a song");

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.rig.NodeSettings.GUEST;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
@@ -9,12 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Account.Deposit;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,11 +46,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The leaders of shards change without harm. The tests share one cluster. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ShardLeadersTest {
-  private static TestCluster cluster;
+  private static Rig cluster;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    cluster = Clusters.withAccounts(directory, 3, "");
+    cluster = Rig.of(3, directory).onStart(Accounts::init).start();
     cluster.start("guest", GUEST);
   }
 
@@ -129,10 +129,8 @@ class ShardLeadersTest {
           phases.cluster-sharding-shutdown-region.timeout = 60s
         }
         """;
-    try (TestCluster own = Clusters.start(directory, 1, shutdown)) {
+    try (Rig own = Rig.of(1, directory).settings(shutdown).start()) {
       ActorSystem<?> guest = own.start("guest", GUEST);
-      get(StoreNode.get(own.system("node-1")).shards().open());
-      get(StoreNode.get(guest).shards().open());
       ReplicatedSharding.get(guest).init(Entity.of(type, context -> counter));
       for (int i = 0; i < messages; i++) {
         ReplicatedSharding.get(guest).entityRefFor(type, "one").tell("count");

@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.done;
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Rig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -22,15 +22,14 @@ import org.junit.jupiter.api.io.TempDir;
 class ShardingAdminTest {
   private static final NodeId STRANGER = new NodeId("stranger");
 
-  private static TestCluster cluster;
+  private static Rig cluster;
   private static ShardingAdmin admin;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    cluster = Clusters.start(directory, 1, "troupe.sharding { shards = 2, replicas = 1 }");
+    cluster = Rig.of(1, directory).settings("troupe.sharding { shards = 2, replicas = 1 }").start();
     admin = ShardingAdmin.get(cluster.system("node-1"));
     until("all shards have a leader", () -> get(admin.status()).leaders().size() == 2);
-    until("the node is ready", () -> admin.readiness().isYes());
   }
 
   @AfterAll

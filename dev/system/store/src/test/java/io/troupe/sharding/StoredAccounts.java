@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Account;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -13,7 +14,6 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +32,7 @@ final class StoredAccounts implements AutoCloseable {
 
   private static final Duration ASK_TIMEOUT = Duration.ofSeconds(3);
 
-  final TestCluster cluster;
+  final Rig cluster;
 
   private final AtomicLongArray balances = new AtomicLongArray(ACCOUNTS);
   private final List<String> losses = new CopyOnWriteArrayList<>();
@@ -44,17 +44,18 @@ final class StoredAccounts implements AutoCloseable {
   StoredAccounts(Path directory, int size, TestEngine engine, String settings) {
 
     this.cluster =
-        Clusters.withAccounts(
-            directory,
-            size,
-            """
-            troupe.sharding {
-              state.write-buffer-size = 64 KiB
-              raft { snapshot-after-bytes = 2 KiB, retained-bytes = 0 }
-            }
-            %s
-            """
-                .formatted(engine.settings() + settings));
+        Rig.of(size, directory)
+            .settings(
+                """
+                troupe.sharding {
+                  state.write-buffer-size = 64 KiB
+                  raft { snapshot-after-bytes = 2 KiB, retained-bytes = 0 }
+                }
+                %s
+                """
+                    .formatted(engine.settings() + settings))
+            .onStart(Accounts::init)
+            .start();
   }
 
   StoreNode store(String node) {

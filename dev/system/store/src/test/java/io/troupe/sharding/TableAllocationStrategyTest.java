@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.troupe.rig.NodeSettings;
 import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
@@ -31,7 +32,7 @@ class TableAllocationStrategyTest {
   private static TestCluster build(Path directory) {
     return TestCluster.in(directory)
         .size(1)
-        .settings(Clusters.UNNAMED)
+        .settings(NodeSettings.UNNAMED)
         .settings(
             "pekko.cluster.sharding { number-of-shards = %d, rebalance-interval = 200ms }"
                 .formatted(SHARDS))

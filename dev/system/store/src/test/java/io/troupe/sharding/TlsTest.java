@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -61,7 +61,8 @@ class TlsTest {
 
   /** A write needs both nodes, and one of the two calls for each account comes from afar. */
   private void assertEntitiesAnswer(String settings) {
-    try (TestCluster cluster = Clusters.withAccounts(directory, 2, tls("") + settings)) {
+    try (Rig cluster =
+        Rig.of(2, directory).settings(tls("") + settings).onStart(Accounts::init).start()) {
 
       assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(1);
       assertThat(Accounts.deposit(cluster.system("node-2"), "anna", 1)).isEqualTo(2);
@@ -92,7 +93,7 @@ class TlsTest {
     String settings = tls(line.replace("KEYS", keys.toString()));
 
     assertThatExceptionOfType(TroupeConfigurationException.class)
-        .isThrownBy(() -> Clusters.start(directory, 1, settings).close())
+        .isThrownBy(() -> Rig.of(1, directory).settings(settings).start().close())
         .withMessageContainingAll("pekko.remote.artery.ssl", words.replace("KEYS", keys.toString()))
         .withMessageNotContaining("secret");
     assertThat(directory).isEmptyDirectory();

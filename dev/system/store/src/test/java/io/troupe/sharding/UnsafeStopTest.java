@@ -5,11 +5,11 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +29,7 @@ class UnsafeStopTest {
   @Test
   void a_node_that_stops_beside_a_wiped_one_says_that_this_is_not_safe(@TempDir Path directory)
       throws IOException {
-    try (TestCluster cluster = Clusters.describe(directory, 3, "").systemName(SYSTEM).start();
+    try (Rig cluster = Rig.of(3, directory).systemName(SYSTEM).start();
         LoggedWarnings log = new LoggedWarnings(SYSTEM)) {
       List<NodeId> ids =
           cluster.systems().stream().map(system -> ShardingAdmin.get(system).self()).toList();
@@ -39,7 +39,7 @@ class UnsafeStopTest {
       assertThat(log.lines()).noneMatch(line -> line.contains(ids.get(2) + " stops although"));
 
       Files.move(cluster.directory("node-3"), directory.resolve("lost"));
-      cluster.start("node-3");
+      cluster.startUnready("node-3");
       ShardingAdmin.get(cluster.system("node-3"));
       String fix = "troupe replace " + ids.get(2);
       until(
@@ -56,9 +56,7 @@ class UnsafeStopTest {
   @Test
   void nodes_that_all_stop_do_not_warn(@TempDir Path directory) {
     try (LoggedWarnings log = new LoggedWarnings(SYSTEM)) {
-      try (TestCluster cluster = Clusters.describe(directory, 3, "").systemName(SYSTEM).start()) {
-        List<ShardingAdmin> admins = cluster.systems().stream().map(ShardingAdmin::get).toList();
-        until("all are ready", () -> admins.stream().allMatch(it -> it.readiness().isYes()));
+      try (Rig cluster = Rig.of(3, directory).systemName(SYSTEM).start()) {
         cluster.stopAll();
       }
 
@@ -68,7 +66,7 @@ class UnsafeStopTest {
 
   @Test
   void all_entities_answer_after_two_of_five_members_have_left(@TempDir Path directory) {
-    try (TestCluster cluster = fiveMembers(directory)) {
+    try (Rig cluster = fiveMembers(directory)) {
       leave(cluster.system("node-5"));
       leave(cluster.system("node-4"));
 
@@ -80,7 +78,7 @@ class UnsafeStopTest {
 
   @Test
   void no_shard_moves_in_a_prepared_shutdown_of_the_whole_cluster(@TempDir Path directory) {
-    try (TestCluster cluster = fiveMembers(directory)) {
+    try (Rig cluster = fiveMembers(directory)) {
       RingView ring = StoreNode.get(cluster.system("node-5")).ring();
       Placement before = ring.placement().orElseThrow();
       Cluster.get(cluster.system("node-1")).prepareForFullClusterShutdown();
@@ -92,16 +90,14 @@ class UnsafeStopTest {
     }
   }
 
-  private static TestCluster fiveMembers(Path directory) {
-    TestCluster cluster = Clusters.withAccounts(directory, 5, "troupe.sharding.shards = 13");
-    awaitStatus(cluster, MemberStatus.up());
-    until(
-        "all are ready",
-        () -> cluster.systems().stream().allMatch(it -> ShardingAdmin.get(it).readiness().isYes()));
-    return cluster;
+  private static Rig fiveMembers(Path directory) {
+    return Rig.of(5, directory)
+        .settings("troupe.sharding.shards = 13")
+        .onStart(Accounts::init)
+        .start();
   }
 
-  private static void awaitStatus(TestCluster cluster, MemberStatus status) {
+  private static void awaitStatus(Rig cluster, MemberStatus status) {
     until(
         "all are " + status,
         () ->

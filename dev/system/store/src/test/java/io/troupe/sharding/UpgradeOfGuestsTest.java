@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import static io.troupe.sharding.Clusters.GUEST;
+import static io.troupe.rig.NodeSettings.GUEST;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -8,9 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.junit.jupiter.api.Test;
@@ -21,10 +21,10 @@ class UpgradeOfGuestsTest {
   @Test
   void an_upgraded_front_end_does_not_cut_off_an_older_one_that_it_has_not_met(
       @TempDir Path directory) {
-    try (TestCluster cluster = Clusters.start(directory, 1, "troupe.sharding.shards = 2")) {
+    try (Rig cluster = Rig.of(1, directory).settings("troupe.sharding.shards = 2").startUnready()) {
       ActorSystem<?> holder = cluster.system("node-1");
       LocalNode.join(holder);
-      cluster.start("older", GUEST + "troupe.compatibility.max-level = 1");
+      cluster.startUnready("older", GUEST + "troupe.compatibility.max-level = 1");
       StoreNode olderStore = StoreNode.get(cluster.system("older"));
       NodeId olderId = olderStore.run().self();
       until("they have met", () -> Troupe.get(holder).addressOf(olderId).isPresent());
@@ -32,7 +32,7 @@ class UpgradeOfGuestsTest {
 
       // It reaches the store before it has joined the Pekko Cluster.
       ActorSystem<?> upgraded =
-          cluster.start(
+          cluster.startUnready(
               "upgraded",
               GUEST
                   + "pekko.cluster.seed-nodes = [], troupe.gateway.contact-points = [\"%s\"]"

@@ -1,10 +1,10 @@
 package io.troupe.sharding;
 
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
-import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Jobs;
+import io.troupe.rig.Rig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,8 +26,8 @@ class WorkerTurnTest {
   @Test
   void a_stream_has_time_to_end_after_a_stop_by_force_and_an_export_has_no_trace_of_workers(
       @TempDir Path directory) throws IOException {
-    try (TestCluster cluster =
-        Clusters.start(directory, 1, "troupe.sharding.entities.stop-timeout = 1s")) {
+    try (Rig cluster =
+        Rig.of(1, directory).settings("troupe.sharding.entities.stop-timeout = 1s").start()) {
       ActorSystem<?> system = cluster.system("node-1");
       TestProbe<ActorRef<String>> started = TestProbe.create(system);
       ReplicatedDaemonProcess.get(system)
@@ -54,7 +54,7 @@ class WorkerTurnTest {
       assertThat(Duration.ofNanos(System.nanoTime() - stopped))
           .isGreaterThan(STOP_TIMEOUT.minusMillis(50));
       Path file = directory.resolve("export.jsonl");
-      untilAsserted(() -> Clusters.done(ShardingAdmin.get(system).export(file, progress -> {})));
+      Jobs.done(ShardingAdmin.get(system).export(file, progress -> {}));
       assertThat(Files.readString(file)).contains("\"end\"").doesNotContain("workers");
     }
   }

@@ -3,7 +3,7 @@ package io.troupe.app.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.app.http.OneNode;
+import io.troupe.app.http.AppSettings;
 import io.troupe.app.node.AppNode;
 import io.troupe.cli.client.Credentials;
 import io.troupe.testkit.multijvm.Waiting;
@@ -41,7 +41,7 @@ class KeyValueCommandsTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
-    node = AppNode.start(OneNode.config(directory));
+    node = AppNode.start(AppSettings.ofOneNode(directory));
     url = "http://127.0.0.1:" + node.httpAddress().getPort();
     Waiting.until(
         "a first write",

@@ -68,7 +68,7 @@ class AccountHttpTest {
   }
 
   private AppNode start(Path directory) throws Exception {
-    AppNode node = AppNode.start(OneNode.config(directory));
+    AppNode node = AppNode.start(AppSettings.ofOneNode(directory));
     url = URI.create("http://127.0.0.1:" + node.httpAddress().getPort());
     HttpRequest read = HttpRequest.newBuilder(URI.create(url + "/accounts/alice")).build();
     Waiting.until(

@@ -26,7 +26,7 @@ class GroupHttpTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
-    nodes.add(AppNode.start(OneNode.config(directory)));
+    nodes.add(AppNode.start(AppSettings.ofOneNode(directory)));
     run("shards status"); // waits for the groups of the shards
   }
 

@@ -48,7 +48,7 @@ class KvHttpTest {
 
   @BeforeAll
   void start(@TempDir Path directory) throws Exception {
-    node = AppNode.start(OneNode.config(directory));
+    node = AppNode.start(AppSettings.ofOneNode(directory));
     url = URI.create("http://127.0.0.1:" + node.httpAddress().getPort());
     assertThat(put("/kv/first", "x").statusCode()).isEqualTo(201);
   }
@@ -221,8 +221,8 @@ class KvHttpTest {
 
   @Test
   void a_body_over_the_limit_is_refused_with_the_limit_and_its_key(TestInfo test) throws Exception {
-    byte[] largest = new byte[OneNode.MAX_BODY_BYTES];
-    byte[] tooLarge = new byte[OneNode.MAX_BODY_BYTES + 1];
+    byte[] largest = new byte[AppSettings.MAX_BODY_BYTES];
+    byte[] tooLarge = new byte[AppSettings.MAX_BODY_BYTES + 1];
     BodyPublisher chunked = BodyPublishers.fromPublisher(BodyPublishers.ofByteArray(tooLarge));
 
     assertThat(put(key(test), BodyPublishers.ofByteArray(largest)).statusCode()).isEqualTo(201);
@@ -231,7 +231,7 @@ class KvHttpTest {
       assertProblem(refused, 413, "at most 1000 bytes");
       assertProblem(refused, 413, "troupe.app.http.max-body-bytes");
     }
-    assertThat(send("GET", key(test)).body()).hasSize(OneNode.MAX_BODY_BYTES);
+    assertThat(send("GET", key(test)).body()).hasSize(AppSettings.MAX_BODY_BYTES);
   }
 
   @Test
@@ -320,7 +320,7 @@ class KvHttpTest {
   void a_second_node_on_the_same_http_port_is_told_which_key_to_change(@TempDir Path directory) {
     Config taken =
         ConfigFactory.parseString("troupe.app.http.port = " + url.getPort())
-            .withFallback(OneNode.config(directory));
+            .withFallback(AppSettings.ofOneNode(directory));
 
     assertThatExceptionOfType(NodeStartException.class)
         .isThrownBy(() -> AppNode.start(taken))

@@ -6,6 +6,8 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.app.cli.TroupeCommand;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.persistence.DataDirectory;
+import io.troupe.rig.samples.ClassicNotebook;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.RandomAccessFile;
@@ -15,14 +17,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;
-import org.apache.pekko.persistence.AbstractPersistentActor;
-import org.apache.pekko.persistence.RecoveryCompleted;
+import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,40 +37,15 @@ class JournalCommandTest {
   private final StringWriter err = new StringWriter();
   private Path journal = Path.of("");
 
-  /** Persists three events, then says so. */
-  static final class Three extends AbstractPersistentActor {
-    private final CompletableFuture<Void> done;
+  private static final class Tagging extends ClassicNotebook {
 
-    Three(CompletableFuture<Void> done) {
-      this.done = done;
+    private Tagging() {
+      super("three");
     }
 
     @Override
-    public String persistenceId() {
-      return "three";
-    }
-
-    @Override
-    public Receive createReceiveRecover() {
-      return receiveBuilder().match(RecoveryCompleted.class, completed -> persistThree()).build();
-    }
-
-    @Override
-    public Receive createReceive() {
-      return receiveBuilder().build();
-    }
-
-    private void persistThree() {
-      IntStream.rangeClosed(1, 3)
-          .forEach(
-              i ->
-                  persist(
-                      new Tagged("event " + i, Set.of("red")),
-                      persisted -> {
-                        if (lastSequenceNr() == 3) {
-                          done.complete(null);
-                        }
-                      }));
+    protected Object eventOf(String line) {
+      return new Tagged(line, Set.of("red"));
     }
   }
 
@@ -89,9 +63,10 @@ class JournalCommandTest {
     ActorSystem system =
         ActorSystem.create(
             "journal", ConfigFactory.parseString(config).withFallback(ConfigFactory.load()));
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    system.actorOf(Props.create(Three.class, () -> new Three(done)));
-    done.orTimeout(20, TimeUnit.SECONDS).join();
+    ActorRef notebook = system.actorOf(Props.create(Tagging.class, Tagging::new));
+    for (int number = 1; number <= 3; number++) {
+      Waiting.get(Patterns.ask(notebook, "event " + number, Waiting.PATIENCE));
+    }
     system.terminate();
     system.getWhenTerminated().toCompletableFuture().join();
   }

@@ -53,10 +53,10 @@ class QueryTest extends Cases {
   }
 
   /** Notes each event that it handles, and stops when it has persisted its first command. */
-  private static final class Account extends EventSourcedBehavior<List<Object>, Object, String> {
+  private static final class Transfers extends EventSourcedBehavior<List<Object>, Object, String> {
     private final Observations handled;
 
-    private Account(Run run, Observations handled) {
+    private Transfers(Run run, Observations handled) {
       super(PersistenceId.ofUniqueId(run.typeName()));
       this.handled = handled;
     }
@@ -91,7 +91,7 @@ class QueryTest extends Cases {
     ActorRef<List<Object>> account =
         run.system()
             .systemActorOf(
-                new Account(run, handled), run.typeName() + "-" + events.size(), Props.empty());
+                new Transfers(run, handled), run.typeName() + "-" + events.size(), Props.empty());
     account.tell(events);
     run.probe().expectTerminated(account);
     return handled.rest();

@@ -35,14 +35,14 @@ final class Run implements AutoCloseable {
 
   private static final AtomicInteger RUNS = new AtomicInteger();
 
-  private final ShardingCluster cluster;
+  private final Contender cluster;
   private final Variant variant;
   private final String name;
   private final CompletableFuture<?> writers;
   private volatile boolean isOver;
   private List<ActorSystem<?>> ownSystems = List.of();
 
-  Run(ShardingCluster cluster, Variant variant, String caseName) {
+  Run(Contender cluster, Variant variant, String caseName) {
     this.cluster = cluster;
     this.variant = variant;
     this.name = caseName.substring(0, Math.min(30, caseName.length())) + RUNS.incrementAndGet();
@@ -141,15 +141,15 @@ final class Run implements AutoCloseable {
 
   /** Does the same with a number of nodes, and the settings of each. */
   <T> T onOwnNodes(int nodes, IntFunction<String> settings, Function<Run, T> rest) {
-    return on(new ShardingCluster(cluster.isTroupe, nodes, false, settings), rest);
+    return on(new Contender(cluster.isTroupe, nodes, false, settings), rest);
   }
 
   /** Does the same with three nodes that can be {@link #cutOff}. No node can be added to them. */
   <T> T onThreeNodesWithProxies(String settings, Function<Run, T> rest) {
-    return on(new ShardingCluster(cluster.isTroupe, 3, true, node -> settings), rest);
+    return on(new Contender(cluster.isTroupe, 3, true, node -> settings), rest);
   }
 
-  private <T> T on(ShardingCluster own, Function<Run, T> rest) {
+  private <T> T on(Contender own, Function<Run, T> rest) {
     Variant idle = own.systems().size() == 1 ? Variant.ONE_IDLE : Variant.THREE_IDLE;
     try (own;
         Run run = new Run(own, idle, name)) {

@@ -8,22 +8,20 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SharedClusters implements AutoCloseable {
   private record Kind(boolean isTroupe, int nodes) {}
 
-  private final Map<Kind, CompletableFuture<ShardingCluster>> started = new ConcurrentHashMap<>();
+  private final Map<Kind, CompletableFuture<Contender>> started = new ConcurrentHashMap<>();
 
-  ShardingCluster get(boolean isTroupe, int nodes) {
+  Contender get(boolean isTroupe, int nodes) {
     return started
         .computeIfAbsent(
             new Kind(isTroupe, nodes),
-            kind -> Cases.inThread(() -> new ShardingCluster(isTroupe, nodes, false, node -> "")))
+            kind -> Cases.inThread(() -> new Contender(isTroupe, nodes, false, node -> "")))
         .join();
   }
 
   @Override
   public void close() {
     started.values().stream()
-        .map(
-            cluster ->
-                cluster.thenAcceptAsync(ShardingCluster::close, end -> new Thread(end).start()))
+        .map(cluster -> cluster.thenAcceptAsync(Contender::close, end -> new Thread(end).start()))
         .toList()
         .forEach(CompletableFuture::join);
     started.clear();

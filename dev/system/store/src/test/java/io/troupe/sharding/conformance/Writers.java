@@ -1,26 +1,20 @@
 package io.troupe.sharding.conformance;
 
+import io.troupe.rig.samples.Note;
 import io.troupe.testkit.multijvm.Waiting;
-import java.io.Serializable;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /** Entities in all shards that keep them busy: each persists an event, and names its node. */
-final class Writers extends EventSourcedBehavior<Writers.Write, String, String> {
+final class Writers extends Note {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Writer");
   private static final int ENTITIES = 16;
-
-  record Write(ActorRef<String> replyTo) implements Serializable {}
 
   private final String node;
 
@@ -42,23 +36,17 @@ final class Writers extends EventSourcedBehavior<Writers.Write, String, String> 
   static List<String> writeOnce(ClusterSharding sharding) {
     List<CompletionStage<String>> asked =
         IntStream.range(0, ENTITIES)
-            .mapToObj(id -> sharding.entityRefFor(TYPE, "w" + id).ask(Write::new, Run.TIMEOUT))
+            .mapToObj(
+                id ->
+                    sharding
+                        .entityRefFor(TYPE, "w" + id)
+                        .<String>ask(replyTo -> new Write("write", replyTo), Run.TIMEOUT))
             .toList();
     return asked.stream().map(Waiting::get).toList();
   }
 
   @Override
-  public String emptyState() {
-    return node;
-  }
-
-  @Override
-  public CommandHandler<Write, String, String> commandHandler() {
-    return (state, write) -> Effect().persist("written").thenReply(write.replyTo(), after -> after);
-  }
-
-  @Override
-  public EventHandler<String, String> eventHandler() {
-    return (state, event) -> state;
+  protected List<String> eventsOf(String text) {
+    return List.of(node);
   }
 }

@@ -103,8 +103,8 @@ class EntityHistoryTest {
   private String howToRepeat() {
     return String.format(
         "seed %d; logs of the nodes, notes of their clients, and perhaps history.html are kept in"
-            + " %s; the same again, as far as a seed decides: mvn -B -ntp -pl sharding -am verify"
-            + " -Dtest=EntityHistoryTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
+            + " %s; the same again, as far as a seed decides: mvn -B -ntp -pl dev/system/store -am"
+            + " verify -Dtest=EntityHistoryTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
             + " -Dtroupe.soak.seconds=%d -Dtroupe.seed=%d",
         seed, directory, seconds, seed);
   }

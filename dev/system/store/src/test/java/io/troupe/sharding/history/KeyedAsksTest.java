@@ -122,8 +122,9 @@ class KeyedAsksTest {
   private String howToRepeat() {
     return String.format(
         "seed %d; logs of the nodes, faults.txt and failed-asks.txt are kept in %s; the same again,"
-            + " as far as a seed decides: mvn -B -ntp -pl sharding -am verify -Dtest=KeyedAsksTest"
-            + " -Dsurefire.failIfNoSpecifiedTests=false -Psoak -Dtroupe.faults=%d -Dtroupe.seed=%d",
+            + " as far as a seed decides: mvn -B -ntp -pl dev/system/store -am verify"
+            + " -Dtest=KeyedAsksTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
+            + " -Dtroupe.faults=%d -Dtroupe.seed=%d",
         seed, directory, faults, seed);
   }
 }

@@ -1,9 +1,12 @@
 package io.troupe.sharding.once;
 
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Purse;
 import io.troupe.rig.samples.Purse.Command;
 import io.troupe.rig.samples.Purse.How;
@@ -20,7 +23,6 @@ import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.RowCommands;
-import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -61,7 +63,7 @@ class OnceDataTest {
           out -> out.schedule("far", Duration.ofDays(1), Command.of("far")),
           out -> out.schedule("cancelled", Duration.ofDays(1), Command.of("cancelled")));
 
-  private static TestCluster oldCluster;
+  private static Rig oldCluster;
   private static ActorSystem<?> old;
   private static URI backups;
 
@@ -71,12 +73,8 @@ class OnceDataTest {
   /** The first send has its receipt, and is not deleted yet. */
   @BeforeAll
   static void start(@TempDir Path shared) {
-    oldCluster =
-        TestCluster.in(shared.resolve("old"))
-            .size(1)
-            .settings(OnceTest.SETTINGS)
-            .onStart(Purse::init)
-            .start();
+    oldCluster = Rig.of(1, shared.resolve("old")).onStart(Purse::init).start();
+
     old = oldCluster.system("node-1");
     backups = shared.resolve("backups").toUri();
     get(shardOf(old, "Purse|anna").awaitRows());
@@ -92,11 +90,6 @@ class OnceDataTest {
   @AfterAll
   static void stop() {
     oldCluster.close();
-  }
-
-  private static <T> T done(CompletionStage<AdminResult<T>> job) {
-    assertThat(get(job)).isInstanceOf(AdminResult.Done.class);
-    return ((AdminResult.Done<T>) get(job)).value();
   }
 
   private static Shard shardOf(ActorSystem<?> node, String id) {
@@ -124,10 +117,9 @@ class OnceDataTest {
     return get(OnceTest.ask(ReplicatedSharding.get(node).entityRefFor(type, id), read));
   }
 
-  private TestCluster newCluster(String settings) {
-    return TestCluster.in(directory.resolve("new-" + ++clusters))
-        .size(1)
-        .settings(OnceTest.SETTINGS + "troupe.sharding.shards = 2\n" + settings)
+  private Rig.Builder newCluster(String settings) {
+    return Rig.of(1, directory.resolve("new-" + ++clusters))
+        .settings(NodeSettings.NO_NETWORK + "troupe.sharding.shards = 2\n" + settings)
         .onStart(
             node -> {
               Purse.init(node);
@@ -136,8 +128,7 @@ class OnceDataTest {
                       Entity.of(
                           VAULT, it -> new Purse(PersistenceId.of("Vault", it.getEntityId()))),
                       Purse.effects(VAULT));
-            })
-        .start();
+            });
   }
 
   /** The sends without a receipt arrive once and in order, the timer waits, and the key counts. */
@@ -155,7 +146,7 @@ class OnceDataTest {
 
   @Test
   void a_restore_into_fewer_shards_neither_loses_nor_repeats_a_send_and_delivers_only_at_its_end() {
-    try (TestCluster cluster = newCluster("troupe.sharding.await-restore = on")) {
+    try (Rig cluster = newCluster("troupe.sharding.await-restore = on").startUnready()) {
       ActorSystem<?> node = cluster.system("node-1");
       Purse.HANDLED.removeIf(command -> command.startsWith("v:"));
       List<String> handledEarly = new CopyOnWriteArrayList<>();
@@ -176,7 +167,7 @@ class OnceDataTest {
     assertThat(rowsOf(exported)).containsExactly(2L, 1L, 2L);
     assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":3}\n");
 
-    try (TestCluster cluster = newCluster("")) {
+    try (Rig cluster = newCluster("").start()) {
       ActorSystem<?> node = cluster.system("node-1");
       CompletableFuture<Boolean> reached = new CompletableFuture<>();
       ShardingAdmin.get(node)
@@ -215,7 +206,7 @@ class OnceDataTest {
   void overdue_timers_fire_in_the_order_of_their_times_after_an_import() throws IOException {
     Path file = directory.resolve("timers.jsonl");
     List<String> texts = IntStream.range(0, 40).mapToObj(i -> "ring " + i).toList();
-    try (TestCluster cluster = newCluster("")) {
+    try (Rig cluster = newCluster("").start()) {
       ActorSystem<?> node = cluster.system("node-1");
       for (int i = 0; i < texts.size(); i++) {
         String name = "timer " + (99 - i);
@@ -228,7 +219,7 @@ class OnceDataTest {
     }
     Files.writeString(file, Files.readString(file).replace("\"due\":9", "\"due\":1"));
 
-    try (TestCluster cluster = newCluster("")) {
+    try (Rig cluster = newCluster("").start()) {
       ActorSystem<?> node = cluster.system("node-1");
       assertThat(done(ShardingAdmin.get(node).importFrom(file, UNSEEN)).timers()).isEqualTo(40);
 
@@ -298,10 +289,10 @@ class OnceDataTest {
     Path file = directory.resolve("all.jsonl");
     done(ShardingAdmin.get(old).export(file, UNSEEN));
     String level2 = "troupe.compatibility.max-level = 2\n";
-    try (TestCluster cluster = newCluster(level2 + "troupe.sharding.await-restore = on")) {
+    try (Rig cluster = newCluster(level2 + "troupe.sharding.await-restore = on").startUnready()) {
       requireLevel3(ShardingAdmin.get(cluster.system("node-1")).restore(backups, UNSEEN));
     }
-    try (TestCluster cluster = newCluster(level2)) {
+    try (Rig cluster = newCluster(level2).start()) {
       requireLevel3(ShardingAdmin.get(cluster.system("node-1")).importFrom(file, UNSEEN));
     }
   }

@@ -6,7 +6,7 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Purse;
 import io.troupe.rig.samples.Purse.Command;
 import io.troupe.rig.samples.Purse.How;
@@ -14,7 +14,6 @@ import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -29,23 +28,11 @@ class OnceFailoverTest {
   @Test
   void asks_with_keys_survive_the_death_of_their_node_in_order_and_a_plain_ask_fails_at_once(
       @TempDir Path directory) {
-    try (TestCluster cluster =
-        TestCluster.in(directory)
-            .size(3)
-            .settings(OnceTest.SETTINGS)
-            .onStart(Purse::init)
-            .start()) {
+    try (Rig cluster = Rig.of(3, directory).onStart(Purse::init).start()) {
+
       Shard shard = get(StoreNode.get(cluster.system("node-1")).shards().open()).of("Purse|dying");
       String dying = shard.preferredLeader().value();
       untilAsserted(() -> assertThat(shard.leader()).contains(shard.preferredLeader()));
-      cluster
-          .systems()
-          .forEach(
-              node ->
-                  untilAsserted(
-                      () ->
-                          assertThat(ReplicaHost.get(node).compatibility().level())
-                              .isGreaterThan(2)));
       ReplicatedSharding sharding =
           ReplicatedSharding.get(cluster.system(dying.equals("node-1") ? "node-2" : "node-1"));
       EntityRef<Command> once = sharding.entityRefOnce(Purse.TYPE, "dying");
@@ -79,10 +66,9 @@ class OnceFailoverTest {
   @Test
   @Tag("ci")
   void a_key_is_refused_by_name_below_its_level(@TempDir Path directory) {
-    try (TestCluster cluster =
-        TestCluster.in(directory)
-            .size(1)
-            .settings(OnceTest.SETTINGS + "troupe.compatibility.max-level = 2")
+    try (Rig cluster =
+        Rig.of(1, directory)
+            .settings("troupe.compatibility.max-level = 2")
             .onStart(Purse::init)
             .start()) {
       ReplicatedSharding sharding = ReplicatedSharding.get(cluster.system("node-1"));

@@ -6,8 +6,9 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Purse;
 import io.troupe.rig.samples.Purse.Command;
 import io.troupe.rig.samples.Purse.How;
@@ -26,7 +27,6 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
@@ -59,25 +58,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Keys, sends and timers without a failover. Node 1 runs all entities; node 2 is a guest. */
 class OnceTest {
-  static final String SETTINGS =
-      """
-      pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }
-      pekko.persistence.journal.plugin = troupe.sharding.journal
-      pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-      pekko.persistence.state.plugin = troupe.sharding.durable-state
-      troupe.sharding.shards = 3
-      """;
 
-  private static TestCluster cluster;
+  private static Rig cluster;
 
   @BeforeAll
   static void start(@TempDir Path directory) {
-    cluster = TestCluster.in(directory).size(1).settings(SETTINGS).onStart(Purse::init).start();
-    cluster.start("node-2", "troupe.node-id = \"\"");
-    for (ActorSystem<?> node : cluster.systems()) {
-      untilAsserted(
-          () -> assertThat(ReplicaHost.get(node).compatibility().level()).isGreaterThan(2));
-    }
+    cluster = Rig.of(1, directory).onStart(Purse::init).start();
+    cluster.start("node-2", NodeSettings.GUEST);
   }
 
   @AfterAll

@@ -5,8 +5,8 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.Compatibility;
-import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.Rig;
+import io.troupe.rig.Shared;
 import io.troupe.sharding.AlreadyHandledException;
 import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.AskInterruptedException;
@@ -16,11 +16,8 @@ import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.KeyReusedException;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.testkit.cluster.TestCluster;
-import io.troupe.testkit.multijvm.Waiting;
 import java.io.InvalidObjectException;
 import java.io.Serializable;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -40,10 +37,8 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -52,8 +47,7 @@ class RepeatsTest {
   private static final EntityTypeKey<Ask> EVENTS = EntityTypeKey.create(Ask.class, "Events");
   private static final EntityTypeKey<Ask> STATE = EntityTypeKey.create(Ask.class, "State");
 
-  private static TestCluster cluster;
-  private static ReplicatedSharding sharding;
+  private ReplicatedSharding sharding;
 
   /** Is answered with the entity's sequence number, unless the content is a reply itself. */
   private record Ask(Object content, ActorRef<Object> replyTo) implements Serializable {}
@@ -80,26 +74,15 @@ class RepeatsTest {
     }
   }
 
-  @BeforeAll
-  static void start(@TempDir Path directory) {
-    cluster = TestCluster.in(directory).size(1).settings(OnceTest.SETTINGS).start();
-    sharding = ReplicatedSharding.get(cluster.system("node-1"));
+  @BeforeEach
+  void start(@Shared Rig cluster) {
+    sharding = ReplicatedSharding.get(cluster.system());
     sharding.init(
         Entity.of(EVENTS, it -> Behaviors.setup(context -> new Events(it.getEntityId(), context))),
         DurableEffects.none(EVENTS));
     sharding.init(
         Entity.of(STATE, it -> Behaviors.setup(context -> new State(it.getEntityId(), context))),
         DurableEffects.none(STATE));
-    Waiting.until(
-        "the newest level",
-        () ->
-            ReplicaHost.get(cluster.system("node-1")).compatibility().level()
-                == Compatibility.NEWEST);
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   private static CompletionStage<Object> ask(EntityRef<Ask> entity, Object content) {
@@ -167,7 +150,7 @@ class RepeatsTest {
     assertThat(get(ask(compared(CommandComparison.byFields()), "id 4"))).isEqualTo(first);
   }
 
-  private static EntityRef<Ask> compared(CommandComparison comparison) {
+  private EntityRef<Ask> compared(CommandComparison comparison) {
     return sharding.entityRefOnce(STATE, "compared", "key", comparison);
   }
 

@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.rig.NodeSettings;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,7 +59,7 @@ class AbandonedRecoveryTest extends OnJournal {
             pekko.actor.serialization-bindings { "%s" = step }
             """
                 .formatted(StepSerializer.class.getName(), Step.class.getName()))
-        .withFallback(OneNode.config(directory));
+        .withFallback(NodeSettings.alone(directory));
   }
 
   record Step(int number) {}

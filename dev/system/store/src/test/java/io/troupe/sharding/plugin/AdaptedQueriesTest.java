@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Function;
@@ -63,7 +64,7 @@ class AdaptedQueriesTest {
                     misspelt = ${troupe.sharding.query} { write-plugin = bank.jornal }
                     """
                         .formatted(Split.class.getName()))
-                .withFallback(OneNode.config(directory))
+                .withFallback(NodeSettings.alone(directory))
                 .withFallback(ConfigFactory.load())
                 .resolve());
     journal.write(ID, "11111111-2222-3333-4444-555555555555", 1, 2);

@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.rig.NodeSettings;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -24,7 +25,7 @@ class DeletedSpaceTest extends OnJournal {
   protected Config config(Path directory) {
     shards = directory.resolve("node-1").resolve("shards").resolve("db");
     return ConfigFactory.parseString("troupe.sharding.state.write-buffer-size = 1 MiB")
-        .withFallback(OneNode.config(directory));
+        .withFallback(NodeSettings.alone(directory));
   }
 
   private long bytesOnDisk() {

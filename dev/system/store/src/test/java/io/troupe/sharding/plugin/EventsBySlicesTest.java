@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.persistence.contract.Streams.Live;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,7 +41,7 @@ class EventsBySlicesTest extends OnJournal {
 
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 
   private ReplicatedReadJournal queries() {

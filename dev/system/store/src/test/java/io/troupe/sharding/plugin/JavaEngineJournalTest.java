@@ -3,6 +3,7 @@ package io.troupe.sharding.plugin;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalContract;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
@@ -18,6 +19,6 @@ class JavaEngineJournalTest extends JournalContract {
             troupe.persistence.leveldb.journal.native = off
             troupe.sharding.state { native = off, write-buffer-size = 256 KiB }
             """)
-        .withFallback(OneNode.config(directory));
+        .withFallback(NodeSettings.alone(directory));
   }
 }

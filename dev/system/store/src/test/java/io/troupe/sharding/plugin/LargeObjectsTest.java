@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.rig.NodeSettings;
 import io.troupe.rig.samples.Notebook;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,7 +35,7 @@ class LargeObjectsTest extends OnJournal {
 
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 
   private static byte[] megabytes(int count) {

@@ -6,6 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class ManyLargeWritesTest extends OnJournal {
   @Override
   protected Config config(Path directory) {
     return ConfigFactory.parseString("troupe.sharding.shards = 2")
-        .withFallback(OneNode.config(directory));
+        .withFallback(NodeSettings.alone(directory));
   }
 
   @Test

@@ -2,12 +2,13 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.ReadJournalContract;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 
 class OneNodeReadJournalTest extends ReadJournalContract {
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 
   @Override

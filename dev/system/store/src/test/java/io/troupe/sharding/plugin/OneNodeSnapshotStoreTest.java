@@ -2,6 +2,7 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.SnapshotStoreContract;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 
 class OneNodeSnapshotStoreTest extends SnapshotStoreContract {
@@ -12,6 +13,6 @@ class OneNodeSnapshotStoreTest extends SnapshotStoreContract {
 
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 }

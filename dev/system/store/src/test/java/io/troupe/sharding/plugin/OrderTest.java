@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.rig.NodeSettings;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.proto.store.Append;
@@ -36,7 +37,7 @@ class OrderTest extends OnJournal {
 
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 
   @Test

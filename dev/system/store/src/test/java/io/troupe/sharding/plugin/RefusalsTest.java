@@ -10,6 +10,10 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.samples.Notebook;
+import io.troupe.rig.samples.Notebook.Write;
+import io.troupe.rig.samples.Sheet;
 import io.troupe.sharding.LoggedWarnings;
 import io.troupe.sharding.ReplicatedSharding;
 import java.nio.file.Path;
@@ -45,13 +49,9 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.scaladsl.DurableStateUpdateStore;
-import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
@@ -75,7 +75,7 @@ class RefusalsTest extends OnJournal {
             sharing.journal = ${troupe.sharding.journal} { shares-data = on }
             """
                 .formatted(FailingAdapter.class.getName()))
-        .withFallback(OneNode.config(directory))
+        .withFallback(NodeSettings.alone(directory))
         .withFallback(ConfigFactory.defaultReference())
         .resolve();
   }
@@ -283,39 +283,24 @@ class RefusalsTest extends OnJournal {
   private String recovery(
       String type,
       Function<ActorPath, String> idOf,
-      BiFunction<PersistenceId, CompletableFuture<String>, Behavior<String>> behavior) {
+      BiFunction<String, CompletableFuture<String>, Behavior<Write>> behavior) {
     CompletableFuture<String> outcome = new CompletableFuture<>();
-    Behavior<String> entity =
-        Behaviors.setup(
-            actor ->
-                behavior.apply(
-                    PersistenceId.ofUniqueId(idOf.apply(actor.getSelf().path())), outcome));
+    Behavior<Write> entity =
+        Behaviors.setup(actor -> behavior.apply(idOf.apply(actor.getSelf().path()), outcome));
     ReplicatedSharding.get(Adapter.toTyped(journal.system()))
-        .init(Entity.of(EntityTypeKey.create(String.class, type), context -> entity))
-        .tell(new ShardingEnvelope<>("a b", "start"));
+        .init(Entity.of(EntityTypeKey.create(Write.class, type), context -> entity))
+        .tell(
+            new ShardingEnvelope<>(
+                "a b", new Write("", Adapter.toTyped(journal.system()).ignoreRef())));
     return get(outcome);
   }
 
-  private static Behavior<String> withEvents(PersistenceId id, CompletableFuture<String> outcome) {
-    return new EventSourcedBehavior<String, String, String>(id) {
-      @Override
-      public String emptyState() {
-        return "";
-      }
-
-      @Override
-      public CommandHandler<String, String, String> commandHandler() {
-        return (state, command) -> Effect().none().thenRun(() -> outcome.complete("recovered"));
-      }
-
-      @Override
-      public EventHandler<String, String> eventHandler() {
-        return (state, event) -> state;
-      }
-
+  private static Behavior<Write> withEvents(String id, CompletableFuture<String> outcome) {
+    return new Notebook(id) {
       @Override
       public SignalHandler<String> signalHandler() {
         return newSignalHandlerBuilder()
+            .onSignal(RecoveryCompleted.instance(), state -> outcome.complete("recovered"))
             .onSignal(
                 RecoveryFailed.class,
                 (state, failed) -> outcome.complete(failed.getFailure().toString()))
@@ -324,23 +309,15 @@ class RefusalsTest extends OnJournal {
     };
   }
 
-  private static Behavior<String> withState(PersistenceId id, CompletableFuture<String> outcome) {
-    return new DurableStateBehavior<String, String>(id) {
-      @Override
-      public String emptyState() {
-        return "";
-      }
-
-      @Override
-      public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, String>
-          commandHandler() {
-        return (state, command) -> Effect().none().thenRun(() -> outcome.complete("recovered"));
-      }
-
+  private static Behavior<Write> withState(String id, CompletableFuture<String> outcome) {
+    return new Sheet(id) {
       @Override
       public org.apache.pekko.persistence.typed.state.javadsl.SignalHandler<String>
           signalHandler() {
         return newSignalHandlerBuilder()
+            .onSignal(
+                org.apache.pekko.persistence.typed.state.RecoveryCompleted.instance(),
+                state -> outcome.complete("recovered"))
             .onSignal(
                 org.apache.pekko.persistence.typed.state.RecoveryFailed.class,
                 (state, failed) -> outcome.complete(failed.getFailure().toString()))

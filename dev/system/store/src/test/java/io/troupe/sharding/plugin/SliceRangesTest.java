@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.persistence.contract.Streams;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -43,7 +44,7 @@ class SliceRangesTest extends OnJournal {
 
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 
   /** Begins at an offset while the projection has stored none. */

@@ -7,6 +7,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,7 @@ class SlowSerializerTest extends OnJournal {
                     SlowSerializer.class.getName(),
                     Slow.class.getName(),
                     SlowAdapter.class.getName()))
-        .withFallback(OneNode.config(directory));
+        .withFallback(NodeSettings.alone(directory));
   }
 
   record Slow() {}

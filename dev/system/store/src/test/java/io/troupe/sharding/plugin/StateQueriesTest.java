@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.persistence.contract.Streams;
 import io.troupe.persistence.contract.Streams.Live;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +40,7 @@ class StateQueriesTest extends OnJournal {
 
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 
   private ReplicatedStateStore states() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.JournalDriver.Replayed;
+import io.troupe.rig.NodeSettings;
 import io.troupe.sharding.StateTables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -40,7 +41,7 @@ class StateTablesTest {
                 %s
                 """
                     .formatted(shards, useNative, settings))
-            .withFallback(OneNode.config(directory)));
+            .withFallback(NodeSettings.alone(directory)));
   }
 
   private static void write(JournalDriver journal, String id, long from, int events) {

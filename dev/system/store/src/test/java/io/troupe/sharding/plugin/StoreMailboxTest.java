@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.NodeSettings;
 import io.troupe.sharding.ClassicReplicatedSharding;
 import io.troupe.sharding.ReplicatedSharding;
 import java.nio.file.Path;
@@ -164,7 +165,7 @@ class StoreMailboxTest {
                             Counting.class.getName(),
                             Lossy.class.getName(),
                             OnlyLast.class.getName()))
-                .withFallback(OneNode.config(directory))
+                .withFallback(NodeSettings.alone(directory))
                 .withFallback(ConfigFactory.load())
                 .resolve());
     Cluster cluster = Cluster.get(Adapter.toClassic(kit.system()));

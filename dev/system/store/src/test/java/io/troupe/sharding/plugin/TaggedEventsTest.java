@@ -8,6 +8,7 @@ import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.persistence.contract.Streams;
 import io.troupe.persistence.contract.Streams.Live;
+import io.troupe.rig.NodeSettings;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -27,7 +28,7 @@ class TaggedEventsTest extends OnJournal {
 
   @Override
   protected Config config(Path directory) {
-    return OneNode.config(directory);
+    return NodeSettings.alone(directory);
   }
 
   private ReplicatedReadJournal queries() {

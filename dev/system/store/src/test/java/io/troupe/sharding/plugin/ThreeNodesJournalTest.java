@@ -8,10 +8,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("soak")
 class ThreeNodesJournalTest extends JournalContract {
-  @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("journal");
+  @RegisterExtension final Outages outages = Outages.withProcesses("journal");
 
   @Override
   protected Config config(Path directory) {
-    return nodes.config(directory);
+    return outages.config(directory);
   }
 }

@@ -8,11 +8,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("ci")
 class ThreeNodesReadJournalTest extends ReadJournalContract {
-  @RegisterExtension final ThreeNodes nodes = ThreeNodes.inOneJvm("journal");
+  @RegisterExtension final Outages outages = Outages.inOneJvm("journal");
 
   @Override
   protected Config config(Path directory) {
-    return nodes.config(directory);
+    return outages.config(directory);
   }
 
   @Override

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("soak")
 class ThreeNodesSnapshotStoreTest extends SnapshotStoreContract {
-  @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("snapshots");
+  @RegisterExtension final Outages outages = Outages.withProcesses("snapshots");
 
   @Override
   protected boolean deletesNothingAfterFailedSave() {
@@ -17,6 +17,6 @@ class ThreeNodesSnapshotStoreTest extends SnapshotStoreContract {
 
   @Override
   protected Config config(Path directory) {
-    return nodes.config(directory);
+    return outages.config(directory);
   }
 }

@@ -8,10 +8,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("soak")
 class ThreeNodesStateStoreTest extends DurableStateContract {
-  @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("states");
+  @RegisterExtension final Outages outages = Outages.withProcesses("states");
 
   @Override
   protected Config config(Path directory) {
-    return nodes.config(directory);
+    return outages.config(directory);
   }
 }

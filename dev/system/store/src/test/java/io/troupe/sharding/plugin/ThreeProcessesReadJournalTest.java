@@ -8,11 +8,11 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 @Tag("ci")
 class ThreeProcessesReadJournalTest extends ReadJournalContract {
-  @RegisterExtension final ThreeNodes nodes = ThreeNodes.withProcesses("journal");
+  @RegisterExtension final Outages outages = Outages.withProcesses("journal");
 
   @Override
   protected Config config(Path directory) {
-    return nodes.config(directory);
+    return outages.config(directory);
   }
 
   @Override

@@ -6,6 +6,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigUtil;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Note;
 import io.troupe.rig.samples.Note.Write;
 import io.troupe.sharding.AdminResult;
@@ -17,7 +18,6 @@ import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -55,15 +55,7 @@ import org.slf4j.MDC;
 /** The forms in which people write entities. The id of an entity names its form. */
 class EntityFormsTest {
   /** With a single permit to recover, one that is lost stops all entities. */
-  private static final String SETTINGS =
-      """
-      pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }
-      pekko.persistence.journal.plugin = troupe.sharding.journal
-      pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-      pekko.persistence.state.plugin = troupe.sharding.durable-state
-      pekko.persistence.max-concurrent-recoveries = 1
-      troupe.sharding.shards = 3
-      """;
+  private static final String SETTINGS = "pekko.persistence.max-concurrent-recoveries = 1";
 
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Form");
   private static final View<String> TEXTS = View.of("texts", String.class);
@@ -71,7 +63,7 @@ class EntityFormsTest {
       SupervisorStrategy.restartWithBackoff(Duration.ofMillis(10), Duration.ofMillis(10), 0);
   private static final Map<String, Form> FORMS = forms();
 
-  private static TestCluster cluster;
+  private static Rig cluster;
   private static AdminResult<Rehearsal.Result> rehearsed;
 
   interface Form extends Function<PersistenceId, Behavior<Write>> {}
@@ -117,7 +109,7 @@ class EntityFormsTest {
   @BeforeAll
   static void start(@TempDir Path directory) {
     Entity<Write, ?> entity = Entity.of(TYPE, it -> create(it.getEntityId()));
-    cluster = TestCluster.in(directory).size(1).settings(SETTINGS).start();
+    cluster = Rig.of(1, directory).settings(SETTINGS).start();
     sharding().init(entity);
     for (String form : FORMS.keySet()) {
       get(sharding().entityRefFor(TYPE, form).<String>ask(to -> new Write("a", to), PATIENCE));

@@ -1,10 +1,9 @@
 package io.troupe.sharding.views;
 
-import static io.troupe.sharding.views.ViewsTest.SETTINGS;
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.sharding.views.ViewsTest.UNSEEN;
 import static io.troupe.sharding.views.ViewsTest.all;
 import static io.troupe.sharding.views.ViewsTest.ask;
-import static io.troupe.sharding.views.ViewsTest.done;
 import static io.troupe.sharding.views.ViewsTest.failureOf;
 import static io.troupe.sharding.views.ViewsTest.start;
 import static io.troupe.testkit.multijvm.Waiting.get;
@@ -12,7 +11,8 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Note.Write;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ShardingAdmin;
@@ -22,7 +22,6 @@ import io.troupe.sharding.ViewNotReadyException;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.StoredViews;
-import io.troupe.testkit.cluster.TestCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,22 +40,18 @@ class ViewChangesTest {
 
   @TempDir private Path directory;
 
-  private TestCluster oneNode(String name, String settings) {
-    return TestCluster.in(directory.resolve(name)).size(1).settings(SETTINGS + settings).start();
-  }
-
-  private static void awaitLevel(ActorSystem<?> node) {
-    until("level 4", () -> ReplicaHost.get(node).compatibility().level() >= 4);
+  private Rig.Builder oneNode(String name, String settings) {
+    return Rig.of(1, directory.resolve(name)).settings(settings);
   }
 
   @Test
   void a_front_end_gets_the_rows_of_all_types_whichever_it_starts() {
-    try (TestCluster cluster = oneNode("store", "")) {
+    try (Rig cluster = oneNode("store", "").start()) {
       ActorSystem<?> node = cluster.system("node-1");
       get(ask(node, start(node, "One", VIEW), "1", "one"));
       get(ask(node, start(node, "Two", VIEW), "2", "two"));
       assertThat(all(node, VIEW.all())).containsExactly("one:1", "two:2");
-      ActorSystem<?> front = cluster.start("front", "troupe.node-id = \"\"");
+      ActorSystem<?> front = cluster.start("front", NodeSettings.GUEST);
 
       start(front, "One", VIEW);
       assertThat(all(front, VIEW.all().limit(1))).containsExactly("one:1", "two:2");
@@ -70,11 +65,8 @@ class ViewChangesTest {
   @Test
   @Tag("ci")
   void a_view_stays_readable_while_one_node_of_three_adds_a_type() {
-    try (TestCluster cluster =
-        TestCluster.in(directory)
-            .settings(SETTINGS)
-            .onStart(on -> start(on, "One", VIEW))
-            .start()) {
+    try (Rig cluster = Rig.of(3, directory).onStart(on -> start(on, "One", VIEW)).start()) {
+
       ActorSystem<?> node = cluster.system("node-1");
       get(ask(node, EntityTypeKey.create(Write.class, "One"), "1", "one"));
       get(Views.get(node).whenReady(VIEW, UNSEEN));
@@ -92,21 +84,20 @@ class ViewChangesTest {
   @Test
   @Tag("ci")
   void a_type_leaves_a_view_long_before_its_rows_are_dropped_and_can_come_back() {
-    try (TestCluster cluster = oneNode("store", "troupe.sharding.views.drop-after = 40s")) {
+    try (Rig cluster = oneNode("store", "troupe.sharding.views.drop-after = 40s").start()) {
       ActorSystem<?> first = cluster.system("node-1");
       get(ask(first, start(first, "One", VIEW), "1", "one"));
       get(ask(first, start(first, "Two", VIEW), "2", "two"));
       get(Views.get(first).whenReady(VIEW, UNSEEN));
-      awaitLevel(first);
       cluster.stop("node-1");
 
-      ActorSystem<?> second = cluster.start("node-1");
+      ActorSystem<?> second = cluster.startUnready("node-1");
       start(second, "One", VIEW);
       get(ask(second, start(second, "Two", effects -> effects), "2", "unseen"));
       assertThat(all(second, VIEW.all())).containsExactly("one:1");
       cluster.stop("node-1");
 
-      ActorSystem<?> third = cluster.start("node-1");
+      ActorSystem<?> third = cluster.startUnready("node-1");
       List.of("One", "Two").forEach(type -> start(third, type, VIEW));
       assertThat(all(third, VIEW.all())).containsExactly("one:1", "unseen:2");
       untilAsserted(
@@ -123,7 +114,7 @@ class ViewChangesTest {
     View<Integer> second = VIEW.withVersion(2);
     View.RowMaker<Object, Integer> plain = (text, rows) -> rows.put(ViewKey.of(text), 1);
     View.RowMaker<Object, Integer> changed = (text, rows) -> rows.put(ViewKey.of(text + "!"), 2);
-    try (TestCluster cluster = TestCluster.in(directory).settings(SETTINGS).start()) {
+    try (Rig cluster = Rig.of(3, directory).start()) {
       cluster.systems().forEach(on -> start(on, "One", it -> it.view(VIEW, plain)));
       get(Views.get(cluster.system("node-1")).whenReady(VIEW, UNSEEN));
 
@@ -135,14 +126,14 @@ class ViewChangesTest {
 
   /** After each restart, writes to some entities, and requires their rows on all nodes. */
   private static void roll(
-      TestCluster cluster,
+      Rig cluster,
       UnaryOperator<DurableEffects<Write, Void, Object>> release,
       View<Integer> view,
       String suffix) {
     List<String> ids = List.of("a", "b", "c", "d", "e", "f");
     for (String name : cluster.nodes()) {
       cluster.stop(name);
-      ActorSystem<?> node = cluster.start(name);
+      ActorSystem<?> node = cluster.startUnready(name);
       EntityTypeKey<Write> type = start(node, "One", release);
       ids.forEach(id -> get(ask(node, type, id, name)));
       List<String> rows = ids.stream().map(id -> name + suffix + ":" + id).toList();
@@ -162,7 +153,7 @@ class ViewChangesTest {
   @Tag("ci")
   void a_build_reads_snapshots_of_another_plugin_and_refuses_a_restore_that_lacks_them() {
     URI backups = directory.resolve("backups").toUri();
-    try (TestCluster cluster = oneNode("store", localSnapshots("snapshots"))) {
+    try (Rig cluster = oneNode("store", localSnapshots("snapshots")).start()) {
       ActorSystem<?> first = cluster.system("node-1");
       EntityTypeKey<Write> type = start(first, "Counted", effects -> effects);
       IntStream.range(0, 35).forEach(i -> get(ask(first, type, "a", "add")));
@@ -170,13 +161,14 @@ class ViewChangesTest {
       until("events are deleted", () -> get(history.events(1, 35)).items().size() < 35);
       cluster.stop("node-1");
 
-      ActorSystem<?> second = cluster.start("node-1");
+      ActorSystem<?> second = cluster.startUnready("node-1");
       start(second, "Counted", VIEW);
       assertThat(all(second, VIEW.all())).containsExactly("35:a");
       done(ShardingAdmin.get(second).backup(backups, true, UNSEEN));
     }
-    try (TestCluster cluster =
-        oneNode("restored", localSnapshots("none") + "troupe.sharding.await-restore = on")) {
+    try (Rig cluster =
+        oneNode("restored", localSnapshots("none") + "troupe.sharding.await-restore = on")
+            .startUnready()) {
       ActorSystem<?> node = cluster.system("node-1");
       start(node, "Counted", VIEW);
       done(ShardingAdmin.get(node).restore(backups, UNSEEN));

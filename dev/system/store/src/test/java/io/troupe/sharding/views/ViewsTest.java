@@ -1,5 +1,6 @@
 package io.troupe.sharding.views;
 
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
@@ -7,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
+import io.troupe.rig.Shared;
 import io.troupe.rig.samples.Note;
 import io.troupe.rig.samples.Note.Write;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.FileSearch;
@@ -24,7 +27,6 @@ import io.troupe.sharding.ViewQuery;
 import io.troupe.sharding.ViewRow;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.spi.StoredViews;
-import io.troupe.testkit.cluster.TestCluster;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -45,8 +47,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,31 +55,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Views and lists as an application uses them, on one node with several shards. */
 class ViewsTest {
 
-  static final String SETTINGS =
-      """
-      pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }
-      pekko.persistence.journal.plugin = troupe.sharding.journal
-      pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-      pekko.persistence.state.plugin = troupe.sharding.durable-state
-      troupe.sharding.shards = 3
-      """;
-
   static final Consumer<Progress> UNSEEN = progress -> {};
 
-  private static TestCluster cluster;
-  private static ActorSystem<?> node;
-  private static Views views;
+  private ActorSystem<?> node;
+  private Views views;
 
-  @BeforeAll
-  static void start(@TempDir Path directory) {
-    cluster = TestCluster.in(directory).size(1).settings(SETTINGS).start();
-    node = cluster.system("node-1");
+  @BeforeEach
+  void borrow(@Shared Rig cluster) {
+    node = cluster.system();
     views = Views.get(node);
-  }
-
-  @AfterAll
-  static void stop() {
-    cluster.close();
   }
 
   /** A row for each word, with the length of the text. */
@@ -119,7 +104,7 @@ class ViewsTest {
         .ask(replyTo -> new Write(text, replyTo), PATIENCE);
   }
 
-  private static void write(EntityTypeKey<Write> type, String id, String text) {
+  private void write(EntityTypeKey<Write> type, String id, String text) {
     get(ask(node, type, id, text));
   }
 
@@ -135,10 +120,6 @@ class ViewsTest {
         get(
             stage.handle(
                 (value, failure) -> failure == null ? new AssertionError(value) : failure)));
-  }
-
-  static void done(CompletionStage<? extends AdminResult<?>> job) {
-    assertThat(get(job)).isInstanceOf(AdminResult.Done.class);
   }
 
   @Test
@@ -329,7 +310,7 @@ class ViewsTest {
     View<Integer> old = View.of("old", Integer.class);
     View<Integer> added = View.of("added", Integer.class);
     AtomicBoolean isBroken = new AtomicBoolean(true);
-    try (TestCluster own = TestCluster.in(directory).size(1).settings(SETTINGS).start()) {
+    try (Rig own = Rig.of(1, directory).start()) {
       ActorSystem<?> first = own.system("node-1");
       EntityTypeKey<Write> type = start(first, "Old", old);
       IntStream.range(0, 250)
@@ -339,7 +320,7 @@ class ViewsTest {
       List<String> expected = all(first, old.all());
       own.stop("node-1");
 
-      ActorSystem<?> second = own.start("node-1", "troupe.sharding.views.drop-after = 1s");
+      ActorSystem<?> second = own.startUnready("node-1", "troupe.sharding.views.drop-after = 1s");
       start(
           second,
           "Old",
@@ -386,18 +367,17 @@ class ViewsTest {
     done(ShardingAdmin.get(node).export(file, UNSEEN));
 
     for (boolean restores : List.of(true, false)) {
-      String settings =
-          SETTINGS + "troupe.sharding { shards = 2, await-restore = " + restores + "}";
-      try (TestCluster other =
-          TestCluster.in(directory.resolve("new-" + restores))
-              .size(1)
-              .settings(settings)
+      String settings = "troupe.sharding { shards = 2, await-restore = " + restores + "}";
+      try (Rig other =
+          Rig.of(1, directory.resolve("new-" + restores))
+              .settings(NodeSettings.NO_NETWORK + settings)
               .onStart(types)
-              .start()) {
+              .startUnready()) {
         ActorSystem<?> on = other.system("node-1");
         if (restores) {
           done(ShardingAdmin.get(on).restore(backups, UNSEEN));
         } else {
+          other.awaitReady();
           assertThat(all(on, view.all())).isEmpty();
           done(ShardingAdmin.get(on).importFrom(file, UNSEEN));
         }
@@ -413,8 +393,8 @@ class ViewsTest {
     View<Integer> view = View.of("late", Integer.class);
     CompletableFuture<Done> isMaking = new CompletableFuture<>();
     CompletableFuture<Done> isErased = new CompletableFuture<>();
-    String settings = SETTINGS + "troupe.sharding.shards = 2";
-    try (TestCluster own = TestCluster.in(directory).size(1).settings(settings).start()) {
+    String settings = "troupe.sharding.shards = 2";
+    try (Rig own = Rig.of(1, directory).settings(settings).start()) {
       ActorSystem<?> first = own.system("node-1");
       EntityTypeKey<Write> type = start(first, "Late", effects -> effects);
       get(ask(first, type, "secret-id", "secret-text"));
@@ -422,7 +402,7 @@ class ViewsTest {
       IntStream.range(0, 10).forEach(i -> get(ask(first, type, "id" + i, "text")));
       own.stop("node-1");
 
-      ActorSystem<?> second = own.start("node-1");
+      ActorSystem<?> second = own.startUnready("node-1");
       View.RowMaker<Object, Integer> slow =
           (text, rows) -> {
             if (text.equals("secret-text") && isMaking.complete(Done.getInstance())) {

@@ -6,8 +6,8 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.proto.ring.RingState;
-import io.troupe.testkit.cluster.TestCluster;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -28,7 +28,7 @@ class FounderTest {
   @ParameterizedTest
   @ValueSource(strings = {"[]", "[${other}]", "[${other}, ${self}]", "[${self}, ${other}]"})
   void a_founder_waits_until_it_has_joined_if_it_may_meet_strangers(String seeds) {
-    try (TestCluster cluster = TestCluster.in(directory).size(2).settings(ALONE).build()) {
+    try (Rig cluster = Rig.of(2, directory).settings(ALONE).build()) {
       String settings =
           """
           self = "%s", other = "%s"
@@ -36,7 +36,7 @@ class FounderTest {
           troupe.sharding.may-found-until = "3000-01-01T00:00:00Z"
           """
               .formatted(cluster.address("node-1"), cluster.address("node-2"), seeds);
-      ActorSystem<?> system = cluster.start("node-1", settings);
+      ActorSystem<?> system = cluster.startUnready("node-1", settings);
       Founder founder = founder(system);
       assertObjects(founder, "has not joined");
 
@@ -51,8 +51,8 @@ class FounderTest {
 
   @Test
   void a_founder_proposes_nothing_beside_a_member_that_has_a_store() {
-    try (TestCluster cluster = TestCluster.in(directory).size(1).start()) {
-      OtherStores.mark(cluster.start("stranger"));
+    try (Rig cluster = Rig.of(1, directory).startUnready()) {
+      OtherStores.mark(cluster.startUnready("stranger"));
       Founder founder = founder(cluster.system("node-1"));
 
       untilAsserted(() -> assertObjects(founder, "has a store already"));
@@ -66,20 +66,20 @@ class FounderTest {
         ALONE
             + "pekko { actor.provider = %s, cluster.seed-node-timeout = 100ms }"
                 .formatted(provider);
-    try (TestCluster cluster = TestCluster.in(directory).size(2).settings(settings).build()) {
-      Founder founder = founder(cluster.start("node-1"));
+    try (Rig cluster = Rig.of(2, directory).settings(settings).build()) {
+      Founder founder = founder(cluster.startUnready("node-1"));
       untilAsserted(
           () -> assertObjects(founder, "has not heard from [" + cluster.address("node-2")));
 
-      cluster.start("node-2");
+      cluster.startUnready("node-2");
       until("the seed node has answered", () -> get(founder.objection()).isEmpty());
     }
   }
 
   @Test
   void a_founder_that_may_not_found_proposes_nothing() {
-    try (TestCluster cluster = TestCluster.in(directory).size(1).build()) {
-      Founder founder = founder(cluster.start("node-1", "troupe.sharding.may-found = off"));
+    try (Rig cluster = Rig.of(1, directory).build()) {
+      Founder founder = founder(cluster.startUnready("node-1", "troupe.sharding.may-found = off"));
 
       assertObjects(founder, "may-found is off");
     }
@@ -88,19 +88,19 @@ class FounderTest {
   @Test
   void a_founder_proposes_only_until_its_time_has_passed() {
     String until = "troupe.sharding.may-found-until = \"%d-01-01T00:00:00Z\"";
-    try (TestCluster cluster = TestCluster.in(directory).size(1).build()) {
-      assertObjects(founder(cluster.start("node-1", until.formatted(2000))), "has passed");
+    try (Rig cluster = Rig.of(1, directory).build()) {
+      assertObjects(founder(cluster.startUnready("node-1", until.formatted(2000))), "has passed");
       cluster.kill("node-1");
 
-      assertThat(get(founder(cluster.start("node-1", until.formatted(3000))).objection()))
+      assertThat(get(founder(cluster.startUnready("node-1", until.formatted(3000))).objection()))
           .isEmpty();
     }
   }
 
   @Test
   void a_founder_proposes_nothing_beside_a_peer_that_has_a_store_and_has_not_joined() {
-    try (TestCluster cluster = TestCluster.in(directory).size(1).start()) {
-      OtherStores.mark(cluster.start("stranger", "pekko.cluster.seed-nodes = []"));
+    try (Rig cluster = Rig.of(1, directory).startUnready()) {
+      OtherStores.mark(cluster.startUnready("stranger", "pekko.cluster.seed-nodes = []"));
       Founder founder = founder(cluster.system("node-1"));
 
       untilAsserted(() -> assertObjects(founder, "has a store already"));

@@ -2,9 +2,10 @@ package io.troupe.sharding.internal.mover.export;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,8 +20,8 @@ class ScratchSpaceTest {
     Path scratch = Files.createFile(directory.resolve("scratch"));
     Path file = directory.resolve("all.jsonl");
     String setting = "troupe.sharding.scratch-dir = \"%s\"".formatted(scratch);
-    try (TestCluster cluster =
-        TestCluster.in(directory.resolve("nodes")).size(1).settings(setting).start()) {
+    try (Rig cluster =
+        Rig.of(1, directory.resolve("nodes")).settings(NodeSettings.NO_NETWORK + setting).start()) {
       ShardingAdmin admin = ShardingAdmin.get(cluster.system("node-1"));
       assertThat(Waiting.get(admin.export(file, progress -> {})))
           .isInstanceOf(AdminResult.Done.class);

@@ -4,14 +4,14 @@ import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.Rig;
+import io.troupe.rig.Shared;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.testkit.cluster.TestCluster;
-import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -20,42 +20,26 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.SnapshotMetadata;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Entities that start by the claim of their type, on one node. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TypeClaimsTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Text");
 
-  private TestCluster cluster;
   private ActorSystem<?> system;
   private ClusterSharding sharding;
   private StoreNode store;
   private Shards shards;
 
-  @BeforeAll
-  void start(@TempDir Path directory) {
-    String settings =
-        """
-        pekko.persistence.journal.plugin = troupe.sharding.journal
-        pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-        """;
-    cluster = TestCluster.in(directory).size(1).settings(settings).start();
-    system = cluster.system("node-1");
+  @BeforeEach
+  void start(@Shared Rig cluster) {
+    system = cluster.system();
     sharding = ReplicatedSharding.get(system);
     sharding.init(Entity.of(TYPE, entity -> new Notebook("Text|" + entity.getEntityId())));
     store = StoreNode.get(system);
     shards = get(store.shards().open());
     get(shards.all().get(0).awaitLevel2());
-  }
-
-  @AfterAll
-  void stop() {
-    cluster.close();
   }
 
   private String add(String entity, String text) {

@@ -5,28 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.testkit.cluster.TestCluster;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
-import org.apache.pekko.cluster.typed.Cluster;
 
-/** A {@link TestCluster} with Cluster Sharding or with Troupe. */
-final class ShardingCluster implements AutoCloseable {
+/** One side of the comparison: a {@link Rig} with Cluster Sharding, or one with Troupe. */
+final class Contender implements AutoCloseable {
   final boolean isTroupe;
-  private final Path directory;
-  private final TestCluster cluster;
+  private final Rig cluster;
 
   /** Has the nodes that have ended, too. */
   private final List<ActorSystem<?>> systems = new CopyOnWriteArrayList<>();
@@ -36,30 +29,21 @@ final class ShardingCluster implements AutoCloseable {
    *
    * @param settings of each node, which override conformance.conf
    */
-  ShardingCluster(boolean isTroupe, int size, boolean hasProxies, IntFunction<String> settings) {
+  Contender(boolean isTroupe, int size, boolean hasProxies, IntFunction<String> settings) {
     this.isTroupe = isTroupe;
     LoggedDifferences.startListening();
-    try {
-      this.directory = Files.createTempDirectory("conformance");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
     Config all = ConfigFactory.parseResources("conformance.conf");
-    TestCluster.Builder builder =
-        TestCluster.in(directory)
-            .size(Math.max(1, size))
+    Rig.Builder builder =
+        Rig.of(Math.max(1, size))
             .systemName("conformance")
             .settings(all)
             .settings(all.getConfig(isTroupe ? "on-troupe" : "on-cluster-sharding"))
             .settings("pekko.cluster.min-nr-of-members = " + Math.max(1, size))
-            .settings(
-                "pekko.persistence.snapshot-store.local.dir = \"%s\""
-                    .formatted(directory.resolve("snapshots")))
             .onStart(LoggedDifferences::forget)
             .onStart(systems::add);
     this.cluster = (hasProxies ? builder.withProxies() : builder).build();
     for (int node = 0; node < size; node++) {
-      cluster.start(cluster.nodes().get(node), settings.apply(node));
+      start(cluster.nodes().get(node), settings.apply(node));
     }
     if (hasProxies) {
       // The first node shall be the oldest. Of nodes that come up together, that has the lowest
@@ -67,7 +51,7 @@ final class ShardingCluster implements AutoCloseable {
       systems.sort(Comparator.comparing(system -> system.address().getPort().orElseThrow()));
     }
     systems().forEach(system -> sharding(system).init(Writers.entity()));
-    awaitAllUp();
+    cluster.awaitPekkoMembers();
     if (size > 1) {
       untilAsserted(this::requireShardsOnAllNodes);
     }
@@ -76,23 +60,20 @@ final class ShardingCluster implements AutoCloseable {
   /** Starts a node that is no seed node, and so holds none of Troupe's shards. */
   ActorSystem<?> startNodeWithoutShards(String settings) {
     ActorSystem<?> system = startOnAnyPort(settings);
-    awaitAllUp();
+    cluster.awaitPekkoMembers();
     return system;
   }
 
   ActorSystem<?> startOnAnyPort(String settings) {
-    return cluster.start(
-        "added-" + systems.size(), "pekko.remote.artery.canonical.port = 0\n" + settings);
+    return start("added-" + systems.size(), "pekko.remote.artery.canonical.port = 0\n" + settings);
   }
 
-  private void awaitAllUp() {
-    untilAsserted(() -> systems.forEach(this::requireAllUp));
-  }
-
-  private void requireAllUp(ActorSystem<?> system) {
-    assertThat(Cluster.get(system).state().getMembers())
-        .filteredOn(member -> member.status().equals(MemberStatus.up()))
-        .hasSize(systems.size());
+  /** Starts no store, which Cluster Sharding must do without. All nodes share their snapshots. */
+  private ActorSystem<?> start(String node, String settings) {
+    Path snapshots = cluster.directory(node).resolveSibling("snapshots");
+    return cluster.startUnready(
+        node,
+        "pekko.persistence.snapshot-store.local.dir = \"%s\"\n".formatted(snapshots) + settings);
   }
 
   /** Troupe moves leaders after its start, which would restart the entities of a case. */
@@ -112,7 +93,7 @@ final class ShardingCluster implements AutoCloseable {
   }
 
   ActorSystem<?> startAgain(int node) {
-    ActorSystem<?> system = cluster.start(cluster.nodes().get(node));
+    ActorSystem<?> system = start(cluster.nodes().get(node), "");
     sharding(system).init(Writers.entity());
     return system;
   }
@@ -131,10 +112,5 @@ final class ShardingCluster implements AutoCloseable {
   @Override
   public void close() {
     cluster.close();
-    try (Stream<Path> files = Files.walk(directory)) {
-      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

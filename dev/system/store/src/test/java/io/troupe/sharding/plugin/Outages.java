@@ -4,8 +4,9 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.NodeSettings;
+import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.JvmSpec;
@@ -26,11 +27,11 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * A {@link TestCluster} in which a contract's own ActorSystem takes the place of node-1. The other
- * two are killed and started again in turns, until the test ends. There is a quorum while the
- * contract's node runs, however slow the machine is, and none while it is restarted in an outage.
+ * Kills two nodes of a {@link Rig} and starts them again in turns, until the test ends. A
+ * contract's own ActorSystem takes the place of node-1. There is a quorum while the contract's node
+ * runs, however slow the machine is, and none while it is restarted in an outage.
  */
-final class ThreeNodes implements AfterAllCallback {
+final class Outages implements AfterAllCallback {
 
   private static final List<String> VICTIMS = List.of("node-2", "node-3");
   private static final Duration BETWEEN_OUTAGES = Duration.ofSeconds(1);
@@ -38,37 +39,32 @@ final class ThreeNodes implements AfterAllCallback {
 
   private final String system;
   private final boolean hasProcesses;
-  private @Nullable TestCluster cluster;
+  private @Nullable Rig cluster;
   private JvmGroup processes = JvmGroup.of(List.of());
   private CompletableFuture<Void> outages = CompletableFuture.completedFuture(null);
   private volatile boolean isOver;
 
-  private ThreeNodes(String system, boolean hasProcesses) {
+  private Outages(String system, boolean hasProcesses) {
     this.system = system;
     this.hasProcesses = hasProcesses;
   }
 
   /** The other nodes run in the test's JVM, and close their files when they are killed. */
-  static ThreeNodes inOneJvm(String systemName) {
-    return new ThreeNodes(systemName, false);
+  static Outages inOneJvm(String systemName) {
+    return new Outages(systemName, false);
   }
 
   /** The other nodes are processes, which are killed in the middle of whatever they write. */
-  static ThreeNodes withProcesses(String systemName) {
-    return new ThreeNodes(systemName, true);
+  static Outages withProcesses(String systemName) {
+    return new Outages(systemName, true);
   }
 
   /** Returns the configuration of node-1. The first call founds the cluster. */
   Config config(Path directory) {
     if (cluster == null) {
       cluster =
-          TestCluster.in(directory)
-              .systemName(system)
-              .settings("pekko.actor.provider = remote")
-              .start();
+          Rig.of(3, directory).systemName(system).settings("pekko.actor.provider = remote").start();
       // A cluster is founded by all of its nodes. Then two of three are a quorum.
-      cluster.systems().forEach(StoreNode::get);
-      cluster.systems().forEach(ThreeNodes::awaitLeaders);
       cluster.kill("node-1");
       if (hasProcesses) {
         VICTIMS.forEach(cluster::kill);
@@ -79,7 +75,7 @@ final class ThreeNodes implements AfterAllCallback {
       IntConsumer outage = hasProcesses ? this::restartProcess : this::restartSystem;
       outages = CompletableFuture.runAsync(() -> inTurns(outage), task -> new Thread(task).start());
     }
-    return placeOf("node-1").withFallback(OneNode.config(directory));
+    return placeOf("node-1").withFallback(NodeSettings.alone(directory));
   }
 
   /** Returns the settings with which another ActorSystem takes the place of a node. */
@@ -104,7 +100,7 @@ final class ThreeNodes implements AfterAllCallback {
 
   private void restartSystem(int victim) {
     cluster.kill(VICTIMS.get(victim));
-    awaitLeaders(cluster.start(VICTIMS.get(victim)));
+    awaitLeaders(cluster.startUnready(VICTIMS.get(victim)));
     Waiting.pause(BETWEEN_OUTAGES.toNanos());
   }
 
@@ -159,7 +155,7 @@ final class ThreeNodes implements AfterAllCallback {
       get(outages);
     } finally {
       processes.close();
-      Optional.ofNullable(cluster).ifPresent(TestCluster::close);
+      Optional.ofNullable(cluster).ifPresent(Rig::close);
     }
   }
 }

@@ -18,10 +18,10 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /** A process that runs the bank until it is killed, and whose time of day may be wrong. */
-public final class BankNode {
+public final class WrongClockMain {
   static final String SYSTEM = "bank";
 
-  private BankNode() {}
+  private WrongClockMain() {}
 
   /** Arguments: the configuration file, and by how much the clock is ahead. */
   public static void main(String[] args) {

@@ -5,13 +5,13 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.nio.file.Path;
 
-/** The configuration of a node that needs no others, on free ports. */
-public final class OneNode {
+/** The configuration of an {@code AppNode} that needs no others, on free ports. */
+public final class AppSettings {
   static final int MAX_BODY_BYTES = 1_000;
 
-  private OneNode() {}
+  private AppSettings() {}
 
-  public static Config config(Path directory) {
+  public static Config ofOneNode(Path directory) {
     int port = FreePorts.take(1).get(0);
     return ConfigFactory.load(
         ConfigFactory.parseString(

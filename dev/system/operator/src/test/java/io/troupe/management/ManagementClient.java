@@ -6,8 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -20,31 +18,17 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** An application with {@code troupe-management} on a free port of loopback, and a client of it. */
-final class ManagedNode implements AutoCloseable {
+/** Asks the management port of a node. */
+final class ManagementClient {
   static final Duration TIMEOUT = Duration.ofSeconds(90);
-
-  /** A store of one node, in a temporary directory. */
-  static final String STORE =
-      """
-      troupe.sharding.shards = 2
-      pekko.persistence.journal.plugin = troupe.sharding.journal
-      pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
-      pekko.persistence.state.plugin = troupe.sharding.durable-state
-      """;
-
-  static final Config DEFAULTS =
-      ConfigFactory.parseString(
-          "pekko.management { http.port = 0, health-checks.check-timeout = 60 s }");
 
   private static final ObjectMapper MAPPER = new ObjectMapper();
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  final ActorTestKit kit;
+  private final ActorSystem<?> system;
 
   record Answer(int status, String body, HttpHeaders headers) {
     JsonNode json() {
@@ -62,22 +46,12 @@ final class ManagedNode implements AutoCloseable {
     }
   }
 
-  /** Starts an ActorSystem without a network. */
-  ManagedNode(String settings) {
-    this(ConfigFactory.parseString(settings));
+  ManagementClient(ActorSystem<?> system) {
+    this.system = system;
   }
 
-  ManagedNode(Config settings) {
-    this.kit = ActorTestKit.create("managed", ConfigFactory.load(settings.withFallback(DEFAULTS)));
-  }
-
-  /** Uses a node of a {@code TestCluster}, which ends the node itself. */
-  ManagedNode(ActorSystem<?> system) {
-    this.kit = ActorTestKit.create(system);
-  }
-
-  ActorSystem<Void> system() {
-    return kit.system();
+  ActorSystem<?> system() {
+    return system;
   }
 
   int port() {
@@ -124,10 +98,6 @@ final class ManagedNode implements AutoCloseable {
     }
   }
 
-  void awaitReady() {
-    until("the node is ready", () -> get("/ready"), answer -> answer.status() == 200);
-  }
-
   /** Sends a text on a new connection, and returns all that comes until that ends. */
   String raw(String request) throws IOException {
     try (Socket socket = connect()) {
@@ -157,10 +127,5 @@ final class ManagedNode implements AutoCloseable {
     HttpResponse<String> response =
         client.sendAsync(request.build(), BodyHandlers.ofString()).join();
     return new Answer(response.statusCode(), response.body(), response.headers());
-  }
-
-  @Override
-  public void close() {
-    kit.shutdownTestKit();
   }
 }

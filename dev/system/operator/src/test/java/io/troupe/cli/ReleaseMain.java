@@ -39,7 +39,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
  * A process with accounts, in a good or a bad release. It carries out the orders that a test leaves
  * as files in its directory, and answers in files.
  */
-final class AccountsNode {
+final class ReleaseMain {
   static final int ACCOUNTS = 10_000;
   static final int DEPOSIT = 100;
   private static final EntityTypeKey<Book> TYPE = EntityTypeKey.create(Book.class, "account");
@@ -55,16 +55,16 @@ final class AccountsNode {
   private final List<CompletableFuture<Long>> load = new ArrayList<>();
   private volatile boolean hasLoad;
 
-  private AccountsNode(ActorSystem<?> system, Path directory) {
+  private ReleaseMain(ActorSystem<?> system, Path directory) {
     this.system = system;
     this.directory = directory;
   }
 
   /** The bad release counts a bonus twice, and stores an event that no other release accepts. */
-  private static final class Account extends EventSourcedBehavior<Book, String, Balance> {
+  private static final class BonusAccount extends EventSourcedBehavior<Book, String, Balance> {
     private final boolean isBad;
 
-    private Account(String id, boolean isBad) {
+    private BonusAccount(String id, boolean isBad) {
       super(PersistenceId.of(TYPE.name(), id));
       this.isBad = isBad;
     }
@@ -119,9 +119,9 @@ final class AccountsNode {
             ConfigFactory.load(ConfigFactory.parseFile(directory.resolve("node.conf").toFile())));
     ReplicatedSharding.get(system)
         .init(
-            Entity.of(TYPE, it -> new Account(it.getEntityId(), arguments[1].equals("bad"))),
+            Entity.of(TYPE, it -> new BonusAccount(it.getEntityId(), arguments[1].equals("bad"))),
             DurableEffects.none(TYPE));
-    AccountsNode node = new AccountsNode(system, directory);
+    ReleaseMain node = new ReleaseMain(system, directory);
     Path order = directory.resolve("order");
     while (true) {
       Waiting.until(
@@ -146,12 +146,12 @@ final class AccountsNode {
         ask(1, Collections.nCopies(40, "deposit")).join();
       }
       case "spoil" -> {
-        askAll(AccountsNode::hasWrongSnapshot, "bonus");
-        askAll(AccountsNode::hasWrongSnapshot); // waits for the snapshots
-        askAll(AccountsNode::cannotRecover, "doubloons", "doubloons");
+        askAll(ReleaseMain::hasWrongSnapshot, "bonus");
+        askAll(ReleaseMain::hasWrongSnapshot); // waits for the snapshots
+        askAll(ReleaseMain::cannotRecover, "doubloons", "doubloons");
       }
       case "touch" ->
-          accounts(AccountsNode::cannotRecover)
+          accounts(ReleaseMain::cannotRecover)
               .forEach(
                   account ->
                       ReplicatedSharding.get(system)
@@ -163,10 +163,10 @@ final class AccountsNode {
         return String.valueOf(load.stream().mapToLong(CompletableFuture::join).sum());
       }
       case "read wrong" -> {
-        return askAll(AccountsNode::hasWrongSnapshot);
+        return askAll(ReleaseMain::hasWrongSnapshot);
       }
       case "read failing" -> {
-        return askAll(AccountsNode::cannotRecover);
+        return askAll(ReleaseMain::cannotRecover);
       }
       case "die halfway" -> haltAfter(50);
       default -> throw new IllegalArgumentException(order);
