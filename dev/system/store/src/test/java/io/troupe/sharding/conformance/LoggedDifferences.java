@@ -58,5 +58,10 @@ final class LoggedDifferences extends AppenderBase<ILoggingEvent> {
         new Line(
             event.getMDCPropertyMap().getOrDefault("pekkoAddress", ""),
             event.getFormattedMessage()));
+    // The tests of other ActorSystems in this JVM listen for their own warnings further up.
+    if (event.getLevel().isGreaterOrEqual(Level.WARN)
+        && !event.getMDCPropertyMap().getOrDefault("pekkoAddress", "").contains("//conformance@")) {
+      ((Logger) LoggerFactory.getLogger("io.troupe")).callAppenders(event);
+    }
   }
 }
