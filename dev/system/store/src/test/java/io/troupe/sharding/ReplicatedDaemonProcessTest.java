@@ -3,7 +3,7 @@ package io.troupe.sharding;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.testkit.cluster.TestCluster;
+import io.troupe.rig.Rig;
 import io.troupe.testkit.multijvm.ProxiedNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,7 +21,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.Cluster;
-import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
@@ -42,9 +41,10 @@ class ReplicatedDaemonProcessTest {
   @Test
   void with_quick_takeover_the_workers_of_a_node_that_ends_go_on_at_once_and_never_run_twice(
       @TempDir Path directory) {
-    try (TestCluster cluster =
-        Clusters.start(
-            directory, 3, SHARDS + "troupe.sharding.entities.quick-takeover = [workers]")) {
+    try (Rig cluster =
+        Rig.of(3, directory)
+            .settings(SHARDS + "troupe.sharding.entities.quick-takeover = [workers]")
+            .start()) {
       for (String node : cluster.nodes()) {
         start(cluster, node);
       }
@@ -78,7 +78,7 @@ class ReplicatedDaemonProcessTest {
   void the_workers_of_a_node_that_is_cut_off_wait_until_it_has_stopped_them(
       @TempDir Path directory) {
     ProxiedNetwork.whyUnavailable(3).ifPresent(Assumptions::abort);
-    try (TestCluster cluster = Clusters.describe(directory, 3, SHARDS).withProxies().start()) {
+    try (Rig cluster = Rig.of(3, directory).settings(SHARDS).withProxies().start()) {
       startAll(cluster);
 
       cluster.cutOff("node-1");
@@ -93,8 +93,8 @@ class ReplicatedDaemonProcessTest {
   @Test
   void the_workers_of_a_node_that_dies_wait_for_its_removal_and_the_margin(
       @TempDir Path directory) {
-    try (TestCluster cluster =
-        Clusters.start(directory, 3, SHARDS + "pekko.cluster.down-removal-margin = 3s")) {
+    try (Rig cluster =
+        Rig.of(3, directory).settings(SHARDS + "pekko.cluster.down-removal-margin = 3s").start()) {
       startAll(cluster);
 
       cluster.kill("node-1");
@@ -111,18 +111,16 @@ class ReplicatedDaemonProcessTest {
 
   @Test
   void a_restart_or_a_hand_over_needs_no_margin(@TempDir Path directory) {
-    try (TestCluster cluster =
-        Clusters.start(directory, 3, SHARDS + "pekko.cluster.down-removal-margin = 1h")) {
+    try (Rig cluster =
+        Rig.of(3, directory).settings(SHARDS + "pekko.cluster.down-removal-margin = 1h").start()) {
       startAll(cluster);
 
       cluster.kill("node-2");
       long stopped = System.nanoTime();
-      cluster.start("node-2");
+      cluster.startUnready("node-2");
       start(cluster, "node-2");
       awaitAllRunningSince(stopped);
-      untilAsserted(
-          () ->
-              assertThat(ShardingAdmin.get(cluster.system("node-2")).readiness().isYes()).isTrue());
+      cluster.awaitReady();
 
       untilAsserted(() -> assertThat(workersOn("node-1")).isNotEmpty());
       var unused =
@@ -133,7 +131,7 @@ class ReplicatedDaemonProcessTest {
     }
   }
 
-  private void startAll(TestCluster cluster) {
+  private void startAll(Rig cluster) {
     for (String node : cluster.nodes()) {
       start(cluster, node);
     }
@@ -142,9 +140,6 @@ class ReplicatedDaemonProcessTest {
           assertThat(latest()).hasSize(WORKERS);
           for (String node : cluster.nodes()) {
             assertThat(workersOn(node)).isNotEmpty();
-            assertThat(Cluster.get(cluster.system(node)).selfMember().status())
-                .isEqualTo(MemberStatus.up());
-            assertThat(ShardingAdmin.get(cluster.system(node)).readiness().isYes()).isTrue();
           }
         });
     awaitAllRunningSince(System.nanoTime());
@@ -158,7 +153,7 @@ class ReplicatedDaemonProcessTest {
   }
 
   /** Health names a wait only after some seconds, in which the shards have got other leaders. */
-  private void requireWaiting(TestCluster cluster, String node) {
+  private void requireWaiting(Rig cluster, String node) {
     untilAsserted(
         () ->
             assertThat(
@@ -172,7 +167,7 @@ class ReplicatedDaemonProcessTest {
   }
 
   /** Within this test, only a change of leader can start a worker. */
-  private void start(TestCluster cluster, String node) {
+  private void start(Rig cluster, String node) {
     ReplicatedDaemonProcess.get(cluster.system(node))
         .init(
             String.class,
