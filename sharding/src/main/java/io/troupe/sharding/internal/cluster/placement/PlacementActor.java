@@ -131,6 +131,8 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     for (int number = 0; number < setup.replicas().size(); number++) {
       int shard = number;
       LocalReplica<?, ?, ?> replica = setup.replicas().get(shard);
+      replica.callOthersIfStopped(placement.nodesOf(shard));
+      setup.shards().get(shard).setReplicaStopped(replica.isStopped());
       update(replica, placement.needs(setup.self(), shard), placement.nodesOf(shard));
       askStatusIfLeader(replica, status -> new ShardStatus(shard, status));
     }

@@ -51,6 +51,11 @@ public final class LocalReplica<C, Q, R> {
   private final HostedGroup<C, Q, R> group;
   private final AtomicReference<State> state;
   private volatile @Nullable NodeId leader;
+
+  /** Whether the replica has stopped for good, and this node has not turned to the others yet. */
+  private volatile boolean hasFailed;
+
+  private volatile boolean isStopped;
   private volatile IntSupplier stateLosses = () -> 0;
 
   /** The number of such losses when the last deletion began. */
@@ -68,6 +73,7 @@ public final class LocalReplica<C, Q, R> {
     this.group = group;
     this.state = new AtomicReference<>(state);
     group.watchLeader(now -> leader = now.leader().orElse(null));
+    group.failure().whenComplete((never, cause) -> hasFailed = true);
   }
 
   /**
@@ -146,6 +152,7 @@ public final class LocalReplica<C, Q, R> {
     State before = Objects.requireNonNull(state.get());
     State wanted = isNeeded ? new Running() : new Calling(members);
     if (before instanceof Changing
+        || isStopped
         || (wanted.equals(before) && !mayHaveLostDeletion())
         || (!isNeeded && leads())
         || !state.compareAndSet(before, new Changing())) {
@@ -153,6 +160,33 @@ public final class LocalReplica<C, Q, R> {
     }
     change(isNeeded, members)
         .whenComplete((done, failure) -> state.set(after(before, wanted, failure)));
+  }
+
+  /**
+   * Has this node call the other members if its replica has stopped for good. Returns at once. The
+   * replica cannot say whether its group still counts on it, so all that it has stored stays.
+   */
+  public void callOthersIfStopped(List<NodeId> members) {
+    State before = state.get();
+    if (!hasFailed || !(before instanceof Running)) {
+      return;
+    }
+    List<NodeId> others = members.stream().filter(node -> !node.equals(self)).toList();
+    if (!others.isEmpty() && state.compareAndSet(before, new Changing())) {
+      hasFailed = false;
+      isStopped = true;
+      host.stopReplica(group.id(), options, others)
+          .whenComplete(
+              (done, failure) -> {
+                hasFailed = failure != null;
+                state.set(before);
+              });
+    }
+  }
+
+  /** Returns whether this node calls the others in place of a replica that has stopped for good. */
+  public boolean isStopped() {
+    return isStopped;
   }
 
   private CompletionStage<Done> change(boolean isNeeded, List<NodeId> members) {
@@ -209,6 +243,7 @@ public final class LocalReplica<C, Q, R> {
                     .thenApply(done -> isServed))
         .whenComplete(
             (isDeleted, failure) -> {
+              isStopped = false;
               if (failure != null) {
                 state.set(new Uncertain());
               } else {

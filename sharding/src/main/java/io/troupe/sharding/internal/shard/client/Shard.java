@@ -103,6 +103,7 @@ public final class Shard {
   private final LongAdder reads = new LongAdder();
   private final LongAdder writes = new LongAdder();
   private volatile boolean isHere;
+  private volatile boolean isReplicaStopped;
   private volatile List<NodeId> nodes;
   private volatile @Nullable NodeId leader;
 
@@ -312,6 +313,11 @@ public final class Shard {
     isHere = now.contains(shared.self());
   }
 
+  /** Says whether this node's replica has stopped for good, so that only others can answer. */
+  public void setReplicaStopped(boolean isStopped) {
+    isReplicaStopped = isStopped;
+  }
+
   /** Returns the node that shall lead the shard. */
   public NodeId preferredLeader() {
     return nodes.get(0);
@@ -327,9 +333,9 @@ public final class Shard {
     return nodes;
   }
 
-  /** Returns whether this node has a whole replica of the shard. */
+  /** Returns whether this node has a whole replica of the shard that has not stopped for good. */
   public boolean isHere() {
-    return isHere;
+    return isHere && !isReplicaStopped;
   }
 
   /** Makes a request that changes nothing, by which a node without a replica learns who leads. */
@@ -341,7 +347,7 @@ public final class Shard {
    * Returns a page of what this node has, if it has a replica, which may lack the newest writes.
    */
   public CompletionStage<Page> readHere(Query query) {
-    return page(query, next -> isHere ? group.readLocalUnlessBehind(next) : group.read(next));
+    return page(query, next -> isHere() ? group.readLocalUnlessBehind(next) : group.read(next));
   }
 
   /**
@@ -376,7 +382,7 @@ public final class Shard {
     Query query = Query.newBuilder().setChanges(ReadChanges.newBuilder().setAfter(offset)).build();
     return retries
         .untilAnswered(
-            () -> mayBeStale && isHere ? group.readLocalUnlessBehind(query) : group.read(query))
+            () -> mayBeStale && isHere() ? group.readLocalUnlessBehind(query) : group.read(query))
         .thenApply(Reply::getChanges);
   }
 
