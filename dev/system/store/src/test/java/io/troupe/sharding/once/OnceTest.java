@@ -295,8 +295,8 @@ class OnceTest {
         .hasMessageContaining("is empty");
     assertThatThrownBy(() -> sharding.entityRefOnce(plain, "g"))
         .hasMessageContaining("DurableEffects.none");
-    assertThatThrownBy(() -> sharding.entityRefOnce(Purse.TYPE, "a|b"))
-        .hasMessageContaining("contains a |");
+    assertThatThrownBy(() -> sharding.entityRefOnce(Purse.TYPE, "x".repeat(1_024)))
+        .hasMessageContaining("1024 bytes");
     assertThatThrownBy(
             () ->
                 sharding.init(

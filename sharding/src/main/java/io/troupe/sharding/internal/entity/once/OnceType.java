@@ -139,7 +139,8 @@ public final class OnceType {
       return Optional.of("it uses Replicated Event Sourcing: start the type without them");
     } else if (!found.persistenceId().equals(persistenceId)) {
       return Optional.of(
-          "its persistence id is not TYPE|id: use PersistenceId.of(typeKey.name(), entityId)");
+          "its persistence id is not TYPE|id: use PersistenceId.of(typeKey.name(), entityId), or"
+              + " ofUniqueId if the id has a |");
     } else if (!classOf(plugin).equals(classOf(own))) {
       return Optional.of("its plugin is \"" + plugin + "\": use " + own);
     }

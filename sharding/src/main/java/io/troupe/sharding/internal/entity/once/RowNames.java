@@ -36,9 +36,6 @@ final class RowNames {
     } else if (Objects.requireNonNull(entityId, "entityId").isEmpty()) {
       throw new IllegalArgumentException(
           "the id of an entity of type " + Printable.of(type) + " is empty: give one");
-    } else if (entityId.contains("|")) {
-      throw Names.refused(
-          "entity id", entityId, "contains a |, which PersistenceId.of refuses: leave it out");
     }
     return require("entity", type + "|" + entityId);
   }

@@ -51,7 +51,7 @@ record RecoveredRows(
 
   /** No entity of a type with durable effects can start under such an id, so it has no rows. */
   private CompletionStage<TrialRecovery.Recovered> recover(String id, String entityId) {
-    return entityId.contains("|") || ByteString.copyFromUtf8(id).size() > RowLimits.MAX_NAME_BYTES
+    return ByteString.copyFromUtf8(id).size() > RowLimits.MAX_NAME_BYTES
         ? CompletableFuture.completedStage(new TrialRecovery.Recovered(null, "", 0))
         : TrialRecovery.run(system, id, () -> behaviors.apply(entityId), stores);
   }

@@ -1,0 +1,214 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.View;
+import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.Views;
+import io.troupe.simulator.Loss;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.AbstractPersistentActor;
+import org.apache.pekko.persistence.RecoveryCompleted;
+import org.apache.pekko.persistence.SnapshotOffer;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+
+/**
+ * Entities for a {@link StoreWorld} whose state is all their texts, and outsiders with their ids.
+ */
+final class Diaries {
+  static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Diary");
+  static final View<String> VIEW = View.of("texts", String.class);
+
+  /** The text that no diary can recover while {@link #isBroken}. */
+  static final String BAD = "!";
+
+  private static final Duration SETTLING = Duration.ofMillis(200);
+
+  boolean isBroken;
+
+  private final StoreWorld world;
+  private final List<String> stored = new ArrayList<>();
+  private int lastNumber;
+
+  Diaries(StoreWorld world) {
+    this.world = world;
+  }
+
+  ActorSystem<?> system(int node) {
+    return world.life(node).system();
+  }
+
+  /** Starts the type on all nodes. */
+  Diaries start(boolean hasView) {
+    for (int node = 0; node < world.all().size(); node++) {
+      Entity<String, ?> entity = Entity.of(TYPE, it -> new Diary(it.getEntityId()));
+      if (hasView) {
+        ReplicatedSharding.get(system(node))
+            .init(
+                entity,
+                DurableEffects.ofEvents(TYPE, String.class, String.class)
+                    .view(
+                        VIEW,
+                        (state, rows) -> {
+                          if (!state.isEmpty()) {
+                            rows.put(ViewKey.of("all"), state);
+                          }
+                        }));
+      } else {
+        ReplicatedSharding.get(system(node)).init(entity);
+      }
+    }
+    world.pass(Duration.ofSeconds(3));
+    return this;
+  }
+
+  /** Restarts all nodes as a release with the view. */
+  void upgrade() {
+    world.all().forEach(node -> node.crash(Loss.NOTHING));
+    world.pass(Duration.ofSeconds(1));
+    world.all().forEach(ActorNode::restart);
+    start(true);
+  }
+
+  /** Returns whether an entity has stored a text. It stops for the text "stop". */
+  boolean write(String id, String text) {
+    stored.clear();
+    ReplicatedSharding.get(system(0)).entityRefFor(TYPE, id).tell(text);
+    settle();
+    return stored.contains(id);
+  }
+
+  private void settle() {
+    world.runAll();
+    world.pass(SETTLING);
+  }
+
+  /** Returns the values of the view's rows, by entity id. */
+  Map<String, String> rows() {
+    Map<String, String> rows = new TreeMap<>();
+    Stores.get(world, Views.get(system(0)).read(VIEW.all()))
+        .rows()
+        .forEach(row -> rows.put(row.entityId(), row.value()));
+    return rows;
+  }
+
+  /** Returns the state that a plain actor on a node recovers. */
+  String read(int node, String id) {
+    return fromOutside(node, id, actor -> {});
+  }
+
+  /** Has a plain actor recover an entity's id and then act. Returns the state that it recovered. */
+  String fromOutside(int node, String id, Consumer<Outsider> action) {
+    CompletableFuture<String> state = new CompletableFuture<>();
+    ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(system(node));
+    ActorRef actor =
+        system.systemActorOf(
+            Props.create(Outsider.class, () -> new Outsider(id, state, action)),
+            "outsider-" + ++lastNumber);
+    String recovered = Stores.get(world, state);
+    settle();
+    system.stop(actor);
+    return recovered;
+  }
+
+  /** A classic actor with the persistence id of a diary. */
+  static final class Outsider extends AbstractPersistentActor {
+    private final String id;
+    private final CompletableFuture<String> recovered;
+    private final Consumer<Outsider> action;
+    private String state = "";
+
+    private Outsider(String id, CompletableFuture<String> recovered, Consumer<Outsider> action) {
+      this.id = id;
+      this.recovered = recovered;
+      this.action = action;
+    }
+
+    @Override
+    public String persistenceId() {
+      return TYPE.name() + "|" + id;
+    }
+
+    @Override
+    public Receive createReceiveRecover() {
+      return receiveBuilder()
+          .match(SnapshotOffer.class, offer -> state = (String) offer.snapshot())
+          .match(String.class, text -> state += text)
+          .match(RecoveryCompleted.class, completed -> getSelf().tell("act", getSelf()))
+          .build();
+    }
+
+    @Override
+    public Receive createReceive() {
+      return receiveBuilder()
+          .matchEquals(
+              "act",
+              act -> {
+                recovered.complete(state);
+                action.accept(this);
+              })
+          .matchAny(answerOfPlugin -> {})
+          .build();
+    }
+
+    void deleteAll() {
+      deleteSnapshots(SnapshotSelectionCriteria.latest());
+      deleteMessages(Long.MAX_VALUE);
+    }
+  }
+
+  private final class Diary extends EventSourcedBehavior<String, String, String> {
+    private final String id;
+
+    private Diary(String id) {
+      super(PersistenceId.ofUniqueId(TYPE.name() + "|" + id));
+      this.id = id;
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<String, String, String> commandHandler() {
+      return (state, text) ->
+          text.equals("stop")
+              ? Effect().stop()
+              : Effect().persist(text).thenRun(() -> stored.add(id));
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return (state, text) -> {
+        if (isBroken && text.equals(BAD)) {
+          throw new IllegalStateException("this release cannot read the text");
+        }
+        return state + text;
+      };
+    }
+
+    @Override
+    public RetentionCriteria retentionCriteria() {
+      return RetentionCriteria.snapshotEvery(2, 1).withDeleteEventsOnSnapshot();
+    }
+  }
+}
