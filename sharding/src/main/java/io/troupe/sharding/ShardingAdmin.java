@@ -486,6 +486,23 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Lets a view be read without an entity whose rows cannot be made. <b>Pages then lack that
+   * entity's rows</b>, and only {@code troupe views} says so. The build tries the entity again each
+   * minute, and gives it its rows when it can. If the entity's data changes and its rows still
+   * cannot be made, the view is closed again. Refused if the view does not wait for this entity,
+   * and below compatibility level 5.
+   *
+   * @param view with {@code @} and the version, unless that is 1
+   */
+  public CompletionStage<AdminResult<Done>> leaveOutOfView(
+      String view, String type, String entityId) {
+    return data.leaveOutOfView(
+        Objects.requireNonNull(view),
+        Objects.requireNonNull(type),
+        Objects.requireNonNull(entityId));
+  }
+
+  /**
    * Deletes a send or a timer that waits, so that it is not tried again. The sends behind a dropped
    * one go on. Refused if the entity has none with this number, as after an earlier drop, and below
    * compatibility level 3.

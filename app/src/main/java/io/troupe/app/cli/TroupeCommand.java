@@ -64,7 +64,8 @@ public final class TroupeCommand implements Program {
   private static final Set<String> OF_DEMO_API = Set.of("group", "shards");
 
   /** The commands that take ids of entities, which may begin with @. */
-  private static final Set<String> WITH_IDS = Set.of("entity", "drop-delivery", "erase", "export");
+  private static final Set<String> WITH_IDS =
+      Set.of("entity", "drop-delivery", "erase", "export", "leave-out");
 
   private final InputStream valuesIn;
   private final OutputStream valuesOut;

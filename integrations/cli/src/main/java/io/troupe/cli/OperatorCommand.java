@@ -12,6 +12,7 @@ import io.troupe.cli.data.EraseCommand;
 import io.troupe.cli.data.ExportCommand;
 import io.troupe.cli.data.ImportCommand;
 import io.troupe.cli.data.JobsCommand;
+import io.troupe.cli.data.LeaveOutCommand;
 import io.troupe.cli.data.MendCommand;
 import io.troupe.cli.data.ProjectionCommand;
 import io.troupe.cli.data.RestoreCommand;
@@ -72,6 +73,7 @@ public final class OperatorCommand implements Program {
           EntitiesCommand.class,
           TopCommand.class,
           ViewsCommand.class,
+          LeaveOutCommand.class,
           DeliveriesCommand.class,
           DropDeliveryCommand.class,
           ProjectionCommand.class,

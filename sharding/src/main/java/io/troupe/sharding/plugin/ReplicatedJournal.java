@@ -6,6 +6,7 @@ import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.pekko.WriteRequest;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
+import io.troupe.sharding.internal.plugins.journal.Claimant;
 import io.troupe.sharding.internal.plugins.journal.EventStorage;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
@@ -23,7 +24,8 @@ import scala.concurrent.Future;
  * The plugin {@code troupe.sharding.journal}; Pekko creates it. An acknowledged event is on the
  * disks of a majority of its shard's replicas. Two persistent actors with one persistence id never
  * both write: the one that began to recover last may (within one ActorSystem, the first to write),
- * the other's writes fail with {@link io.troupe.persistence.JournalException.NotContiguous}.
+ * the other's writes fail with {@link io.troupe.persistence.JournalException.NotContiguous}. An
+ * actor that recovers the id of an entity leaves the id to that entity until it writes.
  *
  * <p>An event is rejected only if its adapter or serializer throws, or if one of its tags takes
  * more than 120 KiB or has a lone surrogate.
@@ -38,6 +40,9 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
 
   /** Whether the settings ask for something that only Pekko's own handling of writes does. */
   private final boolean leavesWritesToPekko;
+
+  /** The actor whose request Pekko's class is handling. The plugin API does not name it. */
+  private Claimant asker = Claimant.PLAIN;
 
   public ReplicatedJournal(Config config, String path) {
     PluginSections.check(config, path, PATH);
@@ -63,19 +68,24 @@ public final class ReplicatedJournal extends AsyncWriteJournal {
       RecoveryMessages.asReplay(message)
           .ifPresentOrElse(
               request -> events.recover(request, adapters, eventTimeout),
-              () -> pekko.accept(message));
+              () -> passOn(message, pekko));
     }
+  }
+
+  private void passOn(Object message, Consumer<Object> pekko) {
+    asker = WriteRequest.actorOf(message).map(Claimant::of).orElse(Claimant.PLAIN);
+    pekko.accept(message);
   }
 
   @Override
   public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {
     return Results.toScala(
-        events.write(writes, event -> event).thenApply(rejections -> rejections));
+        events.write(writes, event -> event, asker).thenApply(rejections -> rejections));
   }
 
   @Override
   public Future<Void> doAsyncDeleteMessagesTo(String persistenceId, long toSequenceNr) {
-    return Results.toScalaVoid(events.delete(persistenceId, toSequenceNr));
+    return Results.toScalaVoid(events.delete(persistenceId, toSequenceNr, asker));
   }
 
   /** Takes the persistence id over, as every recovery does. */

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.plugin.Interception;
+import io.troupe.sharding.internal.plugins.journal.Claimant;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.journal.SnapshotStorage;
 import java.util.Optional;
@@ -42,16 +43,16 @@ public final class ReplicatedSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object state) {
-    return Results.toScalaVoid(snapshots.save(metadata, state));
+    return Results.toScalaVoid(snapshots.save(metadata, state, Claimant.of(sender())));
   }
 
   @Override
   public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
-    return Results.toScalaVoid(snapshots.delete(metadata));
+    return Results.toScalaVoid(snapshots.delete(metadata, Claimant.of(sender())));
   }
 
   @Override
   public Future<Void> doDeleteAsync(String persistenceId, SnapshotSelectionCriteria criteria) {
-    return Results.toScalaVoid(snapshots.delete(persistenceId, criteria));
+    return Results.toScalaVoid(snapshots.delete(persistenceId, criteria, Claimant.of(sender())));
   }
 }

@@ -36,6 +36,8 @@ public final class StoredViews {
    * @param types that have rows in it
    * @param done the entities whose rows were made in the present build, of {@code total}
    * @param failure names an entity whose rows cannot be made, and says why
+   * @param leftOut the entities that an operator has left out; they count as done
+   * @param leftOutIds the persistence ids of up to 20 of those, once the view is ready
    */
   public record Summary(
       String name,
@@ -44,13 +46,29 @@ public final class StoredViews {
       boolean isReady,
       long done,
       long total,
-      Optional<String> failure) {}
+      Optional<String> failure,
+      long leftOut,
+      List<String> leftOutIds) {
+    /** Makes the summary of a view that leaves no entity out. */
+    public Summary(
+        String name,
+        List<String> types,
+        long rows,
+        boolean isReady,
+        long done,
+        long total,
+        Optional<String> failure) {
+      this(name, types, rows, isReady, done, total, failure, 0, List.of());
+    }
+  }
 
   /** A row, whose value is deserialized only if it is wanted. */
   public record Row(List<Object> key, String persistenceId, Stored value) {}
 
   /** Some rows, and the cursor of the next ones. */
   public record RowPage(List<Row> rows, Optional<String> next) {}
+
+  private static final int MAX_LEFT_OUT_IDS = 20;
 
   private final ViewReads reads;
   private final PayloadCodec codec;
@@ -89,10 +107,15 @@ public final class StoredViews {
 
   private CompletionStage<Summary> summary(
       List<KeptViews> kept, String name, Collection<String> types) {
-    return reads.state(kept, name, types).thenApply(state -> summary(name, types, state));
+    return reads
+        .state(kept, name, types)
+        .thenCombine(
+            reads.leftOut(kept, name, MAX_LEFT_OUT_IDS),
+            (state, ids) -> summary(name, types, state, ids));
   }
 
-  private static Summary summary(String name, Collection<String> types, ViewState state) {
+  private static Summary summary(
+      String name, Collection<String> types, ViewState state, List<String> leftOutIds) {
     return new Summary(
         name,
         List.copyOf(types),
@@ -100,14 +123,17 @@ public final class StoredViews {
         state.isReady(),
         state.done(),
         state.total(),
-        state.failure());
+        state.failure(),
+        state.leftOut(),
+        leftOutIds);
   }
 
   /** Adds up what some shards keep of views, whose types are given by their names. */
   static List<Summary> summaries(
       List<KeptViews> shards, Map<String, ? extends Collection<String>> types) {
     List<Summary> all = new ArrayList<>();
-    types.forEach((name, its) -> all.add(summary(name, its, ViewState.of(shards, name, its))));
+    types.forEach(
+        (name, its) -> all.add(summary(name, its, ViewState.of(shards, name, its), List.of())));
     return all;
   }
 

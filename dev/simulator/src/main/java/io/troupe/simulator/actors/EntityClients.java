@@ -109,6 +109,12 @@ final class EntityClients {
     return id;
   }
 
+  /** Notes a read that asks no entity, and returns its number in the history. */
+  long beginRead(int entity) {
+    history.asked(++lastId, new Registers.Read(entity));
+    return lastId;
+  }
+
   /** An entity's answer has reached the client. */
   void answered(long id, long before) {
     Long askedNanos = waiting.remove(id);

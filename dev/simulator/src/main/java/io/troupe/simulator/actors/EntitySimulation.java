@@ -82,6 +82,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
   private final ShardChecks checks = new ShardChecks(this::fail);
   private final LateRequests lateRequests = new LateRequests(this::fail);
   private @Nullable ApplicationFaults application;
+  private @Nullable Readers readers;
   private long lastHost;
   private boolean changesReplicas;
 
@@ -146,6 +147,12 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     return this;
   }
 
+  /** Adds actors that recover the entities' ids only to read. */
+  EntitySimulation withReaders() {
+    readers = new Readers(this, clients, new Seed(scenario.recipe().seed()).stream("readers"));
+    return this;
+  }
+
   /** Adds operators who change the number of replicas. */
   EntitySimulation withReplicaChanges() {
     changesReplicas = true;
@@ -162,6 +169,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     int life = node(node).lives();
     if (application != null) {
       application.strike(system, () -> isOver(node, life));
+    }
+    if (readers != null) {
+      readers.init(system, () -> isOver(node, life));
     }
     ActorRef<String> answers =
         system.systemActorOf(
@@ -197,6 +207,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     private final int life;
     private final ActorSystem<?> system;
     private final ActorRef<String> clientsHere;
+    private final boolean knowsGuests;
     private @Nullable Host host;
 
     private Place(
@@ -212,6 +223,7 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
       this.life = life;
       this.system = system;
       this.clientsHere = clientsHere;
+      this.knowsGuests = Readers.knowsGuests(system);
     }
 
     /** I30: once it has begun to run elsewhere, an entity begins nothing here. */
@@ -226,6 +238,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
         newest.put(entity, host);
         lateRequests.recovered(
             RegisterEntity.KEY.name() + "|" + entity, StoreNode.get(system), term);
+        if (readers != null && knowsGuests) {
+          readers.recovered(entity, StoreNode.get(system), term);
+        }
       }
       Host now = newest.get(entity);
       if (runsOnce && now != null && !now.equals(host)) {
@@ -281,6 +296,9 @@ public final class EntitySimulation extends ActorWorld<ActorRef<ShardingEnvelope
     clients.keepBusy(scenario.operationIntervalNanos(), scenario.horizonNanos());
     if (new Seed(scenario.recipe().seed()).stream("hand-overs").nextBoolean()) {
       clients.keepMeetingHandOvers(scenario.horizonNanos());
+    }
+    if (readers != null) {
+      readers.keepReading(2 * scenario.operationIntervalNanos(), scenario.horizonNanos());
     }
     if (changesReplicas) {
       operator.keepChangingReplicas(scenario.horizonNanos());

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 public enum ActorSimulations implements Simulation {
   GROUP,
   ENTITIES,
+  READERS,
   LATE_TYPES,
   REPLICA_CHANGES,
   BACKUPS,
@@ -46,6 +47,7 @@ public enum ActorSimulations implements Simulation {
     return switch (this) {
       case GROUP -> new ActorSimulation(ActorScenario.draw(recipe), trace);
       case ENTITIES -> new EntitySimulation(EntityScenario.draw(recipe), trace);
+      case READERS -> new EntitySimulation(EntityScenario.draw(recipe), trace).withReaders();
       case LATE_TYPES ->
           new EntitySimulation(EntityScenario.draw(recipe), trace).withApplicationFaults();
       case REPLICA_CHANGES -> {
@@ -76,6 +78,7 @@ public enum ActorSimulations implements Simulation {
   private Stream<?> cases() {
     return switch (this) {
       case ENTITIES -> Stream.of(Sometimes.ABSENT_NODE_REPLACED, Sometimes.WIPED_NODE_REPLACED);
+      case READERS -> Readers.CASES.stream();
       case REPLICA_CHANGES -> Stream.of(EntitySimulation.RAISED, EntitySimulation.LOWERED);
       case BACKUP_CHAINS -> Stream.of(BackupCase.values());
       case BACKUPS -> BACKUP_CHAINS.cases().filter(it -> it != BackupCase.CHAINS_OVERLAPPED);

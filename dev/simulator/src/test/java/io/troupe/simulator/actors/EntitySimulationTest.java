@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import static io.troupe.simulator.actors.ActorSimulations.ENTITIES;
 import static io.troupe.simulator.actors.ActorSimulations.LATE_TYPES;
+import static io.troupe.simulator.actors.ActorSimulations.READERS;
 import static io.troupe.simulator.actors.ActorSimulations.REPLICA_CHANGES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,6 +46,12 @@ class EntitySimulationTest {
   @Tag("ci")
   void entities_keep_their_promises_with_further_seeds() {
     ENTITIES.runSeeds(MIN_SEEDS + 1, SEEDS_OF_CI - MIN_SEEDS);
+  }
+
+  @Test
+  @Tag("ci")
+  void entities_keep_their_promises_while_other_actors_read_their_ids() {
+    assertThat(READERS.runSeeds(1, 2).others().keySet()).containsAll(Readers.CASES);
   }
 
   @Test

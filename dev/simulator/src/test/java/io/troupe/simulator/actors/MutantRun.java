@@ -20,6 +20,11 @@ public final class MutantRun {
     return violationOf(() -> ActorSimulations.ENTITIES.run(seed));
   }
 
+  /** Returns what a run of entities whose ids are read finds, or an empty string. */
+  public static String violationOfReaders(long seed) {
+    return violationOf(() -> ActorSimulations.READERS.run(seed));
+  }
+
   /** Returns what a run of the store's plugins through long outages finds, or an empty string. */
   public static String violationOfPlugins(long seed) {
     return violationOf(() -> ActorSimulations.STORE.run(seed));

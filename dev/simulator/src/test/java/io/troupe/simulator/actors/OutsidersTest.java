@@ -1,14 +1,28 @@
 package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.ViewNotReadyException;
+import io.troupe.sharding.spi.StoredViews;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Entities and their view, beside unusual ids and other actors with the same persistence ids. */
 class OutsidersTest {
+  private static final List<String> PIECES =
+      List.of("a", "|", "%7C", " ", "+", "/", "\0", "é", "😀", "$");
+
   private static void run(BiConsumer<StoreWorld, Diaries> test) {
     new StoreWorld(
             3,
@@ -17,6 +31,36 @@ class OutsidersTest {
             entity -> Behaviors.empty(),
             world -> test.accept(world, new Diaries(world)))
         .run();
+  }
+
+  @Test
+  void a_read_on_any_node_costs_the_entity_no_write() {
+    run(
+        (world, diaries) -> {
+          diaries.start(false).write("anna", "a");
+          for (int node = 0; node < 3; node++) {
+            assertThat(diaries.read(node, "anna")).isEqualTo("a" + "b".repeat(node));
+            assertThat(diaries.write("anna", "b"))
+                .as("stored after a read on node %d", node)
+                .isTrue();
+          }
+        });
+  }
+
+  @Test
+  void the_rows_go_when_another_actor_deletes_all_snapshots_and_events() {
+    run(
+        (world, diaries) -> {
+          diaries.start(true);
+          for (int node = 0; node < 3; node++) {
+            Stream.of("a", "n", "n", "a", "s", "stop").forEach(text -> diaries.write("anna", text));
+            assertThat(diaries.rows()).isEqualTo(Map.of("anna", "annas"));
+
+            diaries.fromOutside(node, "anna", Diaries.Outsider::deleteAll);
+
+            assertThat(diaries.rows()).isEmpty();
+          }
+        });
   }
 
   @Test
@@ -30,5 +74,100 @@ class OutsidersTest {
           assertThat(diaries.write("sso|4711", "b")).isTrue();
           assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "ab"));
         });
+  }
+
+  @Test
+  @Tag("ci")
+  void an_id_that_is_too_long_for_rows_is_named() {
+    run(
+        (world, diaries) -> {
+          String id = "long" + "x".repeat(2_000);
+          diaries.start(false).write(id, "a");
+          diaries.upgrade();
+
+          assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|longxxx", "1024 bytes");
+          assertThat(leaveOut(world, diaries, id)).isInstanceOf(AdminResult.Done.class);
+          assertThat(diaries.rows()).isEmpty();
+          assertThat(summary(world, diaries).failure()).isEmpty();
+        });
+  }
+
+  @Test
+  void an_operator_opens_a_view_without_an_entity_until_that_entity_can_recover() {
+    run(
+        (world, diaries) -> {
+          diaries.start(false).write("anna", "a");
+          diaries.write("ben", Diaries.BAD);
+          diaries.isBroken = true;
+          diaries.upgrade();
+          assertThatThrownBy(diaries::rows)
+              .hasCauseInstanceOf(ViewNotReadyException.class)
+              .hasMessageContainingAll("Diary|ben", "troupe leave-out");
+
+          assertThat(leaveOut(world, diaries, "anna")).isInstanceOf(AdminResult.Refused.class);
+          assertThat(leaveOut(world, diaries, "ben")).isInstanceOf(AdminResult.Done.class);
+          world.pass(Duration.ofSeconds(2));
+
+          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
+          assertThat(summary(world, diaries).leftOutIds()).containsExactly("Diary|ben");
+          assertThat(summary(world, diaries).failure()).isEmpty();
+          diaries.isBroken = false;
+          world.pass(Duration.ofSeconds(62));
+          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a", "ben", Diaries.BAD));
+          assertThat(summary(world, diaries).leftOut()).isZero();
+        });
+  }
+
+  private static AdminResult<?> leaveOut(StoreWorld world, Diaries diaries, String id) {
+    return Stores.get(
+        world, ShardingAdmin.get(diaries.system(1)).leaveOutOfView("texts", "Diary", id));
+  }
+
+  private static StoredViews.Summary summary(StoreWorld world, Diaries diaries) {
+    return Stores.get(world, StoredViews.ofOpenStore(diaries.system(2)).orElseThrow().list())
+        .get(0);
+  }
+
+  @Test
+  @Tag("ci")
+  void for_any_ids_and_histories_the_view_equals_the_function_of_the_recovered_states() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("OutsidersTest: -Dseed=" + seed);
+    Random random = new Random(seed);
+    List<String> ids = Stream.generate(() -> anyId(random)).distinct().limit(4).toList();
+    run(
+        (world, diaries) -> {
+          diaries.start(false);
+          ids.forEach(id -> assertThat(diaries.write(id, "0")).as("seed %d", seed).isTrue());
+          diaries.upgrade();
+          for (int step = 0; step < 120; step++) {
+            String id = ids.get(random.nextInt(ids.size()));
+            change(diaries, id, random);
+            assertThat(diaries.rows().getOrDefault(id, ""))
+                .as("the row of %s in step %d of seed %d", id, step, seed)
+                .isEqualTo(diaries.read(random.nextInt(3), id));
+          }
+        });
+  }
+
+  private static String anyId(Random random) {
+    return String.join(
+        "", random.ints(1 + random.nextInt(4), 0, PIECES.size()).mapToObj(PIECES::get).toList());
+  }
+
+  private static void change(Diaries diaries, String id, Random random) {
+    String text = Character.toString('a' + random.nextInt(26));
+    int node = random.nextInt(3);
+    int kept = random.nextInt(3);
+    switch (random.nextInt(12)) {
+      case 0 -> diaries.write(id, "stop");
+      case 1 -> diaries.fromOutside(node, id, Diaries.Outsider::deleteAll);
+      case 2 -> diaries.fromOutside(node, id, it -> it.deleteMessages(it.lastSequenceNr() - kept));
+      case 3 ->
+          diaries.fromOutside(
+              node, id, it -> it.deleteSnapshots(SnapshotSelectionCriteria.latest()));
+      case 4 -> diaries.fromOutside(node, id, it -> it.persist(text, stored -> {}));
+      default -> diaries.write(id, text);
+    }
   }
 }

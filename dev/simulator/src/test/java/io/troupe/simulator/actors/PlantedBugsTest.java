@@ -90,6 +90,12 @@ class PlantedBugsTest {
   }
 
   @Test
+  void a_reader_that_takes_the_id_from_its_entity_is_found() throws ReflectiveOperationException {
+    requireFound(
+        new OmittedCall("Events", "claim", "isOfGuest"), "violationOfReaders", 1, 30, "I63");
+  }
+
+  @Test
   void leaders_that_are_never_spread_are_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("LeaderChoice", "mayTake", "covers");
     requireFound(bug, "violationOfEntities", 1, 60, "L13");

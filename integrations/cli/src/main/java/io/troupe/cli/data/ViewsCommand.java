@@ -107,6 +107,15 @@ public final class ViewsCommand implements Callable<Integer> {
       if (view.path("failure").isTextual()) {
         out.warning(view.path("name").asText() + ": " + view.path("failure").asText());
       }
+      if (view.path("leftOut").asLong() > 0) {
+        List<String> ids = Json.texts(view.path("leftOutIds"));
+        out.warning(
+            "%s: entities that are left out: %s%s"
+                .formatted(
+                    view.path("name").asText(),
+                    view.path("leftOut").asText(),
+                    ids.isEmpty() ? "" : " (" + String.join(", ", ids) + ")"));
+      }
     }
   }
 

@@ -42,6 +42,23 @@ public final class WriteRequest {
         : Optional.empty();
   }
 
+  /**
+   * Returns the persistent actor of a request to write or delete events; empty for other messages.
+   */
+  public static Optional<ActorRef> actorOf(Object message) {
+    if (message instanceof JournalProtocol.DeleteMessagesTo deletion) {
+      return Optional.ofNullable(deletion.persistentActor());
+    }
+    return message instanceof JournalProtocol.WriteMessages write
+        ? Optional.ofNullable(write.persistentActor())
+        : Optional.empty();
+  }
+
+  /** Returns the actor that asks. */
+  public ActorRef actor() {
+    return request.persistentActor();
+  }
+
   /** Returns the events, to which no adapter has been applied. */
   public List<AtomicWrite> writes() {
     return writes;

@@ -27,7 +27,22 @@ public final class ViewLimits {
   /** From this compatibility level on, the shards say which types a view has. */
   public static final int LEVEL_OF_TYPES = 4;
 
+  /**
+   * From this compatibility level on, no entity lacks its rows unless an operator leaves it out.
+   */
+  public static final int LEVEL_OF_ALL_IDS = 5;
+
   private ViewLimits() {}
+
+  /** Returns a persistence id as errors and lists name it: the beginning of a very long one. */
+  public static String shortened(String persistenceId) {
+    int end = RowLimits.MAX_NAME_BYTES;
+    if (persistenceId.length() <= end) {
+      return persistenceId;
+    }
+    boolean splitsPair = Character.isLowSurrogate(persistenceId.charAt(end));
+    return persistenceId.substring(0, splitsPair ? end - 1 : end) + "...";
+  }
 
   /**
    * Returns the size of a page.

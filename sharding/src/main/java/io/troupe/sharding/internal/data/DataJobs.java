@@ -131,6 +131,21 @@ public final class DataJobs {
         });
   }
 
+  public CompletionStage<AdminResult<Done>> leaveOutOfView(
+      String view, String type, String entityId) {
+    return runner.run(
+        JobKind.LEAVE_OUT,
+        Order.of("leave-out", "leave the entity out of the view")
+            .on(type)
+            .entity(type, entityId)
+            .withName("view", view),
+        progress -> {},
+        (job, shards) -> {
+          requireNoRestore();
+          return new LeavingOut(view, type, entityId).run(job, shards);
+        });
+  }
+
   public CompletionStage<AdminResult<Rehearsal.Result>> rehearse(
       RehearsalPlan plan, Consumer<Progress> progress) {
     return runner.runBlocking(

@@ -31,8 +31,19 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
 
   private final DerivedPlugins derived;
 
+  private final boolean acceptsCut;
+
+  private ReadOnlyStores(ReadOnlyStores whole) {
+    this.system = whole.system;
+    this.snapshots = whole.snapshots;
+    this.states = whole.states;
+    this.derived = whole.derived;
+    this.acceptsCut = true;
+  }
+
   private ReadOnlyStores(ActorSystem system, Snapshots snapshots) {
     this.snapshots = snapshots;
+    this.acceptsCut = false;
     this.system = system;
     this.derived = new DerivedPlugins(system.settings().config());
     this.states =
@@ -55,8 +66,16 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
         system, hasSnapshots ? Snapshots.COPIED : Snapshots.PERHAPS_LEFT_BEHIND);
   }
 
+  /** Returns the same stores for an id whose history an actor has cut on purpose. */
+  public ReadOnlyStores acceptingCut() {
+    return new ReadOnlyStores(this);
+  }
+
   @Override
   public Plugin journal(Plugin own, Plugin ownSnapshots) {
+    if (acceptsCut) {
+      return derived.of(own, "journal", ReadOnlyJournal.Lenient.class);
+    }
     boolean mayLackSnapshots =
         snapshots == Snapshots.PERHAPS_LEFT_BEHIND || readsOtherPlugin(ownSnapshots);
     return derived.of(

@@ -21,7 +21,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the views, their rows, and the entities of a type. */
+/** Lists the views, their rows, and the entities of a type. Leaves an entity out of a view. */
 public final class ViewRoutes {
 
   /** With so many values of the largest size, an answer is still one that the command takes. */
@@ -43,7 +43,11 @@ public final class ViewRoutes {
       boolean ready,
       long done,
       long total,
-      @Nullable String failure) {}
+      @Nullable String failure,
+      long leftOut,
+      List<String> leftOutIds) {}
+
+  record LeftOut(String view, String persistenceId) {}
 
   record Summaries(List<Summary> views) {}
 
@@ -63,12 +67,15 @@ public final class ViewRoutes {
   }
 
   public void addTo(Router router) {
-    // Answers `{views[{name, types[], rows, ready, done, total, failure}]}`. See
-    // docs/build/views.md.
+    // Answers `{views[{name, types[], rows, ready, done, total, failure, leftOut,
+    // leftOutIds[]}]}`. See docs/build/views.md.
     router.get("/troupe/views", Access.WATCH, this::list);
     // Takes `?view=V&prefix=P&order=ascending&limit=20&after=C`. Answers `{rows[{key[],
     // persistenceId, payload}], next}`, at most 250 rows; 503 while the view is being built.
     router.get("/troupe/views/rows", Access.DATA, this::rows);
+    // Takes `{view, type, id}`. Answers `{view, persistenceId}`, once the view no longer waits for
+    // that entity; 409 if it did not wait for it.
+    router.post("/troupe/views/leave-out", this::leaveOut);
     // Takes `?type=T&limit=100&after=C`. Answers `{ids[], next}`: the entities of a type, in order.
     router.get("/troupe/entities", Access.DATA, this::entities);
   }
@@ -112,8 +119,27 @@ public final class ViewRoutes {
                                     it.total(),
                                     it.failure()
                                         .map(why -> call.mayReadData() ? why : Call.HIDDEN)
-                                        .orElse(null)))
+                                        .orElse(null),
+                                    it.leftOut(),
+                                    call.mayReadData() ? it.leftOutIds() : List.of()))
                         .toList())));
+  }
+
+  private CompletionStage<HttpResponse> leaveOut(Call call) {
+    Body body = Body.of(call, "view", "type", "id");
+    String view = body.text("view");
+    String type = body.text("type");
+    String id = body.text("id");
+    return store
+        .admin()
+        .leaveOutOfView(view, type, id)
+        .thenApply(
+            result ->
+                result.match(
+                    done -> Json.ok(new LeftOut(view, type + "|" + id)),
+                    refused -> new Problem(409, "Nothing changed", refused.message()).toResponse(),
+                    unknown ->
+                        new Problem(504, "Outcome unknown", unknown.message()).toResponse()));
   }
 
   private CompletionStage<HttpResponse> rows(Call call) {

@@ -24,6 +24,9 @@ public enum JobKind {
 
   ERASURE("", "Ask for it again"),
 
+  /** A view goes on without an entity. */
+  LEAVE_OUT("", "Ask for it again"),
+
   /** The deletion of a send or a timer. */
   DROP("", "`troupe entity TYPE ID` shows whether it still waits");
 
@@ -61,7 +64,7 @@ public enum JobKind {
   String withoutLocation(String action) {
     return switch (this) {
       case EXPORT, COPY, EVENT_COPY, RESTORE -> action.split(" ", 2)[0];
-      case MEMBERS, BACKUP, REHEARSAL, MEND, ERASURE, DROP -> action;
+      case MEMBERS, BACKUP, REHEARSAL, MEND, ERASURE, LEAVE_OUT, DROP -> action;
     };
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.sharding.View;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.plugins.ReadOnlyStores;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.RowsOfEntity;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import java.util.concurrent.CompletableFuture;
@@ -30,11 +31,12 @@ record RecoveredRows(
     ConcurrencyLimit limit,
     Executor usersCode) {
 
-  /** Returns an entity's rows in all views of its type. A failure is part of the result. */
-  CompletionStage<RowsOfEntity> of(String entityId) {
+  /** Returns a marked entity's rows in all views of its type. A failure is part of the result. */
+  CompletionStage<RowsOfEntity> of(KeyedValue marked) {
+    String entityId = marked.getKey().toStringUtf8();
     String id = views.type() + "|" + entityId;
     return limit
-        .take(() -> recover(id, entityId))
+        .take(() -> recover(id, entityId, marked.getIsCut()))
         .handleAsync(
             (recovered, failure) -> {
               RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
@@ -49,10 +51,14 @@ record RecoveredRows(
             usersCode);
   }
 
-  /** No entity of a type with durable effects can start under such an id, so it has no rows. */
-  private CompletionStage<TrialRecovery.Recovered> recover(String id, String entityId) {
+  private CompletionStage<TrialRecovery.Recovered> recover(
+      String id, String entityId, boolean isCut) {
     return ByteString.copyFromUtf8(id).size() > RowLimits.MAX_NAME_BYTES
-        ? CompletableFuture.completedStage(new TrialRecovery.Recovered(null, "", 0))
-        : TrialRecovery.run(system, id, () -> behaviors.apply(entityId), stores);
+        ? CompletableFuture.failedStage(
+            new IllegalArgumentException(
+                "its type and id take more than %d bytes, so it cannot start with DurableEffects: move its data to a shorter id, and erase it"
+                    .formatted(RowLimits.MAX_NAME_BYTES)))
+        : TrialRecovery.run(
+            system, id, () -> behaviors.apply(entityId), isCut ? stores.acceptingCut() : stores);
   }
 }

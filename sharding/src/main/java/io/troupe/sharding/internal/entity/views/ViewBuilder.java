@@ -5,16 +5,14 @@ import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.Query;
-import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.views.DropView;
 import io.troupe.sharding.internal.proto.views.KeepViews;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
 import io.troupe.sharding.internal.proto.views.Listing;
-import io.troupe.sharding.internal.proto.views.ReadOutdated;
 import io.troupe.sharding.internal.proto.views.RebuildRows;
 import io.troupe.sharding.internal.proto.views.RowsOfEntity;
 import io.troupe.sharding.internal.proto.views.RowsOfView;
@@ -53,6 +51,11 @@ final class ViewBuilder implements LeaderWork.Duty {
   private static final Backoff PAUSES = new Backoff(Duration.ofMillis(100), Duration.ofMinutes(1));
   private static final Duration LASTING_FAILURE = Duration.ofSeconds(3);
 
+  /** The time between two attempts for the entities that are left out. */
+  private static final Duration RETRY_LEFT_OUT = Duration.ofMinutes(1);
+
+  private static final Duration LEVEL_CHECK_INTERVAL = Duration.ofSeconds(5);
+
   /** A node may take so long between the starts of two types of a view. */
   private static final Duration BETWEEN_TYPES = Duration.ofSeconds(30);
 
@@ -83,9 +86,25 @@ final class ViewBuilder implements LeaderWork.Duty {
     private boolean hasFailed;
     private int failedPasses;
     private long notBeforeNanos;
+    private long leftOutNotBeforeNanos;
+
+    /** The view's left-out entities when the pauses after failures last began anew. */
+    private long leftOut;
 
     private Pass(long nowNanos) {
       this.notBeforeNanos = nowNanos;
+      this.leftOutNotBeforeNanos = nowNanos;
+    }
+
+    /** The entity that has failed may be left out by now, and then delays no other. */
+    private long dueNanos(KeptView view, long nowNanos) {
+      if (leftOut != view.getLeftOut()) {
+        leftOut = view.getLeftOut();
+        failedPasses = 0;
+        hasFailed = false;
+        notBeforeNanos = nowNanos;
+      }
+      return hasOnlyLeftOut(view) ? leftOutNotBeforeNanos : notBeforeNanos;
     }
   }
 
@@ -98,6 +117,7 @@ final class ViewBuilder implements LeaderWork.Duty {
   private final Map<Integer, Long> lastReadNanos = new HashMap<>();
 
   private int knownTypes;
+  private boolean knowsAllIds;
   private int turn;
   private int failedSteps;
   private boolean isStepping;
@@ -125,12 +145,25 @@ final class ViewBuilder implements LeaderWork.Duty {
     }
     long waitNanos =
         dueNanos.isPresent() ? dueNanos.getAsLong() - setup.steps().nowNanos() : Long.MAX_VALUE;
-    if (waitNanos <= 0
-        || (failedSteps == 0 && (mayHaveWork || knownTypes != setup.types().size()))) {
+    boolean hasNews =
+        mayHaveWork
+            || knownTypes != setup.types().size()
+            || (knownTypes > 0 && knowsAllIds != isAtLevelOfAllIds());
+    if (waitNanos <= 0 || (failedSteps == 0 && hasNews)) {
       beginStep();
+    } else if (knownTypes > 0 && !knowsAllIds) {
+      lead.wakeWithin(Math.min(waitNanos, LEVEL_CHECK_INTERVAL.toNanos()));
     } else if (dueNanos.isPresent()) {
       lead.wakeWithin(waitNanos);
     }
+  }
+
+  private boolean isAtLevelOfAllIds() {
+    return shard.level() >= ViewLimits.LEVEL_OF_ALL_IDS;
+  }
+
+  private static boolean hasOnlyLeftOut(KeptView view) {
+    return view.getOutdated() == view.getLeftOut();
   }
 
   private void beginStep() {
@@ -171,13 +204,17 @@ final class ViewBuilder implements LeaderWork.Duty {
    */
   private CompletionStage<Boolean> step(KeptViews kept) {
     long now = setup.steps().nowNanos();
+    knowsAllIds = isAtLevelOfAllIds();
     List<Supplier<CompletionStage<?>>> work = new ArrayList<>();
     long sleepNanos = Long.MAX_VALUE;
     for (RecoveredRows type : setup.types().values()) {
       List<String> unlisted = unlisted(type.views(), kept);
       if (!unlisted.isEmpty()) {
         KeepViews.Builder keep =
-            KeepViews.newBuilder().setType(type.views().type()).addAllViews(unlisted);
+            KeepViews.newBuilder()
+                .setType(type.views().type())
+                .addAllViews(unlisted)
+                .setChecksIds(knowsAllIds);
         work.add(() -> write(Command.newBuilder().setKeepViews(keep)));
       }
     }
@@ -199,7 +236,7 @@ final class ViewBuilder implements LeaderWork.Duty {
         }
       } else if (view.getOutdated() > 0 && !view.hasNextId()) {
         Pass pass = passes.computeIfAbsent(view.getNumber(), number -> new Pass(now));
-        waitNanos = pass.notBeforeNanos - now;
+        waitNanos = pass.dueNanos(view, now) - now;
         if (waitNanos <= 0) {
           work.add(() -> rebuild(view, type, pass));
         }
@@ -215,15 +252,16 @@ final class ViewBuilder implements LeaderWork.Duty {
 
   /**
    * Returns the views that the shard does not keep, has withdrawn, or whose entities it has not all
-   * marked.
+   * marked and checked.
    */
-  private static List<String> unlisted(TypeViews type, KeptViews kept) {
+  private List<String> unlisted(TypeViews type, KeptViews kept) {
     List<String> names = new ArrayList<>(type.names());
     for (KeptView view : kept.getViewsList()) {
       if (view.getType().equals(type.type())
           && !view.getIsDropped()
           && !view.getIsWithdrawn()
-          && !view.hasNextId()) {
+          && !view.hasNextId()
+          && (view.getIsChecked() || !knowsAllIds)) {
         names.remove(view.getName());
       }
     }
@@ -294,20 +332,17 @@ final class ViewBuilder implements LeaderWork.Duty {
   }
 
   private CompletionStage<?> rebuild(KeptView view, RecoveredRows type, Pass pass) {
-    ReadOutdated.Builder next =
-        ReadOutdated.newBuilder()
-            .setNumber(view.getNumber())
-            .setFrom(pass.from)
-            .setLimit(ENTITIES_IN_STEP);
+    ByteString from = pass.from;
     Supplier<CompletionStage<Listing>> marks =
-        () -> shard.readRows(Query.newBuilder().setOutdated(next)).thenApply(Reply::getListing);
+        () -> ViewReads.marked(shard, view, from, ENTITIES_IN_STEP);
     return marks
         .get()
         .thenComposeAsync(
             marked -> {
               List<CompletableFuture<RowsOfEntity>> rows =
                   marked.getRowsList().stream()
-                      .map(id -> type.of(id.getKey().toStringUtf8()).toCompletableFuture())
+                      .filter(entity -> !entity.getIsLeftOut() || hasOnlyLeftOut(view))
+                      .map(entity -> type.of(entity).toCompletableFuture())
                       .toList();
               return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
                   .thenApply(all -> rows.stream().map(CompletableFuture::join).toList())
@@ -342,7 +377,10 @@ final class ViewBuilder implements LeaderWork.Duty {
     }
     List<RowsOfEntity> rest = entities.subList(count, entities.size());
     RebuildRows.Builder rows =
-        RebuildRows.newBuilder().setLastMark(lastMark).addAllEntities(entities.subList(0, count));
+        RebuildRows.newBuilder()
+            .setLastMark(lastMark)
+            .setNamesLongIds(isAtLevelOfAllIds())
+            .addAllEntities(entities.subList(0, count));
     return write(Command.newBuilder().setRebuildRows(rows))
         .thenCompose(done -> store(rest, lastMark));
   }
@@ -352,6 +390,7 @@ final class ViewBuilder implements LeaderWork.Duty {
     for (RowsOfEntity entity : made) {
       for (RowsOfView rows : entity.getViewsList()) {
         if (!pass.hasFailed
+            && !hasOnlyLeftOut(view)
             && rows.getView().equals(view.getName())
             && !rows.getFailure().isEmpty()) {
           pass.hasFailed = true;
@@ -359,7 +398,7 @@ final class ViewBuilder implements LeaderWork.Duty {
               "the view {} cannot be read until the rows of {} can be made, which is tried again:"
                   + " {}",
               view.getName(),
-              Printable.of(entity.getPersistenceId()),
+              Printable.of(ViewLimits.shortened(entity.getPersistenceId())),
               Printable.of(rows.getFailure()));
         }
       }
@@ -369,6 +408,9 @@ final class ViewBuilder implements LeaderWork.Duty {
       pass.failedPasses = pass.hasFailed ? pass.failedPasses + 1 : 0;
       pass.notBeforeNanos = setup.steps().nowNanos() + PAUSES.pause(pass.failedPasses).toNanos();
       pass.hasFailed = false;
+      if (hasOnlyLeftOut(view)) {
+        pass.leftOutNotBeforeNanos = setup.steps().nowNanos() + RETRY_LEFT_OUT.toNanos();
+      }
     }
   }
 

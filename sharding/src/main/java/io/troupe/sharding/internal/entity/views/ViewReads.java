@@ -1,20 +1,27 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
+import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadEntities;
 import io.troupe.sharding.internal.proto.views.ReadKeptViews;
+import io.troupe.sharding.internal.proto.views.ReadOutdated;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +33,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Reads views and lists of entities from all shards. Stages may end on a thread of consensus.
@@ -146,6 +154,51 @@ public final class ViewReads {
     return shard
         .readRows(Query.newBuilder().setKeptViews(ReadKeptViews.getDefaultInstance()))
         .thenApply(Reply::getKeptViews);
+  }
+
+  /**
+   * Returns some of the entities that are left out of a view, from the shards that have built it.
+   *
+   * @param kept the result of {@link #kept}
+   */
+  public CompletionStage<List<String>> leftOut(List<KeptViews> kept, String view, int limit) {
+    return shards()
+        .thenCompose(
+            shards -> {
+              List<CompletionStage<List<String>>> parts = new ArrayList<>();
+              for (Shard shard : shards) {
+                for (KeptView part : kept.get(shard.number()).getViewsList()) {
+                  if (part.getName().equals(view)
+                      && !part.getIsDropped()
+                      && part.getLeftOut() > 0
+                      && parts.size() < limit) {
+                    parts.add(leftOut(shard, part, limit));
+                  }
+                }
+              }
+              return Stages.all(parts.stream());
+            })
+        .thenApply(parts -> parts.stream().flatMap(List::stream).sorted().limit(limit).toList());
+  }
+
+  private static CompletionStage<List<String>> leftOut(Shard shard, KeptView view, int limit) {
+    return marked(shard, view, ByteString.EMPTY, limit)
+        .thenApply(
+            marked ->
+                marked.getRowsList().stream()
+                    .filter(KeyedValue::getIsLeftOut)
+                    .map(
+                        it ->
+                            ViewLimits.shortened(view.getType() + "|" + it.getKey().toStringUtf8()))
+                    .toList());
+  }
+
+  /** Lists the ids of the entities that are marked in a view, from one on. */
+  public static CompletionStage<Listing> marked(
+      Shard shard, KeptView view, ByteString from, int limit) {
+    ReadOutdated.Builder which =
+        ReadOutdated.newBuilder().setNumber(view.getNumber()).setFrom(from).setLimit(limit);
+    return shard.readRows(Query.newBuilder().setOutdated(which)).thenApply(Reply::getListing);
   }
 
   private CompletionStage<ViewState> state(String view, Collection<String> types) {

@@ -17,11 +17,12 @@ import java.util.TreeSet;
  *
  * @param done the entities whose rows were made in the present build
  * @param total the entities of that build that the shards have listed so far
+ * @param leftOut the entities that an operator has left out; they count as done
  * @param isListed whether all shards keep the view, and have listed their entities
  * @param failure names an entity whose rows cannot be made, and says why
  */
 public record ViewState(
-    long rows, long done, long total, boolean isListed, Optional<String> failure) {
+    long rows, long done, long total, long leftOut, boolean isListed, Optional<String> failure) {
 
   /** Adds up what each shard keeps of a view of some types. */
   public static ViewState of(List<KeptViews> shards, String view, Collection<String> types) {
@@ -33,10 +34,12 @@ public record ViewState(
                     !it.getIsDropped() && it.getName().equals(view) && types.contains(it.getType()))
             .toList();
     long total = parts.stream().mapToLong(KeptView::getMarked).sum();
+    long leftOut = parts.stream().mapToLong(KeptView::getLeftOut).sum();
     return new ViewState(
         parts.stream().mapToLong(KeptView::getRows).sum(),
-        total - parts.stream().mapToLong(KeptView::getOutdated).sum(),
+        total - parts.stream().mapToLong(KeptView::getOutdated).sum() + leftOut,
         total,
+        leftOut,
         parts.size() == shards.size() * types.size()
             && parts.stream().noneMatch(KeptView::hasNextId),
         parts.stream()
@@ -63,7 +66,7 @@ public record ViewState(
   }
 
   ViewState listed() {
-    return new ViewState(rows, done, total, true, failure);
+    return new ViewState(rows, done, total, leftOut, true, failure);
   }
 
   public boolean isReady() {
@@ -73,7 +76,12 @@ public record ViewState(
   ViewNotReadyException notReady(String view) {
     String advice =
         failure
-            .map(why -> ", but " + why + ". Correct the view's function, or the entity")
+            .map(
+                why ->
+                    ", but "
+                        + why
+                        + ". Correct the view's function, or the entity. `troupe leave-out` opens"
+                        + " the view without the entity")
             .orElse(
                 (isListed ? "" : ", and more may follow")
                     + ": read again later, or wait with Views.whenReady. If this lasts, see that"

@@ -20,7 +20,8 @@ import org.apache.pekko.Done;
  * Takes over persistence ids for the actors of this ActorSystem that begin to recover. From then on
  * what others still send for the same id changes nothing that the new actor may have read. The
  * claims of one id are made in order, so the last actor to ask has the id. An entity needs no claim
- * of its own where {@link TypeClaims} has taken its id. Thread-safe.
+ * of its own where {@link TypeClaims} has taken its id. An actor that recovers the id of another
+ * entity takes nothing over yet: it is a {@link Guest}. Thread-safe.
  */
 final class Claims {
   /** A power of two. Ids that share a counter only cost each other a read. */
@@ -51,6 +52,14 @@ final class Claims {
    */
   private record ByType(HostTerm entity, long newest, boolean hasNoSnapshot, int endedWrites)
       implements Taken {}
+
+  /**
+   * A claim that leaves the id with its entity, which may write and delete meanwhile.
+   *
+   * @param deletedTo the last event that was deleted at the time of the claim
+   * @param endedWrites the id's counter before the claim
+   */
+  record Guest(long newest, long deletedTo, boolean isFenced, int endedWrites) implements Taken {}
 
   private final Plugins plugins;
   private final Pending pending;
@@ -100,32 +109,30 @@ final class Claims {
    * Takes over an id. Fails with {@link JournalException.NotContiguous} if the actor is an entity
    * that has a successor.
    *
-   * @param entity the actor's leadership, if it is an entity
    * @param isAbandoned says whether nobody waits any more; then no claim is made
    */
-  CompletionStage<Taken> take(
-      String persistenceId, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
+  CompletionStage<Taken> take(String persistenceId, Claimant actor, BooleanSupplier isAbandoned) {
     return pending.nowOrAfter(
         persistenceId,
         () ->
             plugins
                 .shardOf(persistenceId)
-                .thenCompose(shard -> take(shard, persistenceId, entity, isAbandoned)));
+                .thenCompose(shard -> take(shard, persistenceId, actor, isAbandoned)));
   }
 
   private CompletionStage<Taken> take(
-      Shard shard, String id, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
-    if (!types.covers(shard, id, entity)) {
-      return claim(shard, id, entity, isAbandoned);
+      Shard shard, String id, Claimant actor, BooleanSupplier isAbandoned) {
+    if (actor.mayBeGuest(id, shard) || !types.covers(shard, id, actor.host())) {
+      return claim(shard, id, actor, isAbandoned);
     }
-    HostTerm host = entity.orElseThrow();
+    HostTerm host = actor.host().orElseThrow();
     int ended = endedWrites.get(counterOf(id));
     return types
         .newest(shard, id, host.term())
         .thenCompose(
             reply ->
-                reply.hasRefused()
-                    ? claim(shard, id, entity, isAbandoned)
+                reply.hasRefused() || reply.getDone().getHasGuests()
+                    ? claim(shard, id, actor, isAbandoned)
                     : CompletableFuture.completedStage(
                         new ByType(
                             host,
@@ -135,24 +142,32 @@ final class Claims {
   }
 
   private CompletionStage<Taken> claim(
-      Shard shard, String persistenceId, Optional<HostTerm> entity, BooleanSupplier isAbandoned) {
+      Shard shard, String persistenceId, Claimant actor, BooleanSupplier isAbandoned) {
     if (isAbandoned.getAsBoolean()) {
       return CompletableFuture.failedFuture(
           new CancellationException("the actor has given up this recovery"));
     }
-    Fence fence = Fence.of(entity, shard);
+    Fence fence = Fence.of(actor.host(), shard);
+    int ended = endedWrites.get(counterOf(persistenceId));
     long number = plugins.run().newRequest();
     Claim.Builder claim =
         Claim.newBuilder()
             .setPersistenceId(persistenceId)
             .setClaim(number)
             .setRun(plugins.run().id())
+            .setActor(actor.inClaim(persistenceId, shard))
             .setTerm(fence.term())
             .setTermShard(fence.termShard());
     return shard
         .write(Command.newBuilder().setClaim(claim).build())
         .thenApply(
-            reply -> new ByClaim(number, Results.newest(reply), reply.getDone().getIsFenced()));
+            reply -> {
+              long newest = Results.newest(reply);
+              boolean isFenced = reply.getDone().getIsFenced();
+              return reply.getDone().getIsGuest()
+                  ? new Guest(newest, reply.getDone().getDeletedTo(), isFenced, ended)
+                  : new ByClaim(number, newest, isFenced);
+            });
   }
 
   /**
@@ -169,8 +184,18 @@ final class Claims {
           .thenCompose(shard -> shard.newest(id, own.claim()))
           .thenApply(reply -> new ByClaim(own.claim(), Results.newest(reply), own.isFenced()));
     }
-    ByType byType = (ByType) taken;
     int ended = endedWrites.get(counterOf(id));
+    if (taken instanceof Guest guest) {
+      return guest.endedWrites() == ended
+          ? CompletableFuture.completedStage(guest)
+          : plugins
+              .shardOf(id)
+              .thenCompose(shard -> shard.newest(id, 0))
+              .thenApply(
+                  reply ->
+                      new Guest(Results.newest(reply), guest.deletedTo(), guest.isFenced(), ended));
+    }
+    ByType byType = (ByType) taken;
     if (byType.newest() == snapshotNr && byType.endedWrites() == ended) {
       return CompletableFuture.completedStage(taken);
     }
@@ -191,7 +216,7 @@ final class Claims {
     if (!(taken instanceof ByType byType) || snapshotNr <= taken.newest()) {
       return liftFence(id, taken);
     }
-    Optional<HostTerm> entity = Optional.of(byType.entity());
+    Claimant entity = new Claimant(Optional.of(byType.entity()), id, false);
     return pending
         .nowOrAfter(
             id,

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.pekko.FailedRecovery;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -42,6 +43,33 @@ record EventReplay(
   }
 
   /**
+   * Reads as {@link #read} does, for an actor whose id another one may change meanwhile. Fails if
+   * the first of these events have been deleted since the actor's claim.
+   *
+   * @param deletedTo the last event that was deleted at that time
+   */
+  CompletionStage<Done> readAsGuest(
+      long from, long to, long max, boolean endsWithEvent, long deletedTo) {
+    return read(
+        from,
+        to,
+        max,
+        endsWithEvent,
+        page -> {
+          if (lastBefore(page, to) > Math.max(from - 1, deletedTo)) {
+            throw new JournalException.Unavailable(
+                "the entity of %s has deleted events while this actor recovered; the actor must start again"
+                    .formatted(Printable.of(id)));
+          }
+        });
+  }
+
+  /** Returns the number of the event before a first page, of events up to {@code to}. */
+  private long lastBefore(Page page, long to) {
+    return page.getItemsCount() == 0 ? to : codec.previous(page.getItems(0).getBytes());
+  }
+
+  /**
    * Reads as {@link #read} does, but fails if the first of these events are deleted.
    *
    * @param to the highest sequence number of the id
@@ -55,7 +83,7 @@ record EventReplay(
         /* endsWithEvent= */ true,
         page -> {
           boolean isEmpty = page.getItemsCount() == 0;
-          long before = isEmpty ? to : codec.previous(page.getItems(0).getBytes());
+          long before = lastBefore(page, to);
           if (before >= from && !(isEmpty && from <= 1 && acceptsEmptied)) {
             throw new IllegalStateException(
                 ("its events %d to %d are deleted, and no snapshot stands for them: bring its"

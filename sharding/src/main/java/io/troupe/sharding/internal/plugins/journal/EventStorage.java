@@ -10,7 +10,6 @@ import io.troupe.persistence.plugin.Pending;
 import io.troupe.persistence.plugin.Recovery;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
-import io.troupe.sharding.internal.shard.client.HostTerm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +69,7 @@ public final class EventStorage {
       write(request, adapter, null);
       return;
     }
-    write(request.writes(), adapter)
+    write(request.writes(), adapter, Claimant.of(request.actor()))
         .whenComplete(
             (rejections, failure) -> {
               if (failure == null) {
@@ -90,7 +89,7 @@ public final class EventStorage {
   private void write(
       WriteRequest request, UnaryOperator<PersistentRepr> adapter, WithRows.@Nullable Source rows) {
     pending.add(
-        new EventWrite(writing, request.writes(), adapter) {
+        new EventWrite(writing, request.writes(), adapter, Claimant.of(request.actor())) {
           @Override
           void succeed(List<Optional<Exception>> rejections) {
             request.succeed(rejections);
@@ -109,12 +108,12 @@ public final class EventStorage {
    * @param adapter is applied to each event, where users' code runs
    */
   public CompletionStage<List<Optional<Exception>>> write(
-      Iterable<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
+      Iterable<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter, Claimant actor) {
     CompletionStage<List<Optional<Exception>>> all = CompletableFuture.completedStage(List.of());
     for (List<AtomicWrite> run : runsOfOneId(writes)) {
       CompletableFuture<List<Optional<Exception>>> written = new CompletableFuture<>();
       pending.add(
-          new EventWrite(writing, run, adapter) {
+          new EventWrite(writing, run, adapter, actor) {
             @Override
             void succeed(List<Optional<Exception>> rejections) {
               written.complete(rejections);
@@ -146,7 +145,7 @@ public final class EventStorage {
   }
 
   /** Deletes events, after the writes that are under way. */
-  public CompletionStage<Done> delete(String id, long toSequenceNr) {
+  public CompletionStage<Done> delete(String id, long toSequenceNr, Claimant actor) {
     DeleteEvents.Builder delete =
         DeleteEvents.newBuilder()
             .setPersistenceId(id)
@@ -154,7 +153,12 @@ public final class EventStorage {
             .setRun(plugins.run().id());
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
-            id, () -> plugins.write(id, Command.newBuilder().setDeleteEvents(delete)));
+            id,
+            () ->
+                plugins.write(
+                    id,
+                    actor,
+                    number -> Command.newBuilder().setDeleteEvents(delete.setActor(number))));
     return plugins.claims().noteDeletion(id, deleted);
   }
 
@@ -162,8 +166,10 @@ public final class EventStorage {
    * Takes a persistence id over, as every recovery does, and returns its highest sequence number.
    */
   public CompletionStage<Long> claim(String id) {
-    return highest(id, Optional.empty(), 0, Optional.empty(), () -> false);
+    return highest(id, Optional.empty(), 0, Claimant.PLAIN, () -> false).thenApply(Highest::number);
   }
+
+  private record Highest(long number, Claims.Taken taken) {}
 
   /**
    * Returns the highest sequence number, after the writes of an earlier incarnation have ended.
@@ -171,23 +177,32 @@ public final class EventStorage {
    * @param takeover that was made for the actor's snapshot; without one, it is made now
    * @param snapshotNr the sequence number of that snapshot; 0 if there is none
    */
-  private CompletionStage<Long> highest(
+  private CompletionStage<Highest> highest(
       String id,
       Optional<Recovery.Takeover> takeover,
       long snapshotNr,
-      Optional<HostTerm> entity,
+      Claimant actor,
       BooleanSupplier isAbandoned) {
     Claims claims = plugins.claims();
     CompletionStage<Done> deleted = takeover.isPresent() ? DONE : claims.afterDeletions(id);
     return pending.nowOrAfter(
         id,
         () -> {
-          appends.forgetRejected(id);
           CompletionStage<Claims.Taken> taken =
               takeover.isPresent()
                   ? claims.confirm(id, (Claims.Taken) takeover.get(), snapshotNr)
-                  : deleted.thenCompose(done -> claims.take(id, entity, isAbandoned));
-          return taken.thenCompose(it -> claims.newest(id, it, snapshotNr, isAbandoned));
+                  : deleted.thenCompose(done -> claims.take(id, actor, isAbandoned));
+          return taken.thenCompose(
+              it -> {
+                // The rejected events of an entity that runs here do not concern its guest.
+                if (!(it instanceof Claims.Guest)
+                    || plugins.shards().hosted().termOf(id).isEmpty()) {
+                  appends.forgetRejected(id);
+                }
+                return claims
+                    .newest(id, it, snapshotNr, isAbandoned)
+                    .thenApply(number -> new Highest(number, it));
+              });
         });
   }
 
@@ -210,25 +225,38 @@ public final class EventStorage {
             adapters.fromJournal(event).forEach(it -> replay.send(RecoveryMessages.replayed(it)));
     ActorPath actor = request.actor().path();
     Optional<Recovery.Takeover> takeover = replay.takeover();
-    Optional<HostTerm> entity = takeover.isPresent() ? Optional.empty() : HostTerm.of(actor);
+    Claimant claimant = Claimant.of(request.actor());
     DONE.thenRun(() -> plugins.idsFromPaths().check(id, actor))
-        .thenCompose(done -> highest(id, takeover, request.from() - 1, entity, replay::isAbandoned))
         .thenCompose(
-            highest -> {
-              long to = Math.min(request.to(), highest);
-              return new EventReplay(
-                      plugins,
-                      codec,
-                      id,
-                      plugins.run().id(),
-                      send,
-                      replay::isAbandoned,
-                      replay::whenRoom)
-                  .read(request.from(), to, request.max(), to == highest)
-                  .thenApply(done -> RecoveryMessages.replayEnded(highest));
-            })
+            done -> highest(id, takeover, request.from() - 1, claimant, replay::isAbandoned))
+        .thenCompose(
+            highest ->
+                read(request, highest, send, replay)
+                    .thenApply(done -> RecoveryMessages.replayEnded(highest.number())))
         .exceptionally(failure -> RecoveryMessages.replayFailed(Stages.causeOf(failure)))
         .thenAccept(replay::send);
+  }
+
+  private CompletionStage<Done> read(
+      RecoveryMessages.Replay request,
+      Highest highest,
+      Consumer<PersistentRepr> send,
+      GuardedReplay replay) {
+    long to = Math.min(request.to(), highest.number());
+    boolean endsWithEvent = to == highest.number();
+    long run = highest.taken() instanceof Claims.Guest ? 0 : plugins.run().id();
+    EventReplay events =
+        new EventReplay(
+            plugins,
+            codec,
+            request.persistenceId(),
+            run,
+            send,
+            replay::isAbandoned,
+            replay::whenRoom);
+    return highest.taken() instanceof Claims.Guest guest
+        ? events.readAsGuest(request.from(), to, request.max(), endsWithEvent, guest.deletedTo())
+        : events.read(request.from(), to, request.max(), endsWithEvent);
   }
 
   /** Passes events to a consumer, where users' code runs. Fails if the consumer throws. */

@@ -30,6 +30,7 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
   private final Setup setup;
   private final List<AtomicWrite> writes;
   private final UnaryOperator<PersistentRepr> adapter;
+  private final Claimant actor;
   private final boolean isMeasured;
   private final long startNanos;
   private List<Append.Builder> commands = List.of();
@@ -42,11 +43,16 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
   /**
    * @param writes at least one
    */
-  EventWrite(Setup setup, List<AtomicWrite> writes, UnaryOperator<PersistentRepr> adapter) {
+  EventWrite(
+      Setup setup,
+      List<AtomicWrite> writes,
+      UnaryOperator<PersistentRepr> adapter,
+      Claimant actor) {
     super(writes.get(0).persistenceId());
     this.setup = setup;
     this.writes = writes;
     this.adapter = adapter;
+    this.actor = actor;
     this.isMeasured = setup.run().measurements().hasListeners();
     this.startNanos = isMeasured ? setup.run().clock().getAsLong() : 0;
   }
@@ -104,7 +110,8 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       shard.awaitRows().whenComplete((reached, failure) -> afterLevel(failure));
       return;
     }
-    shard.write(Command.newBuilder().setAppend(commands.get(sent++)).build(), this);
+    Append.Builder next = commands.get(sent++).setActor(actor.inChange(persistenceId(), shard));
+    shard.write(Command.newBuilder().setAppend(next).build(), this);
   }
 
   private void afterLevel(@Nullable Throwable failure) {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -113,6 +114,15 @@ public final class Plugins implements Extension {
   public CompletionStage<Done> write(String persistenceId, Command.Builder command) {
     Command built = command.build();
     return shardOf(persistenceId).thenCompose(shard -> shard.write(built)).thenApply(Results::done);
+  }
+
+  /** Does the same for a command that is made from its {@code actor}. */
+  CompletionStage<Done> write(
+      String persistenceId, Claimant actor, LongFunction<Command.Builder> command) {
+    return shardOf(persistenceId)
+        .thenCompose(
+            shard -> shard.write(command.apply(actor.inChange(persistenceId, shard)).build()))
+        .thenApply(Results::done);
   }
 
   /**

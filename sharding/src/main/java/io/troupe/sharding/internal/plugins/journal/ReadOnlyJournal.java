@@ -2,7 +2,9 @@ package io.troupe.sharding.internal.plugins.journal;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import org.apache.pekko.Done;
 import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.PersistentRepr;
 import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
@@ -23,11 +25,23 @@ public sealed class ReadOnlyJournal extends AsyncWriteJournal {
     }
   }
 
+  /** Replays what is left, as a recovery does. For an id whose history an actor has cut. */
+  public static final class Lenient extends ReadOnlyJournal {
+    @Override
+    CompletionStage<Done> read(EventReplay replay, long from, long to, long max) {
+      return replay.read(from, to, max, /* endsWithEvent= */ true);
+    }
+  }
+
   private final Plugins plugins = Plugins.get(context().system());
   private final EventCodec codec = new EventCodec(context().system());
 
   boolean acceptsEmptied() {
     return true;
+  }
+
+  CompletionStage<Done> read(EventReplay replay, long from, long to, long max) {
+    return replay.readWhole(from, to, max, acceptsEmptied());
   }
 
   @Override
@@ -40,15 +54,18 @@ public sealed class ReadOnlyJournal extends AsyncWriteJournal {
   public Future<Void> doAsyncReplayMessages(
       String id, long from, long to, long max, Consumer<PersistentRepr> replay) {
     return Results.toScalaVoid(
-        new EventReplay(
+        read(
+            new EventReplay(
                 plugins,
                 codec,
                 id,
                 /* run= */ 0,
                 replay,
                 () -> false,
-                () -> CompletableFuture.completedStage(true))
-            .readWhole(from, to, max, acceptsEmptied()));
+                () -> CompletableFuture.completedStage(true)),
+            from,
+            to,
+            max));
   }
 
   @Override

@@ -15,7 +15,6 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadSnapshot;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import io.troupe.sharding.internal.shard.client.HostTerm;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -57,7 +56,7 @@ public final class SnapshotStorage {
     Claims claims = plugins.claims();
     claims
         .afterDeletions(id)
-        .thenCompose(done -> claims.take(id, HostTerm.of(actor.path()), recovery::isAbandoned))
+        .thenCompose(done -> claims.take(id, Claimant.of(actor), recovery::isAbandoned))
         // The fence must stand until it has refused the snapshots of this node's earlier actors.
         .thenCompose(
             taken ->
@@ -124,12 +123,18 @@ public final class SnapshotStorage {
     }
   }
 
-  public CompletionStage<Done> save(SnapshotMetadata metadata, Object state) {
+  public CompletionStage<Done> save(SnapshotMetadata metadata, Object state, Claimant actor) {
     String id = metadata.persistenceId();
-    return pending.after(id, () -> plugins.write(id, saving(metadata, state)));
+    return pending.after(
+        id,
+        () -> {
+          SaveSnapshot.Builder save = saving(metadata, state);
+          return plugins.write(
+              id, actor, number -> Command.newBuilder().setSaveSnapshot(save.setActor(number)));
+        });
   }
 
-  private Command.Builder saving(SnapshotMetadata metadata, Object state) {
+  private SaveSnapshot.Builder saving(SnapshotMetadata metadata, Object state) {
     Snapshot.Builder snapshot =
         Snapshot.newBuilder()
             .setSequenceNr(metadata.sequenceNr())
@@ -137,25 +142,25 @@ public final class SnapshotStorage {
             .setState(payloads.serialize(state));
     OptionConverters.toJava(metadata.metadata())
         .ifPresent(extra -> snapshot.setMetadata(payloads.serialize(extra)));
-    return Command.newBuilder()
-        .setSaveSnapshot(
-            SaveSnapshot.newBuilder()
-                .setPersistenceId(metadata.persistenceId())
-                .setSnapshot(snapshot)
-                .setRun(plugins.run().id()));
+    return SaveSnapshot.newBuilder()
+        .setPersistenceId(metadata.persistenceId())
+        .setSnapshot(snapshot)
+        .setRun(plugins.run().id());
   }
 
   /** Deletes one snapshot; with a timestamp of 0, whichever has that sequence number. */
-  public CompletionStage<Done> delete(SnapshotMetadata metadata) {
+  public CompletionStage<Done> delete(SnapshotMetadata metadata, Claimant actor) {
     long number = metadata.sequenceNr();
     long timestamp = metadata.timestamp();
     return delete(
         metadata.persistenceId(),
         new SnapshotSelectionCriteria(
-            number, timestamp == 0 ? Long.MAX_VALUE : timestamp, number, timestamp));
+            number, timestamp == 0 ? Long.MAX_VALUE : timestamp, number, timestamp),
+        actor);
   }
 
-  public CompletionStage<Done> delete(String id, SnapshotSelectionCriteria criteria) {
+  public CompletionStage<Done> delete(
+      String id, SnapshotSelectionCriteria criteria, Claimant actor) {
     DeleteSnapshots.Builder delete =
         DeleteSnapshots.newBuilder()
             .setPersistenceId(id)
@@ -163,7 +168,12 @@ public final class SnapshotStorage {
             .setRun(plugins.run().id());
     CompletionStage<Done> deleted =
         pending.nowOrAfter(
-            id, () -> plugins.write(id, Command.newBuilder().setDeleteSnapshots(delete)));
+            id,
+            () ->
+                plugins.write(
+                    id,
+                    actor,
+                    number -> Command.newBuilder().setDeleteSnapshots(delete.setActor(number))));
     return plugins.claims().noteDeletion(id, deleted);
   }
 

@@ -26,10 +26,16 @@ final class StateOwners {
     this.entities = entities;
   }
 
-  /** An actor recovers. Returns its leadership; empty if it belongs to no entity. */
+  /**
+   * An actor recovers. Returns its leadership; empty if it belongs to no entity. The entity whose
+   * key is the id stays the owner while it runs here.
+   */
   synchronized Optional<HostTerm> recovers(String persistenceId, RecoveringActor actor) {
-    Optional<HostTerm> term = HostTerm.of(actor.ref().path());
-    term.ifPresent(it -> owners.put(persistenceId, new Owner(actor, it)));
+    Claimant claimant = Claimant.of(actor.ref());
+    Optional<HostTerm> term = claimant.host();
+    if (claimant.entity().equals(persistenceId) || ofEntity(persistenceId).isEmpty()) {
+      term.ifPresent(it -> owners.put(persistenceId, new Owner(actor, it)));
+    }
     if (owners.size() >= sizeToSweep) {
       owners.values().removeIf(owner -> owner.actor().isStopped());
       sizeToSweep = Math.max(MIN_SIZE_TO_SWEEP, 2 * owners.size());

@@ -61,10 +61,12 @@ public final class StateStorage {
             .nowOrAfter(id, () -> CompletableFuture.completedStage(Done.getInstance()))
             .thenRun(
                 () -> actor.ifPresent(it -> plugins.idsFromPaths().check(id, it.ref().path())));
+    Claimant claimant =
+        actor.map(it -> Claimant.of(it.ref())).orElseGet(() -> new Claimant(entity, id, false));
     CompletionStage<?> claimed =
         entity.isEmpty()
             ? changed
-            : changed.thenCompose(done -> plugins.claims().take(id, entity, () -> false));
+            : changed.thenCompose(done -> plugins.claims().take(id, claimant, () -> false));
     // Changes wait for this read. Else its result could reach a later incarnation of the actor,
     // after that one has changed the state.
     return pending.beside(id, claimed.thenCompose(done -> read(id)));

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.ActorPath;
+import org.apache.pekko.actor.RootActorPath;
 
 /**
  * The leadership under which an entity runs: a term of the shard of its type and id. That need not
@@ -14,6 +15,7 @@ import org.apache.pekko.actor.ActorPath;
  */
 public record HostTerm(int shard, long term) {
   private static final String HOST_PREFIX = "shard-";
+  private static final String REGION_PREFIX = "troupe-region-";
   private static final Pattern ENTITY_PATH =
       Pattern.compile("/system/troupe-region-[^/]+/shard-(\\d+)-(\\d+)/([^/]*)");
 
@@ -24,10 +26,41 @@ public record HostTerm(int shard, long term) {
 
   /** Returns the leadership of an entity or of one of its children; empty for other actors. */
   public static Optional<HostTerm> of(ActorPath actor) {
-    Matcher host = ENTITY_PATH.matcher(actor.toStringWithoutAddress());
-    return host.lookingAt()
-        ? Optional.of(new HostTerm(Integer.parseInt(host.group(1)), Long.parseLong(host.group(2))))
-        : Optional.empty();
+    return entityOf(actor).map(entity -> named(entity.parent().name()));
+  }
+
+  private static HostTerm named(String host) {
+    int dash = host.lastIndexOf('-');
+    return new HostTerm(
+        Integer.parseInt(host, HOST_PREFIX.length(), dash, 10),
+        Long.parseLong(host, dash + 1, host.length(), 10));
+  }
+
+  /**
+   * Returns the entity that an actor is, or descends from. Each write asks for this, so it builds
+   * no text of the path.
+   */
+  public static Optional<ActorPath> entityOf(ActorPath actor) {
+    for (ActorPath path = actor; !(path instanceof RootActorPath); path = path.parent()) {
+      ActorPath region = path.parent().parent();
+      if (region.name().startsWith(REGION_PREFIX)
+          && path.parent().name().startsWith(HOST_PREFIX)
+          && region.parent().name().equals("system")
+          && region.parent().parent() instanceof RootActorPath) {
+        return Optional.of(path);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns {@code TYPE|id} for the path of an entity. */
+  public static String keyOf(ActorPath entity) {
+    String type = entity.parent().parent().name().substring(REGION_PREFIX.length());
+    return decoded(type) + "|" + decoded(entity.name());
+  }
+
+  private static String decoded(String name) {
+    return name.indexOf('%') < 0 ? name.replace('+', ' ') : URLDecoder.decode(name, UTF_8);
   }
 
   /**

@@ -92,7 +92,8 @@ public final class ReplicaLink {
   }
 
   /**
-   * Adds one who is told, on the replica's thread, of each entity that is mended.
+   * Adds one who is told, on the replica's thread, of each entity that is mended, or whose history
+   * another actor has cut.
    *
    * @param watcher gets the persistence id, and must return at once
    */

@@ -25,6 +25,7 @@ import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
 import io.troupe.sharding.internal.shard.machine.records.CopiedStreams;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.sharding.internal.shard.machine.records.Mends;
 import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
 import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
@@ -326,7 +327,8 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case DELETE_EVENTS -> {
         purge.wake();
         DeleteEvents delete = command.getDeleteEvents();
-        yield changingHistory(delete.getPersistenceId(), delete.getRun(), events.delete(delete));
+        yield deleting(
+            delete.getPersistenceId(), delete.getRun(), delete.getActor(), events.delete(delete));
       }
       case COPY_EVENTS -> {
         purge.wake();
@@ -334,16 +336,26 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         command
             .getCopyEvents()
             .getPartsList()
-            .forEach(part -> changingHistory(part.getAppend().getPersistenceId(), 0, reply));
+            .forEach(
+                part ->
+                    changingHistory(
+                        part.getAppend().getPersistenceId(), /* keepsState= */ false, reply));
         yield reply;
       }
       case SAVE_SNAPSHOT -> {
         SaveSnapshot save = command.getSaveSnapshot();
-        yield changingHistory(save.getPersistenceId(), save.getRun(), snapshots.save(save));
+        yield changingHistory(
+            save.getPersistenceId(),
+            keepsState(save.getRun(), save.getActor()),
+            snapshots.save(save));
       }
       case DELETE_SNAPSHOTS -> {
         DeleteSnapshots delete = command.getDeleteSnapshots();
-        yield changingHistory(delete.getPersistenceId(), delete.getRun(), snapshots.delete(delete));
+        yield deleting(
+            delete.getPersistenceId(),
+            delete.getRun(),
+            delete.getActor(),
+            snapshots.delete(delete));
       }
       case CHANGE_STATE -> states.change(command.getChangeState(), rows);
       case WRITE_ROWS -> events.write(command.getWriteRows(), rows);
@@ -387,15 +399,33 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     };
   }
 
-  private Reply changingHistory(String id, long run, Reply reply) {
+  /** Only an entity's own snapshots and deletions are known to leave its state as it is. */
+  private static boolean keepsState(long run, long actor) {
+    return run != 0 && actor == 0;
+  }
+
+  /**
+   * An entity that runs while others cut its history is stopped, or its next write would bring the
+   * old rows back. An entity is not stopped for its own child, which would end with it.
+   */
+  private Reply deleting(String id, long run, long actor, Reply reply) {
+    boolean isCut = reply.hasDone() && actor != 0 && snapshots.noteIfCut(id);
+    if (isCut && actor != Guests.OWN_ENTITY && views.includesTypeOf(id)) {
+      link.mended(id);
+    }
+    return changingHistory(id, keepsState(run, actor), reply);
+  }
+
+  private Reply changingHistory(String id, boolean keepsState, Reply reply) {
     if (reply.hasDone()) {
-      views.historyChanged(id, run);
+      views.historyChanged(id, keepsState);
     }
     return reply;
   }
 
   private Reply apply(MendEntity mend) {
-    Reply reply = changingHistory(mend.getPersistenceId(), 0, mends.apply(mend, rows));
+    Reply reply =
+        changingHistory(mend.getPersistenceId(), /* keepsState= */ false, mends.apply(mend, rows));
     if (reply.hasDone()) {
       link.mended(mend.getPersistenceId());
     }

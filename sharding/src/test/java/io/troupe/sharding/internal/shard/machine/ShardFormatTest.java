@@ -168,6 +168,28 @@ class ShardFormatTest {
   }
 
   @Test
+  void a_shard_at_level_5_stores_guests_and_entities_that_are_left_out_as_ever()
+      throws IOException {
+    List<Command> commands =
+        List.of(
+            Commands.claimType("a", 1, 1),
+            ViewCommands.keep("a", "one"),
+            GuestCommands.claim("a|1", 7, 2, 3),
+            GuestCommands.by(7, 2, FIRST.append("a|1", 1, 2)),
+            GuestCommands.claim("a|1", 2, 3, 0),
+            GuestCommands.by(2, 3, Commands.saveSnapshot("a|1", 1, 10, "read")),
+            GuestCommands.by(7, 2, Commands.deleteEvents("a|1", 2)),
+            GuestCommands.by(7, 2, Commands.deleteSnapshots("a|1", 0)),
+            ViewCommands.check("a", "one"),
+            ViewCommands.leaveOut("a|1", "one"));
+    requireGolden(
+        "shard-level-5-guests.txt",
+        IntStream.range(0, commands.size())
+            .mapToObj(i -> request(1, i + 1, i + 1, commands.get(i)))
+            .toList());
+  }
+
+  @Test
   void a_shard_at_level_4_stores_mends_as_ever(@TempDir Path other) throws IOException {
     List<Command> commands = new ArrayList<>();
     try (OneShard shard = new OneShard(other, 7)) {

@@ -23,6 +23,17 @@ public final class ViewCommands {
         .build();
   }
 
+  public static Command check(String type, String... views) {
+    Command.Builder check = keep(type, views).toBuilder();
+    check.getKeepViewsBuilder().setChecksIds(true);
+    return check.build();
+  }
+
+  public static Command leaveOut(String id, String view) {
+    return rebuild(
+        Long.MAX_VALUE, id, RowsOfView.newBuilder().setView(view).setIsLeftOut(true).build());
+  }
+
   public static Command withdraw(String type, String... views) {
     return Command.newBuilder()
         .setKeepViews(KeepViews.newBuilder().setType(type).addAllWithdrawn(List.of(views)))

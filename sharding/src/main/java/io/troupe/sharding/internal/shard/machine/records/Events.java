@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Guest;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
@@ -26,6 +27,8 @@ import java.util.Optional;
  * and comes from where its actor runs now. A claim, with which a persistent actor begins its
  * recovery, names that ActorSystem: whatever comes from another one later is refused, also if its
  * number would fit. An id that was never claimed belongs to its type's owner: {@link TypeOwners}.
+ *
+ * <p>While an entity has the id, other actors that recover are only its {@link Guests}.
  *
  * <p>A mend changes the state but not the sequence number, so a late write of the actor before the
  * mend would fit. A run that takes a mended id over therefore writes only after it has lifted a
@@ -106,21 +109,90 @@ public final class Events {
         return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()));
       }
       put(claim.getPersistenceId(), stream.toBuilder().clearIsFenced());
+    } else if (isOfGuest(claim)) {
+      put(claim.getPersistenceId(), Guests.with(stream, Guests.of(claim)));
+      return admitted(stream);
     } else if (stream.getClaim() != claim.getClaim()) { // else it is repeated
-      StreamRecord.Builder claimed =
-          stream.toBuilder()
-              .setClaim(claim.getClaim())
-              .setClaimedBy(claim.getRun())
-              .setIsClaimed(true);
-      if (claim.getTerm() > 0) {
-        claimed.setTerm(claim.getTerm()).setTermShard(claim.getTermShard());
-      }
+      StreamRecord.Builder claimed = claim(stream, Guests.of(claim));
       if (stream.getWasMended() && stream.getClaimedBy() != claim.getRun()) {
         claimed.setIsFenced(true);
       }
       put(claim.getPersistenceId(), claimed);
     }
     return claimed(stream(claim.getPersistenceId()));
+  }
+
+  private static StreamRecord.Builder claim(StreamRecord stream, Guest owner) {
+    StreamRecord.Builder claimed =
+        stream.toBuilder()
+            .setClaim(owner.getClaim())
+            .setClaimedBy(owner.getRun())
+            .setClaimedFor(owner.getActor() == Guests.NO_ENTITY ? 0 : owner.getActor())
+            .setIsClaimed(true)
+            .clearGuests()
+            .addAllGuests(Guests.after(stream, owner));
+    if (owner.getTerm() > 0) {
+      claimed.setTerm(owner.getTerm()).setTermShard(owner.getTermShard());
+    }
+    return claimed;
+  }
+
+  private boolean isOfGuest(Claim claim) {
+    long entity = entityThatHas(claim.getPersistenceId());
+    long actor = claim.getActor();
+    return actor != 0 && actor != Guests.OWN_ENTITY && entity != 0 && entity != actor;
+  }
+
+  /** Returns the actor of the entity that has an id; 0 if none is known to. */
+  private long entityThatHas(String id) {
+    StreamRecord stream = stream(id);
+    return stream.getClaimedBy() == 0 && isTypeClaimed(id) && !isErased(id)
+        ? Guests.OWN_ENTITY
+        : stream.getClaimedFor();
+  }
+
+  private static Reply admitted(StreamRecord stream) {
+    Done.Builder done =
+        Done.newBuilder()
+            .setIsGuest(true)
+            .setNewest(stream.getNewest())
+            .setDeletedTo(stream.getDeletedTo())
+            .setIsFenced(stream.getWasMended());
+    return Reply.newBuilder().setDone(done).build();
+  }
+
+  /**
+   * Completes the claim of an actor that is a guest. It needs no fence, as it has recovered after
+   * the last mend, and after the writes of earlier actors in its ActorSystem.
+   */
+  private void takeOverIfGuest(String id, long actor, long run) {
+    StreamRecord stream = stream(id);
+    Guests.find(stream, actor)
+        .filter(guest -> guest.getRun() == run)
+        .ifPresent(guest -> put(id, claim(stream, guest).clearIsFenced()));
+  }
+
+  /**
+   * Returns whether an actor may delete events or snapshots. A guest takes the id over for that,
+   * unless the owner runs in the same ActorSystem.
+   */
+  boolean admitsDeletion(String id, long actor, long run) {
+    if (isShutOut(id, run)) {
+      takeOverIfGuest(id, actor, run);
+    }
+    return !isShutOut(id, run) && !Guests.isReplaced(stream(id), actor, run);
+  }
+
+  /** Returns whether an actor may save a snapshot. A guest may, and takes nothing over for it. */
+  boolean admitsSnapshot(String id, long actor, long run) {
+    StreamRecord stream = stream(id);
+    return Guests.includes(stream, actor, run)
+        || (!isShutOut(id, run) && !Guests.isReplaced(stream, actor, run));
+  }
+
+  /** Notes that another actor than its entity has left an id without a whole history. */
+  void noteCut(String id) {
+    put(id, stream(id).toBuilder().setIsCut(true));
   }
 
   private static Reply claimed(StreamRecord stream) {
@@ -136,6 +208,8 @@ public final class Events {
         stream(id).toBuilder()
             .setClaim(mend)
             .setClaimedBy(mend)
+            .clearClaimedFor()
+            .clearGuests()
             .setIsClaimed(true)
             .setWasMended(true));
   }
@@ -146,13 +220,18 @@ public final class Events {
   }
 
   /** Returns whether an actor of this run must leave the events and snapshots of an id alone. */
-  boolean isShutOut(String id, long run) {
+  private boolean isShutOut(String id, long run) {
     return isTakenOver(id, run) || (run != 0 && stream(id).getIsFenced());
   }
 
   /** Answers a claim that was carried out before. */
   public Reply repeatedClaim(Claim claim) {
     StreamRecord stream = stream(claim.getPersistenceId());
+    if (isOfGuest(claim)) {
+      return isOutdated(claim.getPersistenceId(), claim.getTerm(), claim.getTermShard())
+          ? Replies.refused(Refused.Reason.NOT_NEXT, outdated(claim.getPersistenceId()))
+          : admitted(stream);
+    }
     return isTakenOver(claim.getPersistenceId(), claim.getRun())
         ? Replies.refused(Refused.Reason.NOT_NEXT, takenOver(claim.getPersistenceId()))
         : claimed(stream);
@@ -167,7 +246,8 @@ public final class Events {
     StreamRecord stream = stream(id);
     boolean isBeforeClaim = term < stream.getTerm() && termShard == stream.getTermShard();
     boolean isBeforeClaimOfType = termShard == 0 && term < owners.of(id).term();
-    return term > 0 && (isBeforeClaim || isBeforeClaimOfType);
+    return term > 0
+        && (isBeforeClaim || isBeforeClaimOfType || Guests.hasLaterTerm(stream, term, termShard));
   }
 
   static String outdated(String persistenceId) {
@@ -202,6 +282,9 @@ public final class Events {
 
   public Reply append(Append append, RowWriter rows) {
     String id = append.getPersistenceId();
+    if (append.getActor() != 0 && append.getAfter() >= stream(id).getNewest()) {
+      takeOverIfGuest(id, append.getActor(), append.getRun());
+    }
     StreamRecord stream = stream(id);
     Optional<String> refusal = refusal(append, stream);
     if (refusal.isPresent()) {
@@ -231,7 +314,7 @@ public final class Events {
       put(next.getNumber(), event, next.getNewest(), append);
       next.setNewest(event.getSequenceNr());
     }
-    put(id, next.setWriter(append.getWriter()).setIsClaimed(false));
+    put(id, next.setWriter(append.getWriter()).setIsClaimed(false).clearGuests());
     recent.add(counters.passed(), append, stream.getNumber() == 0);
   }
 
@@ -287,7 +370,8 @@ public final class Events {
     } else if (stream.getIsFenced()
         || (stream.getIsClaimed() && stream.getClaimedBy() != append.getRun())) {
       why = stream.getWasMended() ? "the entity was mended, or " + TAKEN_OVER : TAKEN_OVER;
-    } else if (isTakenWithType(append.getPersistenceId(), append.getRun(), stream)) {
+    } else if (isTakenWithType(append.getPersistenceId(), append.getRun(), stream)
+        || Guests.isReplaced(stream, append.getActor(), append.getRun())) {
       why = TAKEN_OVER;
     } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > stream.getNewest()) {
       why = "the events from " + (stream.getNewest() + 1) + " on were not written";
@@ -331,12 +415,12 @@ public final class Events {
 
   /** Deletes at once for every reader; {@code DeletedEventsPurge} frees the space. */
   public Reply delete(DeleteEvents delete) {
-    StreamRecord stream = stream(delete.getPersistenceId());
     if (delete.getIsStart() // an import, which the claim of a type does not keep out
-        ? isOther(delete.getRun(), stream.getClaimedBy())
-        : isShutOut(delete.getPersistenceId(), delete.getRun())) {
+        ? isOther(delete.getRun(), stream(delete.getPersistenceId()).getClaimedBy())
+        : !admitsDeletion(delete.getPersistenceId(), delete.getActor(), delete.getRun())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, takenOver(delete.getPersistenceId()));
     }
+    StreamRecord stream = stream(delete.getPersistenceId());
     if (delete.getIsStart()) {
       return start(delete.getPersistenceId(), stream, delete.getTo());
     }
@@ -375,7 +459,11 @@ public final class Events {
     }
     put(
         id,
-        numbered(id, stream).setNewest(highest).setDeletedTo(highest).setCopiedFrom(copiedFrom));
+        numbered(id, stream)
+            .setNewest(highest)
+            .setDeletedTo(highest)
+            .setCopiedFrom(copiedFrom)
+            .clearGuests());
     recent.addId(counters.nextOffset(0));
   }
 

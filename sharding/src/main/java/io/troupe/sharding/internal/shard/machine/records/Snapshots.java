@@ -44,7 +44,7 @@ public final class Snapshots {
    */
   public Reply save(SaveSnapshot save) {
     String id = save.getPersistenceId();
-    if (events.isShutOut(id, save.getRun())) {
+    if (!events.admitsSnapshot(id, save.getActor(), save.getRun())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
     } else if (events.isErased(id)) {
       return Replies.refused(Refused.Reason.NOT_NEXT, "this persistence id was erased");
@@ -117,13 +117,28 @@ public final class Snapshots {
 
   public Reply delete(DeleteSnapshots delete) {
     String id = delete.getPersistenceId();
-    if (events.isShutOut(id, delete.getRun())) {
+    if (!events.admitsDeletion(id, delete.getActor(), delete.getRun())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
     }
     if (delete(id, delete.getCriteria().toBuilder())) {
       changes.snapshotsChanged(id);
     }
     return Replies.DONE;
+  }
+
+  /**
+   * Call this after another actor than its entity has deleted events or snapshots of an id. Returns
+   * whether no snapshot stands for the deleted events, and notes that.
+   */
+  public boolean noteIfCut(String id) {
+    long deletedTo = events.stream(id).getDeletedTo();
+    boolean isCut =
+        deletedTo > 0
+            && newestFirst(id).stream().allMatch(key -> ShardKeys.lastLongButOne(key) < deletedTo);
+    if (isCut) {
+      events.noteCut(id);
+    }
+    return isCut;
   }
 
   /** Returns whether there was any to delete. */

@@ -118,6 +118,11 @@ public final class ShardViews {
         && id.startsWith(type);
   }
 
+  /** Returns whether the type of an id has a view. */
+  public boolean includesTypeOf(String id) {
+    return views.stream().anyMatch(view -> !view.record.getIsDropped() && isOfType(id, view));
+  }
+
   /** An entity's events or state were written, with the rows of some views. */
   public void written(String id, List<RowsOfView> rows) {
     change(
@@ -137,16 +142,14 @@ public final class ShardViews {
   }
 
   /**
-   * Events were deleted, or snapshots saved or deleted. An actor that does so keeps its state, but
-   * may mislead a recovery that is under way. Anybody else may have changed the state.
-   *
-   * @param run as in Claim; 0 for whoever is no persistent actor
+   * Events were deleted, or snapshots saved or deleted. Even a change that keeps the state may
+   * mislead a recovery that is under way.
    */
-  public void historyChanged(String id, long run) {
+  public void historyChanged(String id, boolean keepsState) {
     change(
         id,
         view -> {
-          if (run == 0 || view.markOf(id) > 0) {
+          if (!keepsState || view.markOf(id) > 0) {
             mark(view, id);
           }
         });
@@ -184,9 +187,11 @@ public final class ShardViews {
           Refused.Reason.NOT_NEXT, "the shard keeps " + views.size() + " views already");
     }
     for (String name : keep.getViewsList()) {
-      StoredView view = find(keep.getType(), name).orElseGet(() -> add(keep.getType(), name));
+      StoredView view = find(keep.getType(), name).orElseGet(() -> add(keep, name));
       if (view.record.hasNextId()) {
         markSome(view);
+      } else if (keep.getChecksIds() && !view.record.getIsChecked()) {
+        checkSome(view);
       }
       view.record.clearIsWithdrawn();
       overlay.put(stored);
@@ -199,9 +204,13 @@ public final class ShardViews {
     return Replies.DONE;
   }
 
-  private StoredView add(String type, String name) {
+  private StoredView add(KeepViews keep, String name) {
     KeptView.Builder record =
-        KeptView.newBuilder().setNumber(++lastNumber).setType(type).setName(name);
+        KeptView.newBuilder()
+            .setNumber(++lastNumber)
+            .setType(keep.getType())
+            .setName(name)
+            .setIsChecked(keep.getChecksIds());
     StoredView view =
         new StoredView(record.setNextId(ByteString.EMPTY).build(), keys, overlay, digest, streams);
     views.add(view);
@@ -221,6 +230,24 @@ public final class ShardViews {
     }
   }
 
+  /** Marks the next of the ids to which a build of an earlier release has given no rows. */
+  private void checkSome(StoredView view) {
+    Listing.Builder next =
+        entities.read(view.record.getType(), view.record.getCheckedTo(), MARKS_IN_STEP);
+    int room = RowLimits.MAX_NAME_BYTES - view.record.getTypeBytes().size() - 1;
+    for (KeyedValue entity : next.getRowsList()) {
+      ByteString id = entity.getKey();
+      if (id.size() > room || id.toStringUtf8().contains("|")) {
+        view.mark(id.toByteArray(), ++lastMark);
+      }
+    }
+    if (next.hasCompleteTo()) {
+      view.record.setCheckedTo(ViewKeys.after(next.getCompleteTo()));
+    } else {
+      view.record.clearCheckedTo().setIsChecked(true);
+    }
+  }
+
   public Reply rebuild(RebuildRows rebuild) {
     for (RowsOfEntity entity : rebuild.getEntitiesList()) {
       String id = entity.getPersistenceId();
@@ -229,20 +256,24 @@ public final class ShardViews {
           view -> {
             long mark = view.markOf(id);
             if (mark > 0 && mark <= rebuild.getLastMark()) {
-              rowsFor(view, entity.getViewsList()).ifPresent(rows -> rebuild(view, id, rows));
+              rowsFor(view, entity.getViewsList())
+                  .ifPresent(rows -> rebuild(view, id, rows, rebuild.getNamesLongIds()));
             }
           });
     }
     return Replies.DONE;
   }
 
-  private void rebuild(StoredView view, String id, RowsOfView rows) {
+  private void rebuild(StoredView view, String id, RowsOfView rows, boolean namesLongIds) {
     if (!entities.exists(id)) {
       view.replace(id, List.of());
+    } else if (rows.getIsLeftOut()) {
+      view.leaveOut(id);
+      hasNewWork = true;
     } else if (rows.getFailure().isEmpty()) {
       view.replace(id, rows.getRowsList());
-    } else if (id.length() <= RowLimits.MAX_NAME_BYTES) {
-      view.record.setFailedId(id.substring(id.indexOf('|') + 1)).setFailure(rows.getFailure());
+    } else if (namesLongIds || id.length() <= RowLimits.MAX_NAME_BYTES) {
+      view.noteFailure(id, rows.getFailure());
     }
   }
 

@@ -1,8 +1,7 @@
 package io.troupe.sharding.internal.shard.machine.views;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
@@ -49,7 +48,7 @@ final class StoredView {
   }
 
   boolean isReady() {
-    return !record.hasNextId() && record.getOutdated() == 0;
+    return !record.hasNextId() && record.getOutdated() == record.getLeftOut();
   }
 
   /** Replaces the rows of an entity, and removes its mark. */
@@ -80,7 +79,7 @@ final class StoredView {
     }
     record.setRows(record.getRows() + rows.size() - before.getKeysCount());
     if (markOf(persistenceId) > 0) {
-      unmark(id);
+      unmark(persistenceId);
     }
   }
 
@@ -115,20 +114,57 @@ final class StoredView {
         : overlay.get(keys.mark(id)).map(ByteBuffer::getLong).orElse(0L);
   }
 
-  /** Marks an entity as outdated, or gives its mark a new number. */
+  private boolean isLeftOut(byte[] id) {
+    return record.getLeftOut() > 0
+        && overlay.get(keys.mark(id)).filter(StoredView::leavesOut).isPresent();
+  }
+
+  private static boolean leavesOut(ByteBuffer mark) {
+    return mark.remaining() > Long.BYTES;
+  }
+
+  /** Marks an entity as outdated, or gives its mark a new number. It is then not left out. */
   void mark(byte[] id, long number) {
     if (markOf(id) == 0) {
-      record.setMarked(isReady() ? 1 : record.getMarked() + 1);
+      record.setMarked((isReady() ? record.getLeftOut() : record.getMarked()) + 1);
       record.setOutdated(record.getOutdated() + 1);
+    } else if (isLeftOut(id)) {
+      record.setLeftOut(record.getLeftOut() - 1);
     }
     digest.add(id);
     overlay.putLongs(keys.mark(id), number);
   }
 
-  private void unmark(byte[] id) {
+  /** Removes the rows of a marked entity, and lets the view be read without them. */
+  void leaveOut(String persistenceId) {
+    byte[] id = EntityList.idIn(persistenceId);
+    long number = markOf(id);
+    replace(persistenceId, List.of());
+    record.setOutdated(record.getOutdated() + 1).setLeftOut(record.getLeftOut() + 1);
+    digest.add(id);
+    overlay.putLongs(keys.mark(id), number, 1);
+  }
+
+  /** Notes why a marked entity keeps the view closed, unless it is left out. */
+  void noteFailure(String persistenceId, String why) {
+    if (!isLeftOut(EntityList.idIn(persistenceId))) {
+      record.setFailedId(failedId(persistenceId)).setFailure(why);
+    }
+  }
+
+  private static String failedId(String persistenceId) {
+    String shown = ViewLimits.shortened(persistenceId);
+    return shown.substring(shown.indexOf('|') + 1);
+  }
+
+  private void unmark(String persistenceId) {
+    byte[] id = EntityList.idIn(persistenceId);
+    if (isLeftOut(id)) {
+      record.setLeftOut(record.getLeftOut() - 1);
+    }
     overlay.remove(keys.mark(id), Long.BYTES);
     record.setOutdated(record.getOutdated() - 1);
-    if (Arrays.equals(id, record.getFailedId().getBytes(UTF_8))) {
+    if (failedId(persistenceId).equals(record.getFailedId())) {
       record.clearFailedId().clearFailure();
     }
   }
@@ -139,6 +175,9 @@ final class StoredView {
     ByteString id = ByteString.copyFrom(EntityList.idIn(persistenceId));
     if (record.getNextId().equals(id) || record.getNextId().equals(ViewKeys.after(id))) {
       record.setNextId(ByteString.EMPTY);
+    }
+    if (record.getCheckedTo().equals(ViewKeys.after(id))) {
+      record.clearCheckedTo();
     }
   }
 
@@ -169,7 +208,12 @@ final class StoredView {
   }
 
   Listing.Builder outdated(ByteString from, int limit) {
-    return ids(keys::mark, from, limit);
+    Listing.Builder marked = ids(keys::mark, from, limit);
+    for (KeyedValue.Builder entity : marked.getRowsBuilderList()) {
+      String id = record.getType() + "|" + entity.getKey().toStringUtf8();
+      entity.setIsLeftOut(isLeftOut(EntityList.idIn(id))).setIsCut(streams.get(id).getIsCut());
+    }
+    return marked;
   }
 
   private Listing.Builder ids(UnaryOperator<byte[]> keyOf, ByteString from, int limit) {

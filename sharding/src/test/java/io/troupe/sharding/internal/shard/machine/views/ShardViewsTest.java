@@ -22,9 +22,11 @@ import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadKeptViews;
 import io.troupe.sharding.internal.proto.views.ReadView;
+import io.troupe.sharding.internal.proto.views.RowsOfView;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import io.troupe.sharding.internal.shard.machine.OneShard;
 import io.troupe.sharding.internal.shard.machine.RowCommands;
+import io.troupe.sharding.internal.shard.machine.ViewCommands;
 import io.troupe.sharding.internal.shard.machine.storage.KeysOfView;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -297,6 +299,46 @@ class ShardViewsTest {
     shard.apply(keep("a", "v"));
     assertThat(page(ALL.from(), ALL.until(), false, 1).getOtherTypesList())
         .containsExactly("a", "b");
+  }
+
+  @Test
+  void ids_to_which_an_earlier_release_gave_no_rows_are_marked_once_more() {
+    List<String> ids =
+        List.of("t|a", "t|sso|1", "t|" + "x".repeat(1_022), "t|" + "x".repeat(1_023));
+    ids.forEach(id -> shard.apply(event(id)));
+    shard.apply(keep("t", "v"));
+    ids.forEach(id -> shard.apply(rebuild(kept().getLastMark(), id, rows("v", Map.of()))));
+    assertThat(isReady()).isTrue();
+
+    shard.apply(ViewCommands.check("t", "v"));
+
+    assertThat(kept().getViews(0).getOutdated()).isEqualTo(2);
+    Stream.of(ids.get(1), ids.get(3)).forEach(id -> write(id, one("value")));
+    shard.apply(ViewCommands.check("t", "v"));
+    assertThat(values()).hasSize(2);
+  }
+
+  @Test
+  void an_entity_is_left_out_until_it_changes_gets_rows_or_is_erased() {
+    RowsOfView failure = rows("v", Map.of()).toBuilder().setFailure("why").build();
+    shard.apply(keep("t", "v"));
+    write("t|a", one("old"));
+    for (Runnable end :
+        List.<Runnable>of(() -> write("t|a", one("new")), () -> shard.apply(erase("t|a")))) {
+      shard.applyAll(List.of(event("t|a"), ViewCommands.leaveOut("t|a", "v")));
+      shard.apply(rebuild(kept().getLastMark(), "t|a", failure));
+      assertThat(values()).isEmpty();
+      assertThat(kept().getViews(0).getFailure()).isEmpty();
+      shard.apply(event("t|a"));
+      assertThat(isReady()).isFalse();
+      shard.applyAll(List.of(ViewCommands.leaveOut("t|a", "v"), ViewCommands.leaveOut("t|a", "v")));
+      assertThat(kept().getViews(0).getLeftOut()).isEqualTo(1);
+
+      end.run();
+
+      assertThat(isReady()).isTrue();
+      assertThat(kept().getViews(0).getLeftOut()).isZero();
+    }
   }
 
   @Test

@@ -58,6 +58,10 @@ class TypeClaimsTest {
     cluster.close();
   }
 
+  private Claimant entity(String id) {
+    return new Claimant(store.shards().hosted().termOf(id), id, false);
+  }
+
   private String add(String entity, String text) {
     return get(sharding.entityRefFor(TYPE, entity).ask(to -> new Write(text, to), PATIENCE));
   }
@@ -72,9 +76,7 @@ class TypeClaimsTest {
       long term = store.shards().hosted().termOf(id).orElseThrow().term();
       ReadNewest.Builder unclaimed = ReadNewest.newBuilder().setPersistenceId(id).setTerm(term);
       assertThat(get(shards.of(id).newest(unclaimed)).getDone().getNewest()).isEqualTo(1);
-      assertThat(
-              get(claims.take(id, store.shards().hosted().termOf(id), () -> false)).hasNoSnapshot())
-          .isTrue();
+      assertThat(get(claims.take(id, entity(id), () -> false)).hasNoSnapshot()).isTrue();
     }
   }
 
@@ -84,7 +86,7 @@ class TypeClaimsTest {
     SnapshotStorage snapshots =
         new SnapshotStorage(
             Adapter.toClassic(system), system.settings().config().getConfig(plugin), plugin);
-    get(snapshots.save(new SnapshotMetadata("Text|ahead", 5, 1), "saved"));
+    get(snapshots.save(new SnapshotMetadata("Text|ahead", 5, 1), "saved", Claimant.PLAIN));
 
     assertThat(add("ahead", "+")).isEqualTo("saved+");
   }
@@ -110,7 +112,7 @@ class TypeClaimsTest {
     assertThat(add("late", "")).isEmpty();
     String id = "Text|late";
     Claims claims = Plugins.get(Adapter.toClassic(system)).claims();
-    Claims.Taken taken = get(claims.take(id, store.shards().hosted().termOf(id), () -> false));
+    Claims.Taken taken = get(claims.take(id, entity(id), () -> false));
 
     add("late", "a");
 

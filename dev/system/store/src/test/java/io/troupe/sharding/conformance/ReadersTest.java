@@ -1,0 +1,76 @@
+package io.troupe.sharding.conformance;
+
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.List;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+
+/** Other actors recover an entity's persistence id only to read, and the entity goes on writing. */
+class ReadersTest extends Cases {
+  /** Adds to the sum, and is answered with it. Nothing is written for 0. */
+  record Add(int amount, ActorRef<Integer> replyTo) implements Serializable {}
+
+  private static final class Sum extends EventSourcedBehavior<Add, Integer, Integer> {
+    private Sum(String id) {
+      super(PersistenceId.ofUniqueId(id));
+    }
+
+    @Override
+    public Integer emptyState() {
+      return 0;
+    }
+
+    @Override
+    public CommandHandler<Add, Integer, Integer> commandHandler() {
+      return (sum, add) ->
+          add.amount() == 0
+              ? Effect().stop().thenReply(add.replyTo(), same -> sum)
+              : Effect().persist(add.amount()).thenReply(add.replyTo(), after -> after);
+    }
+
+    @Override
+    public EventHandler<Integer, Integer> eventHandler() {
+      return Integer::sum;
+    }
+  }
+
+  @Case
+  Object an_entity_writes_after_its_id_was_read_on_each_node_and_by_another_type(Run run) {
+    return List.of(
+        readAndWrite(run, run.typeName() + "A", "|"), readAndWrite(run, run.typeName() + "B", "-"));
+  }
+
+  private static List<Integer> readAndWrite(Run run, String name, String separator) {
+    String id = name + separator + "anna";
+    EntityTypeKey<Add> type = EntityTypeKey.create(Add.class, name);
+    EntityTypeKey<Add> other = EntityTypeKey.create(Add.class, name + "Reader");
+    run.init(Entity.of(type, entity -> new Sum(id)));
+    run.init(Entity.of(other, entity -> new Sum(id)));
+    List<Integer> sums = new ArrayList<>(List.of(ask(run, type, "anna", 1)));
+    for (ActorSystem<?> node : run.systems()) {
+      TestProbe<Integer> answer = TestProbe.create(node);
+      node.systemActorOf(new Sum(id), name, Props.empty()).tell(new Add(0, answer.ref()));
+      sums.add(answer.receiveMessage(Run.TIMEOUT));
+      sums.add(ask(run, type, "anna", 1));
+    }
+    for (int reader = 0; reader < 4; reader++) {
+      sums.add(ask(run, other, "reader-" + reader, 0));
+      sums.add(ask(run, type, "anna", 1));
+    }
+    return sums;
+  }
+
+  private static int ask(Run run, EntityTypeKey<Add> type, String id, int amount) {
+    return Waiting.get(run.entity(type, id).<Integer>ask(to -> new Add(amount, to), Run.TIMEOUT));
+  }
+}

@@ -1,0 +1,81 @@
+package io.troupe.sharding.internal.data;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.entity.views.ViewReads;
+import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.views.KeptView;
+import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.proto.views.RebuildRows;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
+
+/** Lets a view be read without an entity whose rows cannot be made, for an operator. */
+record LeavingOut(String view, String type, String entityId) {
+  private static final Logger LOG = LoggerFactory.getLogger(LeavingOut.class);
+
+  CompletionStage<AdminResult<Done>> run(Job job, Shards shards) {
+    if (view.isEmpty() || type.isEmpty() || entityId.isEmpty()) {
+      throw new Refusal(
+          "name the view, the entity's type and its id, as `troupe views` shows them");
+    }
+    Shard shard = shards.of(Names.require("persistence id", type + "|" + entityId));
+    if (shard.level() < ViewLimits.LEVEL_OF_ALL_IDS) {
+      throw new Refusal(
+          ("that needs compatibility level %1$d: upgrade all nodes, and do not set"
+                  + " troupe.compatibility.max-level below %1$d")
+              .formatted(ViewLimits.LEVEL_OF_ALL_IDS));
+    }
+    return ViewReads.keptBy(shard)
+        .thenCompose(
+            kept -> ViewReads.marked(shard, find(kept), ByteString.copyFromUtf8(entityId), 1))
+        .thenCompose(marked -> leaveOut(job, shard, marked));
+  }
+
+  private KeptView find(KeptViews kept) {
+    return kept.getViewsList().stream()
+        .filter(it -> !it.getIsDropped() && it.getName().equals(view) && it.getType().equals(type))
+        .findAny()
+        .orElseThrow(
+            () ->
+                new Refusal(
+                    "no view with this name has this type: `troupe views` lists the views"));
+  }
+
+  private CompletionStage<AdminResult<Done>> leaveOut(Job job, Shard shard, Listing marked) {
+    if (marked.getRowsCount() == 0 || !marked.getRows(0).getKey().toStringUtf8().equals(entityId)) {
+      throw new Refusal(
+          "the view does not wait for this entity: `troupe views` names an entity whose rows cannot"
+              + " be made");
+    }
+    RebuildRows.Builder rows = RebuildRows.newBuilder().setLastMark(Long.MAX_VALUE);
+    rows.addEntitiesBuilder()
+        .setPersistenceId(type + "|" + entityId)
+        .addViewsBuilder()
+        .setView(view)
+        .setIsLeftOut(true);
+    job.beginChanges();
+    return shard
+        .write(Command.newBuilder().setRebuildRows(rows).build())
+        .thenApply(Results::done)
+        .thenApply(
+            done -> {
+              LOG.warn(
+                  "an operator has left an entity of type {} out of the view {}",
+                  Printable.of(type),
+                  view);
+              return new AdminResult.Done<>(done);
+            });
+  }
+}

@@ -1,0 +1,91 @@
+package io.troupe.sharding.internal.shard.machine.records;
+
+import io.troupe.sharding.internal.proto.store.Claim;
+import io.troupe.sharding.internal.proto.store.Guest;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The actors that have recovered a persistence id while an entity has it. They may only want to
+ * read, so they take the id over with their first change, and not with their claim.
+ */
+public final class Guests {
+  /** From this compatibility level on, claims and changes name their actors. */
+  public static final int LEVEL = 5;
+
+  /** The actor of the entity whose key is the persistence id. */
+  public static final long OWN_ENTITY = 1;
+
+  /** Stands for all actors that belong to no entity. */
+  public static final long NO_ENTITY = 2;
+
+  private static final int MAX_GUESTS = 8;
+
+  private Guests() {}
+
+  static Optional<Guest> find(StreamRecord stream, long actor) {
+    for (int i = 0; i < stream.getGuestsCount(); i++) {
+      if (stream.getGuests(i).getActor() == actor) {
+        return Optional.of(stream.getGuests(i));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Returns whether an actor is a guest, and runs where it has recovered last. */
+  static boolean includes(StreamRecord stream, long actor, long run) {
+    return find(stream, actor).filter(guest -> guest.getRun() == run).isPresent();
+  }
+
+  /** Returns whether an actor has a successor in another ActorSystem that is a guest. */
+  static boolean isReplaced(StreamRecord stream, long actor, long run) {
+    return find(stream, actor).filter(guest -> guest.getRun() != run).isPresent();
+  }
+
+  /** Returns whether a guest runs in a later term of the same shard. */
+  static boolean hasLaterTerm(StreamRecord stream, long term, int termShard) {
+    return stream.getGuestsCount() > 0
+        && stream.getGuestsList().stream()
+            .anyMatch(guest -> guest.getTermShard() == termShard && guest.getTerm() > term);
+  }
+
+  static Guest of(Claim claim) {
+    return Guest.newBuilder()
+        .setActor(claim.getActor())
+        .setClaim(claim.getClaim())
+        .setRun(claim.getRun())
+        .setTerm(claim.getTerm())
+        .setTermShard(claim.getTermShard())
+        .build();
+  }
+
+  /** Adds a guest in place of its predecessor, or else of the oldest guest if there is no room. */
+  static StreamRecord.Builder with(StreamRecord stream, Guest guest) {
+    List<Guest> others =
+        stream.getGuestsList().stream().filter(it -> it.getActor() != guest.getActor()).toList();
+    return stream.toBuilder()
+        .clearGuests()
+        .addAllGuests(others.subList(Math.max(0, others.size() + 1 - MAX_GUESTS), others.size()))
+        .addGuests(guest);
+  }
+
+  /**
+   * Returns the guests that stay when an actor takes the id over. An entity whose key is not the id
+   * may be the one that only reads, so it leaves other entities their chance to write.
+   */
+  static List<Guest> after(StreamRecord stream, Guest owner) {
+    boolean mayBeReader = isOtherEntity(owner.getActor());
+    return stream.getGuestsList().stream()
+        .filter(guest -> guest.getActor() != owner.getActor())
+        .filter(
+            guest ->
+                guest.getRun() == owner.getRun()
+                    || (mayBeReader && isOtherEntity(guest.getActor())))
+        .toList();
+  }
+
+  private static boolean isOtherEntity(long actor) {
+    return actor != 0 && actor != OWN_ENTITY && actor != NO_ENTITY;
+  }
+}
