@@ -50,13 +50,15 @@ abstract class Cases {
   Stream<DynamicTest> in_all_variants() {
     return Stream.of(Variant.values())
         .filter(variant -> variant.name().contains(System.getProperty("variant", "")))
-        .flatMap(
-            variant ->
-                cases()
-                    .map(
-                        method ->
-                            DynamicTest.dynamicTest(
-                                method.getName() + " " + variant, () -> compare(method, variant))));
+        .flatMap(this::casesIn);
+  }
+
+  final Stream<DynamicTest> casesIn(Variant variant) {
+    return cases()
+        .map(
+            method ->
+                DynamicTest.dynamicTest(
+                    method.getName() + " " + variant, () -> compare(method, variant)));
   }
 
   private Stream<Method> cases() {

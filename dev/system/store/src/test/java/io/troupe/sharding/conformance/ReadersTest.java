@@ -1,9 +1,14 @@
 package io.troupe.sharding.conformance;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -14,6 +19,9 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 
 /** Other actors recover an entity's persistence id only to read, and the entity goes on writing. */
 class ReadersTest extends Cases {
@@ -44,8 +52,23 @@ class ReadersTest extends Cases {
     }
   }
 
+  /** On one node, a reader shares the entity's ActorSystem, which no claim shuts out. */
+  @Tag("ci")
+  @TestFactory
+  Stream<DynamicTest> on_three_nodes() {
+    return casesIn(Variant.THREE_IDLE);
+  }
+
   @Case
   Object an_entity_writes_after_its_id_was_read_on_each_node_and_by_another_type(Run run) {
+    if (run.isTroupe()) {
+      for (ActorSystem<?> node : run.systems()) {
+        Waiting.until(
+            "the level has risen",
+            () -> ReplicaHost.get(node).compatibility().level(),
+            level -> level >= Guests.LEVEL);
+      }
+    }
     return List.of(
         readAndWrite(run, run.typeName() + "A", "|"), readAndWrite(run, run.typeName() + "B", "-"));
   }
@@ -57,15 +80,20 @@ class ReadersTest extends Cases {
     run.init(Entity.of(type, entity -> new Sum(id)));
     run.init(Entity.of(other, entity -> new Sum(id)));
     List<Integer> sums = new ArrayList<>(List.of(ask(run, type, "anna", 1)));
+    List<Integer> reads = new ArrayList<>();
     for (ActorSystem<?> node : run.systems()) {
       TestProbe<Integer> answer = TestProbe.create(node);
       node.systemActorOf(new Sum(id), name, Props.empty()).tell(new Add(0, answer.ref()));
-      sums.add(answer.receiveMessage(Run.TIMEOUT));
+      reads.add(answer.receiveMessage(Run.TIMEOUT));
       sums.add(ask(run, type, "anna", 1));
     }
     for (int reader = 0; reader < 4; reader++) {
-      sums.add(ask(run, other, "reader-" + reader, 0));
+      reads.add(ask(run, other, "reader-" + reader, 0));
       sums.add(ask(run, type, "anna", 1));
+    }
+    // Beside Cluster Sharding, each node has a journal of its own.
+    if (run.isTroupe() || run.systems().size() == 1) {
+      assertThat(reads).isEqualTo(sums.subList(0, reads.size()));
     }
     return sums;
   }
