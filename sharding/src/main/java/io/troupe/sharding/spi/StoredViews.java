@@ -36,7 +36,7 @@ public final class StoredViews {
    * @param types that have rows in it
    * @param done the entities whose rows were made in the present build, of {@code total}
    * @param failure names an entity whose rows cannot be made, and says why
-   * @param leftOut the entities that an operator has left out; they count as done
+   * @param leftOut the entities that the view is read without; they count as done
    * @param leftOutIds the persistence ids of up to 20 of those, once the view is ready
    */
   public record Summary(

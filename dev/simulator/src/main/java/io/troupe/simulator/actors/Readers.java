@@ -187,9 +187,7 @@ final class Readers {
 
     @Override
     public SignalHandler<Long> signalHandler() {
-      return newSignalHandlerBuilder()
-          .onSignal(RecoveryCompleted.instance(), onRecovered::accept)
-          .build();
+      return newSignalHandlerBuilder().onSignal(RecoveryCompleted.instance(), onRecovered).build();
     }
 
     @Override

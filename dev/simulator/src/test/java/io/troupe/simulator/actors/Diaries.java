@@ -17,7 +17,9 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.AbstractPersistentActor;
@@ -59,7 +61,8 @@ final class Diaries {
   /** Starts the type on all nodes. */
   Diaries start(boolean hasView) {
     for (int node = 0; node < world.all().size(); node++) {
-      Entity<String, ?> entity = Entity.of(TYPE, it -> new Diary(it.getEntityId()));
+      Entity<String, ?> entity =
+          Entity.of(TYPE, it -> Behaviors.setup(actor -> new Diary(it.getEntityId(), actor)));
       if (hasView) {
         ReplicatedSharding.get(system(node))
             .init(
@@ -88,7 +91,10 @@ final class Diaries {
     start(true);
   }
 
-  /** Returns whether an entity has stored a text. It stops for the text "stop". */
+  /**
+   * Returns whether an entity has stored a text. "stop", "child reads" and "child deletes" are
+   * orders.
+   */
   boolean write(String id, String text) {
     stored.clear();
     ReplicatedSharding.get(system(0)).entityRefFor(TYPE, id).tell(text);
@@ -118,15 +124,42 @@ final class Diaries {
   /** Has a plain actor recover an entity's id and then act. Returns the state that it recovered. */
   String fromOutside(int node, String id, Consumer<Outsider> action) {
     CompletableFuture<String> state = new CompletableFuture<>();
-    ExtendedActorSystem system = (ExtendedActorSystem) Adapter.toClassic(system(node));
-    ActorRef actor =
-        system.systemActorOf(
-            Props.create(Outsider.class, () -> new Outsider(id, state, action)),
-            "outsider-" + ++lastNumber);
+    ActorRef actor = startOutsider(node, id, state, action);
     String recovered = Stores.get(world, state);
     settle();
-    system.stop(actor);
+    Adapter.toClassic(system(node)).stop(actor);
     return recovered;
+  }
+
+  /** Has a plain actor recover an entity's id. The result makes that actor persist a text. */
+  Runnable readAndWriteLater(int node, String id, String text) {
+    CompletableFuture<String> state = new CompletableFuture<>();
+    Consumer<Outsider> writeSecondTime =
+        new Consumer<>() {
+          private boolean hasRead;
+
+          @Override
+          public void accept(Outsider outsider) {
+            if (hasRead) {
+              outsider.persist(text, written -> {});
+            }
+            hasRead = true;
+          }
+        };
+    ActorRef actor = startOutsider(node, id, state, writeSecondTime);
+    Stores.get(world, state);
+    return () -> {
+      actor.tell("act", ActorRef.noSender());
+      settle();
+    };
+  }
+
+  private ActorRef startOutsider(
+      int node, String id, CompletableFuture<String> state, Consumer<Outsider> action) {
+    return ((ExtendedActorSystem) Adapter.toClassic(system(node)))
+        .systemActorOf(
+            Props.create(Outsider.class, () -> new Outsider(id, state, action)),
+            "outsider-" + ++lastNumber);
   }
 
   /** A classic actor with the persistence id of a diary. */
@@ -177,9 +210,11 @@ final class Diaries {
 
   private final class Diary extends EventSourcedBehavior<String, String, String> {
     private final String id;
+    private final ActorContext<String> actor;
 
-    private Diary(String id) {
+    private Diary(String id, ActorContext<String> actor) {
       super(PersistenceId.ofUniqueId(TYPE.name() + "|" + id));
+      this.actor = actor;
       this.id = id;
     }
 
@@ -191,9 +226,18 @@ final class Diaries {
     @Override
     public CommandHandler<String, String, String> commandHandler() {
       return (state, text) ->
-          text.equals("stop")
-              ? Effect().stop()
-              : Effect().persist(text).thenRun(() -> stored.add(id));
+          switch (text) {
+            case "stop" -> Effect().stop();
+            case "child reads" -> Effect().none().thenRun(() -> startChild(child -> {}));
+            case "child deletes" -> Effect().none().thenRun(() -> startChild(Outsider::deleteAll));
+            default -> Effect().persist(text).thenRun(() -> stored.add(id));
+          };
+    }
+
+    private void startChild(Consumer<Outsider> action) {
+      Adapter.actorOf(
+          actor,
+          Props.create(Outsider.class, () -> new Outsider(id, new CompletableFuture<>(), action)));
     }
 
     @Override

@@ -3,6 +3,8 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ViewNotReadyException;
@@ -24,10 +26,14 @@ class OutsidersTest {
       List.of("a", "|", "%7C", " ", "+", "/", "\0", "é", "😀", "$");
 
   private static void run(BiConsumer<StoreWorld, Diaries> test) {
+    run("", test);
+  }
+
+  private static void run(String settings, BiConsumer<StoreWorld, Diaries> test) {
     new StoreWorld(
             3,
             "ring",
-            "",
+            settings,
             entity -> Behaviors.empty(),
             world -> test.accept(world, new Diaries(world)))
         .run();
@@ -64,6 +70,41 @@ class OutsidersTest {
   }
 
   @Test
+  void an_entity_whose_child_has_deleted_its_history_writes_and_brings_no_old_row_back() {
+    run(
+        (world, diaries) -> {
+          diaries.start(true);
+          Stream.of("a", "n", "child deletes", "child reads")
+              .forEach(text -> diaries.write("anna", text));
+          assertThat(diaries.rows()).isEmpty();
+
+          assertThat(diaries.write("anna", "x")).isTrue();
+          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
+
+          // Its next snapshot stores the state that it has in memory.
+          assertThat(diaries.write("anna", "y")).isTrue();
+          assertThat(diaries.rows()).isEqualTo(Map.of("anna", diaries.read(1, "anna")));
+        });
+  }
+
+  @Test
+  void a_reader_cannot_write_on_the_state_that_the_entity_has_changed_since() {
+    run(
+        (world, diaries) -> {
+          diaries.start(false).write("anna", "a");
+          for (int node = 0; node < 3; node++) {
+            Runnable lateWrite = diaries.readAndWriteLater(node, "anna", "late");
+            assertThat(diaries.write("anna", "b")).isTrue();
+
+            lateWrite.run();
+
+            assertThat(diaries.write("anna", "c")).isTrue();
+            assertThat(diaries.read(node, "anna")).isEqualTo("a" + "bc".repeat(node + 1));
+          }
+        });
+  }
+
+  @Test
   void an_id_with_a_bar_gets_its_row_and_goes_on_writing() {
     run(
         (world, diaries) -> {
@@ -93,6 +134,31 @@ class OutsidersTest {
   }
 
   @Test
+  @Tag("ci")
+  void a_view_that_lacks_a_long_id_at_level_4_stays_open_at_level_5_and_names_it() {
+    run(
+        "troupe.compatibility.max-level = 4",
+        (world, diaries) -> {
+          diaries.start(false).write("long" + "x".repeat(2_000), "a");
+          diaries.write("sso|4711", "b");
+          diaries.upgrade();
+          assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "b"));
+
+          Config raised = ConfigFactory.parseString("troupe.compatibility.max-level = 5");
+          world.all().forEach(node -> node.configure(raised));
+          diaries.upgrade();
+          world.pass(Duration.ofSeconds(10));
+
+          assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "b"));
+          assertThat(summary(world, diaries).leftOutIds())
+              .singleElement()
+              .asString()
+              .startsWith("Diary|longxxx");
+          assertThat(problems(world)).contains("the view texts is read without");
+        });
+  }
+
+  @Test
   void an_operator_opens_a_view_without_an_entity_until_that_entity_can_recover() {
     run(
         (world, diaries) -> {
@@ -111,11 +177,19 @@ class OutsidersTest {
           assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
           assertThat(summary(world, diaries).leftOutIds()).containsExactly("Diary|ben");
           assertThat(summary(world, diaries).failure()).isEmpty();
+          assertThat(problems(world))
+              .contains("the view texts is read without some entities of type Diary")
+              .doesNotContain("Diary|ben");
           diaries.isBroken = false;
           world.pass(Duration.ofSeconds(62));
           assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a", "ben", Diaries.BAD));
           assertThat(summary(world, diaries).leftOut()).isZero();
+          assertThat(problems(world)).doesNotContain("the view texts");
         });
+  }
+
+  private static String problems(StoreWorld world) {
+    return Stream.of(0, 1, 2).map(world::problemsAt).toList().toString();
   }
 
   private static AdminResult<?> leaveOut(StoreWorld world, Diaries diaries, String id) {
@@ -159,7 +233,7 @@ class OutsidersTest {
     String text = Character.toString('a' + random.nextInt(26));
     int node = random.nextInt(3);
     int kept = random.nextInt(3);
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(13)) {
       case 0 -> diaries.write(id, "stop");
       case 1 -> diaries.fromOutside(node, id, Diaries.Outsider::deleteAll);
       case 2 -> diaries.fromOutside(node, id, it -> it.deleteMessages(it.lastSequenceNr() - kept));
@@ -167,6 +241,7 @@ class OutsidersTest {
           diaries.fromOutside(
               node, id, it -> it.deleteSnapshots(SnapshotSelectionCriteria.latest()));
       case 4 -> diaries.fromOutside(node, id, it -> it.persist(text, stored -> {}));
+      case 5 -> diaries.write(id, "child deletes");
       default -> diaries.write(id, text);
     }
   }

@@ -27,9 +27,7 @@ public final class ViewLimits {
   /** From this compatibility level on, the shards say which types a view has. */
   public static final int LEVEL_OF_TYPES = 4;
 
-  /**
-   * From this compatibility level on, no entity lacks its rows unless an operator leaves it out.
-   */
+  /** From this compatibility level on, no entity lacks its rows unless it is named as left out. */
   public static final int LEVEL_OF_ALL_IDS = 5;
 
   private ViewLimits() {}

@@ -118,6 +118,7 @@ public final class Regions implements Extension {
     this.ring = store.ring();
     this.askKeys = new AskKeys(system, run);
     this.views = new NodeViews(system, access);
+    store.health().problems().add("the views", views::problems);
     store.health().watchEntityTypes(running);
     this.transport = new RegionTransport(system, run.self(), run.measurements());
     this.differences = new Differences(system, store.mayHoldShards());

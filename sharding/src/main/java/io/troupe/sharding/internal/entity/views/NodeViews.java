@@ -33,6 +33,7 @@ public final class NodeViews {
   private final Map<String, RecoveredRows> types = new ConcurrentSkipListMap<>();
   private final LeaderWork work;
   private final AtomicLong lastStartNanos = new AtomicLong();
+  private final LeftOutEntities leftOut = new LeftOutEntities();
   private @Nullable ReadOnlyStores stores;
 
   public NodeViews(ActorSystem<?> system, ShardAccess access) {
@@ -43,7 +44,8 @@ public final class NodeViews {
     this.reads = new ViewReads(system, access);
     this.recoveries = new ConcurrencyLimit(settings.recoveriesAtOnce(), steps.executor());
     ViewBuilder.Setup setup =
-        new ViewBuilder.Setup(steps, reads, types, settings.dropAfter(), lastStartNanos::get);
+        new ViewBuilder.Setup(
+            steps, reads, types, settings.dropAfter(), lastStartNanos::get, leftOut);
     this.work = access.leaderWork();
     work.add(lead -> new ViewBuilder(lead, setup));
   }
@@ -149,6 +151,11 @@ public final class NodeViews {
         .flatMap(type -> type.views().names().stream())
         .distinct()
         .collect(Collectors.toMap(name -> name, name -> typesOf(name)));
+  }
+
+  /** Returns the lines for this node's health. */
+  public List<String> problems() {
+    return leftOut.problems();
   }
 
   public ViewReads reads() {

@@ -31,12 +31,17 @@ record RecoveredRows(
     ConcurrencyLimit limit,
     Executor usersCode) {
 
-  /** Returns a marked entity's rows in all views of its type. A failure is part of the result. */
-  CompletionStage<RowsOfEntity> of(KeyedValue marked) {
+  /**
+   * Returns a marked entity's rows in all views of its type. A failure is part of the result.
+   *
+   * @param namesLongIds whether an id that is too long is a failure. Else it gets no rows, as the
+   *     shard could neither name it nor leave it out; {@code KeepViews.checks_ids} finds it later
+   */
+  CompletionStage<RowsOfEntity> of(KeyedValue marked, boolean namesLongIds) {
     String entityId = marked.getKey().toStringUtf8();
     String id = views.type() + "|" + entityId;
     return limit
-        .take(() -> recover(id, entityId, marked.getIsCut()))
+        .take(() -> recover(id, entityId, marked.getIsCut(), namesLongIds))
         .handleAsync(
             (recovered, failure) -> {
               RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
@@ -52,13 +57,16 @@ record RecoveredRows(
   }
 
   private CompletionStage<TrialRecovery.Recovered> recover(
-      String id, String entityId, boolean isCut) {
-    return ByteString.copyFromUtf8(id).size() > RowLimits.MAX_NAME_BYTES
+      String id, String entityId, boolean isCut, boolean namesLongIds) {
+    if (ByteString.copyFromUtf8(id).size() <= RowLimits.MAX_NAME_BYTES) {
+      return TrialRecovery.run(
+          system, id, () -> behaviors.apply(entityId), isCut ? stores.acceptingCut() : stores);
+    }
+    return namesLongIds
         ? CompletableFuture.failedStage(
             new IllegalArgumentException(
                 "its type and id take more than %d bytes, so it cannot start with DurableEffects: move its data to a shorter id, and erase it"
                     .formatted(RowLimits.MAX_NAME_BYTES)))
-        : TrialRecovery.run(
-            system, id, () -> behaviors.apply(entityId), isCut ? stores.acceptingCut() : stores);
+        : CompletableFuture.completedStage(new TrialRecovery.Recovered(null, "", 0));
   }
 }

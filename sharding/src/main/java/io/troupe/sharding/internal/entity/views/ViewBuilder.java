@@ -65,13 +65,15 @@ final class ViewBuilder implements LeaderWork.Duty {
    * @param types those that this node has started with views, by name
    * @param dropAfter how long this node must lead a shard before it drops a view that it lacks
    * @param lastStartNanos when the last of the types was started
+   * @param leftOut is told what the shards leave out
    */
   record Setup(
       Steps steps,
       ViewReads reads,
       Map<String, RecoveredRows> types,
       Duration dropAfter,
-      LongSupplier lastStartNanos) {
+      LongSupplier lastStartNanos,
+      LeftOutEntities leftOut) {
 
     /** Returns from when on this node is taken to have started all types of its views. */
     long allStartedNanos() {
@@ -98,6 +100,9 @@ final class ViewBuilder implements LeaderWork.Duty {
 
     /** The entity that has failed may be left out by now, and then delays no other. */
     private long dueNanos(KeptView view, long nowNanos) {
+      if (leftOut < view.getLeftOut()) {
+        leftOutNotBeforeNanos = nowNanos;
+      }
       if (leftOut != view.getLeftOut()) {
         leftOut = view.getLeftOut();
         failedPasses = 0;
@@ -136,6 +141,7 @@ final class ViewBuilder implements LeaderWork.Duty {
   @Override
   public void end() {
     shard.link().watchViews(() -> {});
+    setup.leftOut().forget(shard.number());
   }
 
   @Override
@@ -205,6 +211,7 @@ final class ViewBuilder implements LeaderWork.Duty {
   private CompletionStage<Boolean> step(KeptViews kept) {
     long now = setup.steps().nowNanos();
     knowsAllIds = isAtLevelOfAllIds();
+    setup.leftOut().note(shard.number(), kept);
     List<Supplier<CompletionStage<?>>> work = new ArrayList<>();
     long sleepNanos = Long.MAX_VALUE;
     for (RecoveredRows type : setup.types().values()) {
@@ -333,6 +340,7 @@ final class ViewBuilder implements LeaderWork.Duty {
 
   private CompletionStage<?> rebuild(KeptView view, RecoveredRows type, Pass pass) {
     ByteString from = pass.from;
+    boolean namesLongIds = knowsAllIds;
     Supplier<CompletionStage<Listing>> marks =
         () -> ViewReads.marked(shard, view, from, ENTITIES_IN_STEP);
     return marks
@@ -342,7 +350,7 @@ final class ViewBuilder implements LeaderWork.Duty {
               List<CompletableFuture<RowsOfEntity>> rows =
                   marked.getRowsList().stream()
                       .filter(entity -> !entity.getIsLeftOut() || hasOnlyLeftOut(view))
-                      .map(entity -> type.of(entity).toCompletableFuture())
+                      .map(entity -> type.of(entity, namesLongIds).toCompletableFuture())
                       .toList();
               return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
                   .thenApply(all -> rows.stream().map(CompletableFuture::join).toList())

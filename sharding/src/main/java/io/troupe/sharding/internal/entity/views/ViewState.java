@@ -17,7 +17,7 @@ import java.util.TreeSet;
  *
  * @param done the entities whose rows were made in the present build
  * @param total the entities of that build that the shards have listed so far
- * @param leftOut the entities that an operator has left out; they count as done
+ * @param leftOut the entities that the view is read without; they count as done
  * @param isListed whether all shards keep the view, and have listed their entities
  * @param failure names an entity whose rows cannot be made, and says why
  */

@@ -131,7 +131,7 @@ final class Claims {
         .newest(shard, id, host.term())
         .thenCompose(
             reply ->
-                reply.hasRefused() || reply.getDone().getHasGuests()
+                reply.hasRefused() || reply.getDone().getNeedsClaim()
                     ? claim(shard, id, actor, isAbandoned)
                     : CompletableFuture.completedStage(
                         new ByType(
@@ -150,12 +150,14 @@ final class Claims {
     Fence fence = Fence.of(actor.host(), shard);
     int ended = endedWrites.get(counterOf(persistenceId));
     long number = plugins.run().newRequest();
+    long named = actor.inClaim(persistenceId, shard);
     Claim.Builder claim =
         Claim.newBuilder()
             .setPersistenceId(persistenceId)
             .setClaim(number)
             .setRun(plugins.run().id())
-            .setActor(actor.inClaim(persistenceId, shard))
+            .setActor(named)
+            .setIsDescendant(named != 0 && actor.isDescendant())
             .setTerm(fence.term())
             .setTermShard(fence.termShard());
     return shard

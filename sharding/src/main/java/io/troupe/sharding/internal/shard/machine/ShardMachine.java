@@ -346,7 +346,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         SaveSnapshot save = command.getSaveSnapshot();
         yield changingHistory(
             save.getPersistenceId(),
-            keepsState(save.getRun(), save.getActor()),
+            keepsState(save.getPersistenceId(), save.getRun(), save.getActor()),
             snapshots.save(save));
       }
       case DELETE_SNAPSHOTS -> {
@@ -399,21 +399,25 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     };
   }
 
-  /** Only an entity's own snapshots and deletions are known to leave its state as it is. */
-  private static boolean keepsState(long run, long actor) {
-    return run != 0 && actor == 0;
+  /**
+   * Only an entity's own snapshots and deletions are known to leave its state as it is, and only if
+   * it has the stored state.
+   */
+  private boolean keepsState(String id, long run, long actor) {
+    return run != 0 && actor == 0 && !events.stream(id).getIsCutUnseen();
   }
 
   /**
-   * An entity that runs while others cut its history is stopped, or its next write would bring the
-   * old rows back. An entity is not stopped for its own child, which would end with it.
+   * An entity that runs while others cut its history is stopped, so that it recovers what is left.
+   * An entity is not stopped for its own child, which would end with it.
    */
   private Reply deleting(String id, long run, long actor, Reply reply) {
-    boolean isCut = reply.hasDone() && actor != 0 && snapshots.noteIfCut(id);
-    if (isCut && actor != Guests.OWN_ENTITY && views.includesTypeOf(id)) {
+    boolean hasViews = views.includesTypeOf(id);
+    boolean isCut = reply.hasDone() && actor != 0 && snapshots.noteIfCut(id, hasViews);
+    if (isCut && hasViews && actor != Guests.OWN_ENTITY) {
       link.mended(id);
     }
-    return changingHistory(id, keepsState(run, actor), reply);
+    return changingHistory(id, keepsState(id, run, actor), reply);
   }
 
   private Reply changingHistory(String id, boolean keepsState, Reply reply) {

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.shard.machine.records.Guests;
 
 /** Makes commands that name their actors. */
 public final class GuestCommands {
@@ -10,6 +11,13 @@ public final class GuestCommands {
   public static Command claim(String id, long actor, long run, long term) {
     Command.Builder claim = Commands.claim(id, 100 * actor + 10 * run + term, run).toBuilder();
     claim.getClaimBuilder().setActor(actor).setTerm(term).setTermShard(term == 0 ? 0 : 9);
+    return claim.build();
+  }
+
+  /** The claim of a descendant of the entity whose key is the id. */
+  public static Command claimOfChild(String id, long run) {
+    Command.Builder claim = claim(id, Guests.OWN_ENTITY, run, 0).toBuilder();
+    claim.getClaimBuilder().setIsDescendant(true);
     return claim.build();
   }
 

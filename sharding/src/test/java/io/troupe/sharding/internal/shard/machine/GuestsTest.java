@@ -82,7 +82,7 @@ class GuestsTest {
         Query.newBuilder()
             .setNewest(ReadNewest.newBuilder().setPersistenceId(ID).setTerm(1))
             .build();
-    assertThat(shard.machine().query(ofEntity).getDone().getHasGuests()).isTrue();
+    assertThat(shard.machine().query(ofEntity).getDone().getNeedsClaim()).isTrue();
 
     isGuest(ID, OWN_ENTITY, 1, 0);
 

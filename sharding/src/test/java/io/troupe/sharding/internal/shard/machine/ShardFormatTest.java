@@ -181,7 +181,8 @@ class ShardFormatTest {
             GuestCommands.by(7, 2, Commands.deleteEvents("a|1", 2)),
             GuestCommands.by(7, 2, Commands.deleteSnapshots("a|1", 0)),
             ViewCommands.check("a", "one"),
-            ViewCommands.leaveOut("a|1", "one"));
+            ViewCommands.leaveOut("a|1", "one"),
+            GuestCommands.claimOfChild("a|1", 1));
     requireGolden(
         "shard-level-5-guests.txt",
         IntStream.range(0, commands.size())

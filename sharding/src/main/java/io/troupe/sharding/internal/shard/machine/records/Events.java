@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.records;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.JournalException;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.WriteRows;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Claim;
@@ -117,6 +118,9 @@ public final class Events {
       if (stream.getWasMended() && stream.getClaimedBy() != claim.getRun()) {
         claimed.setIsFenced(true);
       }
+      if (claim.getActor() == Guests.OWN_ENTITY && !claim.getIsDescendant()) {
+        claimed.clearIsCutUnseen();
+      }
       put(claim.getPersistenceId(), claimed);
     }
     return claimed(stream(claim.getPersistenceId()));
@@ -191,8 +195,8 @@ public final class Events {
   }
 
   /** Notes that another actor than its entity has left an id without a whole history. */
-  void noteCut(String id) {
-    put(id, stream(id).toBuilder().setIsCut(true));
+  void noteCut(String id, boolean hasViews) {
+    put(id, stream(id).toBuilder().setIsCut(true).setIsCutUnseen(hasViews));
   }
 
   private static Reply claimed(StreamRecord stream) {
@@ -301,7 +305,7 @@ public final class Events {
     if (append.hasRows()) {
       rows.store(id, append.getRows());
     }
-    rows.written(id, append.getRows());
+    rows.written(id, stream.getIsCutUnseen() ? Rows.getDefaultInstance() : append.getRows());
     return Replies.DONE;
   }
 

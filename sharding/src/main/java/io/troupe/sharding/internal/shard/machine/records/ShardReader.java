@@ -126,7 +126,7 @@ public final class ShardReader {
     Done.Builder done =
         Done.newBuilder()
             .setNewest(stream.getNewest())
-            .setHasGuests(isByType && stream.getGuestsCount() > 0)
+            .setNeedsClaim(isByType && (stream.getGuestsCount() > 0 || stream.getIsCutUnseen()))
             .setHasNoSnapshot(isByType && !streams.mayHaveSnapshotFrom(id, 0));
     if (query.getIsForCopy()) {
       done.setDeletedTo(stream.getDeletedTo())

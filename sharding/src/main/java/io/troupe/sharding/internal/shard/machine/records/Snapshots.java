@@ -130,13 +130,13 @@ public final class Snapshots {
    * Call this after another actor than its entity has deleted events or snapshots of an id. Returns
    * whether no snapshot stands for the deleted events, and notes that.
    */
-  public boolean noteIfCut(String id) {
+  public boolean noteIfCut(String id, boolean hasViews) {
     long deletedTo = events.stream(id).getDeletedTo();
     boolean isCut =
         deletedTo > 0
             && newestFirst(id).stream().allMatch(key -> ShardKeys.lastLongButOne(key) < deletedTo);
     if (isCut) {
-      events.noteCut(id);
+      events.noteCut(id, hasViews);
     }
     return isCut;
   }

@@ -105,10 +105,17 @@ public final class ShardViews {
   private void change(String id, Consumer<StoredView> change) {
     for (StoredView view : views) {
       if (!view.record.getIsDropped() && isOfType(id, view)) {
-        change.accept(view);
-        overlay.put(stored);
+        change(view, change);
       }
     }
+  }
+
+  /** The leader reports the entities that are left out, so it must hear of each change in them. */
+  private void change(StoredView view, Consumer<StoredView> change) {
+    long leftOut = view.record.getLeftOut();
+    change.accept(view);
+    overlay.put(stored);
+    hasNewWork |= view.record.getLeftOut() != leftOut;
   }
 
   private static boolean isOfType(String id, StoredView view) {
@@ -164,8 +171,7 @@ public final class ShardViews {
   public void erase(String id) {
     for (StoredView view : views) {
       if (isOfType(id, view)) {
-        view.erase(id);
-        overlay.put(stored);
+        change(view, it -> it.erase(id));
       }
     }
   }
@@ -230,15 +236,21 @@ public final class ShardViews {
     }
   }
 
-  /** Marks the next of the ids to which a build of an earlier release has given no rows. */
+  /**
+   * Finds the next of the ids to which a build below level 5 has given no rows. They count as left
+   * out until their rows are made, so that an open view stays open.
+   */
   private void checkSome(StoredView view) {
     Listing.Builder next =
         entities.read(view.record.getType(), view.record.getCheckedTo(), MARKS_IN_STEP);
     int room = RowLimits.MAX_NAME_BYTES - view.record.getTypeBytes().size() - 1;
     for (KeyedValue entity : next.getRowsList()) {
       ByteString id = entity.getKey();
-      if (id.size() > room || id.toStringUtf8().contains("|")) {
+      String persistenceId = view.record.getType() + "|" + id.toStringUtf8();
+      boolean wasSkipped = id.size() > room || id.toStringUtf8().contains("|");
+      if (wasSkipped && view.markOf(persistenceId) == 0 && !view.hasRows(persistenceId)) {
         view.mark(id.toByteArray(), ++lastMark);
+        view.leaveOut(persistenceId);
       }
     }
     if (next.hasCompleteTo()) {
@@ -269,7 +281,6 @@ public final class ShardViews {
       view.replace(id, List.of());
     } else if (rows.getIsLeftOut()) {
       view.leaveOut(id);
-      hasNewWork = true;
     } else if (rows.getFailure().isEmpty()) {
       view.replace(id, rows.getRowsList());
     } else if (namesLongIds || id.length() <= RowLimits.MAX_NAME_BYTES) {

@@ -51,6 +51,10 @@ final class StoredView {
     return !record.hasNextId() && record.getOutdated() == record.getLeftOut();
   }
 
+  boolean hasRows(String persistenceId) {
+    return overlay.get(keys.rowsOf(EntityList.idIn(persistenceId))).isPresent();
+  }
+
   /** Replaces the rows of an entity, and removes its mark. */
   void replace(String persistenceId, List<KeyedValue> rows) {
     byte[] id = EntityList.idIn(persistenceId);

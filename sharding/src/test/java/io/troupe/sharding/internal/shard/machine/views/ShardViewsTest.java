@@ -302,20 +302,24 @@ class ShardViewsTest {
   }
 
   @Test
-  void ids_to_which_an_earlier_release_gave_no_rows_are_marked_once_more() {
+  void ids_to_which_an_earlier_release_gave_no_rows_are_left_out_once_and_the_view_stays_open() {
     List<String> ids =
         List.of("t|a", "t|sso|1", "t|" + "x".repeat(1_022), "t|" + "x".repeat(1_023));
     ids.forEach(id -> shard.apply(event(id)));
     shard.apply(keep("t", "v"));
     ids.forEach(id -> shard.apply(rebuild(kept().getLastMark(), id, rows("v", Map.of()))));
+    write("t|sso|2", one("kept"));
     assertThat(isReady()).isTrue();
 
     shard.apply(ViewCommands.check("t", "v"));
 
     assertThat(kept().getViews(0).getOutdated()).isEqualTo(2);
+    assertThat(kept().getViews(0).getLeftOut()).isEqualTo(2);
+    assertThat(values()).containsExactly("kept");
     Stream.of(ids.get(1), ids.get(3)).forEach(id -> write(id, one("value")));
     shard.apply(ViewCommands.check("t", "v"));
-    assertThat(values()).hasSize(2);
+    assertThat(values()).hasSize(3);
+    assertThat(kept().getViews(0).getOutdated()).isZero();
   }
 
   @Test
