@@ -60,7 +60,10 @@ class CompatibilityTest {
           .isEqualTo(Compatibility.NEWEST);
 
       LoggingTestKit.error("node node-1: node node-3 at pekko://test@127.0.0.1:")
-          .withMessageRegex("understands compatibility level 1, .* at level 4. Run this node's")
+          .withMessageRegex(
+              "understands compatibility level 1, .* at level "
+                  + Compatibility.NEWEST
+                  + ". Run this node's")
           .withCheckExcess(false)
           .expect(cluster.system("node-1"), () -> cluster.call("node-3", HELD));
       assertThat(Troupe.get(cluster.system("node-1")).addressOf(new NodeId("node-3"))).isEmpty();
@@ -138,7 +141,9 @@ class CompatibilityTest {
     }
 
     assertThatThrownBy(() -> new TestNode(directory, ""))
-        .hasStackTraceContaining("field format: expected 1 to 4, found 5");
+        .hasStackTraceContaining(
+            "field format: expected 1 to %d, found %d",
+            Compatibility.NEWEST, Compatibility.NEWEST + 1);
     assertThat(directory.toFile().list()).containsExactlyInAnyOrder("identity", "lock");
   }
 

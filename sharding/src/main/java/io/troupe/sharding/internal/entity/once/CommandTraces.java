@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-
 import io.troupe.persistence.internal.tracing.Trace;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
