@@ -149,7 +149,10 @@ class TicketsTest {
     ActorRef replyTo = Adapter.toClassic(asker.ref());
     Envelope envelope =
         deliver(
-            new ToHost(ORIGIN, 1, new EntityMessage("a", keyed, 0, 0, replyTo, null, false, null)));
+            new ToHost(
+                ORIGIN,
+                1,
+                new EntityMessage("a", keyed, 0, 0, replyTo, null, false, null, Trace.NONE)));
     envelope.take();
     handling.accept(envelope);
     return asker.receiveMessage();
