@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.DeliveryFilter;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.spi.StoredDelivery;
 import io.troupe.sharding.spi.StuckDeliveries;
@@ -16,6 +17,7 @@ import io.troupe.simulator.actors.Tellers.Send;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
@@ -137,7 +139,9 @@ class FailingReceiversTest {
 
   private List<StoredDelivery> stuck() {
     var list =
-        StuckDeliveries.read(world.life(0).system(), 100).orElseThrow().toCompletableFuture();
+        StuckDeliveries.read(world.life(0).system(), DeliveryFilter.ALL, Optional.empty(), 100)
+            .orElseThrow()
+            .toCompletableFuture();
     world.await("the list has not come", list::isDone);
     return list.join().items();
   }

@@ -2,8 +2,6 @@ package io.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -19,11 +17,7 @@ class LeaveOutTest {
   @Test
   @Tag("ci")
   void the_view_opens_and_names_the_entity_that_is_left_out(@TempDir Path directory) {
-    try (NotesNode node = new NotesNode(directory.resolve("data"), directory, "")) {
-      Waiting.until(
-          "the level has risen",
-          () -> ReplicaHost.get(node.system()).compatibility().level(),
-          it -> it >= ViewLimits.LEVEL_OF_ALL_IDS);
+    try (NotesApplication node = NotesApplication.start(directory.resolve("data"), directory, "")) {
       node.add("anna", "one");
       Waiting.until("the view is ready", () -> node.run("views").out(), it -> it.contains("ready"));
       storeUnreadableEvent(node, "Notes|sso|7");
@@ -43,7 +37,7 @@ class LeaveOutTest {
     }
   }
 
-  private static void storeUnreadableEvent(NotesNode node, String id) {
+  private static void storeUnreadableEvent(NotesApplication node, String id) {
     Append.Builder append = Append.newBuilder().setPersistenceId(id);
     append.setRun(StoreNode.get(node.system()).run().id());
     append.addEventsBuilder().setSequenceNr(1).getEventBuilder().setSerializerId(987_654);
