@@ -1,7 +1,7 @@
 package io.troupe.sharding;
 
 /**
- * Names a send or a timer, as a {@link DeliveryPage} does.
+ * Names a send or a timer, as {@code troupe deliveries} does.
  *
  * @param persistenceId of the sender, or of the entity that has the timer
  * @param number no other send or timer of the store has it

@@ -527,30 +527,13 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Does the same as {@link #dropDelivery} for each of up to {@link #MAX_DROPS} sends and timers,
-   * such as those of a {@link DeliveryPage}. Refused if none of them waits. If the outcome is
-   * unknown, any of them may have been dropped, and a repeat does no harm.
+   * such as those that {@code troupe deliveries} lists. Refused if none of them waits. If the
+   * outcome is unknown, any of them may have been dropped, and a repeat does no harm.
    *
    * @return those that this call has dropped. The others were not waiting
    */
   public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(
       Collection<DeliveryName> names) {
     return data.dropDeliveries(List.copyOf(names));
-  }
-
-  /**
-   * Lists the sends and timers of the whole store that have failed, or have been due for longer
-   * than {@code troupe.sharding.entities.overdue-after}. Sends that wait behind an earlier one of
-   * their sender to their receiver are left out.
-   *
-   * <p>The result fails with an {@link IllegalStateException} while the shards are not open, below
-   * compatibility level 3, and below level 5 for a filter or a later page.
-   *
-   * @param from empty for the first page; else the {@link DeliveryPage#next} of the page before
-   * @param limit the most items, 1 at least
-   * @throws IllegalArgumentException if the limit is below 1, or no page has given {@code from}
-   */
-  public CompletionStage<DeliveryPage> stuckDeliveries(
-      DeliveryFilter filter, Optional<String> from, int limit) {
-    return data.stuckDeliveries(Objects.requireNonNull(filter), from, limit);
   }
 }

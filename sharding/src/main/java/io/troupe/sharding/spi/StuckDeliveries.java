@@ -1,7 +1,5 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.DeliveryFilter;
-import io.troupe.sharding.DeliveryPage;
 import io.troupe.sharding.internal.data.StuckSearch;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import java.util.List;
@@ -10,7 +8,16 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 
-/** A {@link DeliveryPage} whose items have their commands. */
+/**
+ * A page of the sends and timers of the whole store that have failed, or have been due for longer
+ * than {@code troupe.sharding.entities.overdue-after}. Sends that wait behind an earlier one of
+ * their sender to their receiver are left out.
+ *
+ * @param items the oldest first
+ * @param hasMore whether the shards that have answered may have further ones
+ * @param next where the next page begins; empty on the last page, and below compatibility level 5
+ * @param silentShards the shards that have not answered within five seconds
+ */
 public record StuckDeliveries(
     List<StoredDelivery> items,
     boolean hasMore,

@@ -4,8 +4,8 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.DeliveryFilter;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.spi.DeliveryFilter;
 import io.troupe.sharding.spi.StoredDelivery;
 import io.troupe.sharding.spi.StuckDeliveries;
 import io.troupe.simulator.actors.Tellers.Command;

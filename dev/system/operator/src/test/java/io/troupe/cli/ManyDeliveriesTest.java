@@ -9,11 +9,12 @@ import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Relay;
 import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.DeliveryFilter;
 import io.troupe.sharding.DeliveryName;
-import io.troupe.sharding.DeliveryPage;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.spi.DeliveryFilter;
+import io.troupe.sharding.spi.StoredDelivery;
+import io.troupe.sharding.spi.StuckDeliveries;
 import io.troupe.testkit.multijvm.FreePorts;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,12 +47,14 @@ class ManyDeliveriesTest {
     tell("anna", "send,Bank,ben,pay");
     tell("anna", "send,Bank,ben,behind");
     tell("carl", "timer,alarm,0,held");
-    List<DeliveryPage.Item> all =
+    List<StoredDelivery> all =
         until("all are stuck", () -> list(DeliveryFilter.ALL, 99), it -> it.size() == 32);
 
-    assertThat(all).extracting(DeliveryPage.Item::due).isSorted();
+    assertThat(all).extracting(StoredDelivery::due).isSorted();
     assertThat(namesOf(list(DeliveryFilter.ALL, 7))).isEqualTo(namesOf(all));
-    assertThat(list(DeliveryFilter.ALL.withType("Gone"), 4)).hasSize(30);
+    Optional<String> any = Optional.empty();
+    assertThat(list(new DeliveryFilter(Optional.of("Gone"), any, any, Optional.empty(), any), 4))
+        .hasSize(30);
     assertThat(run("deliveries --type Bank --limit 1").done()).contains("1 shown\n", "pay");
     assertThat(run("deliveries --receiver Gone|7").done()).contains("1 shown\n", "to Gone|7");
     assertThat(run("deliveries --sender Relay|anna").done()).contains("1 shown\n", "pay");
@@ -153,11 +156,15 @@ class ManyDeliveriesTest {
     return ShardingAdmin.get(node.system());
   }
 
-  private List<DeliveryPage.Item> list(DeliveryFilter filter, int limit) {
-    List<DeliveryPage.Item> items = new ArrayList<>();
+  private List<StoredDelivery> list(DeliveryFilter filter, int limit) {
+    List<StoredDelivery> items = new ArrayList<>();
     Optional<String> next = Optional.empty();
     do {
-      DeliveryPage page = admin().stuckDeliveries(filter, next, limit).toCompletableFuture().join();
+      StuckDeliveries page =
+          StuckDeliveries.read(node.system(), filter, next, limit)
+              .orElseThrow()
+              .toCompletableFuture()
+              .join();
       assertThat(page.items()).hasSizeLessThanOrEqualTo(limit);
       items.addAll(page.items());
       next = page.next();
@@ -165,7 +172,7 @@ class ManyDeliveriesTest {
     return items;
   }
 
-  private static List<DeliveryName> namesOf(List<DeliveryPage.Item> items) {
-    return items.stream().map(DeliveryPage.Item::name).toList();
+  private static List<DeliveryName> namesOf(List<StoredDelivery> items) {
+    return items.stream().map(it -> new DeliveryName(it.persistenceId(), it.number())).toList();
   }
 }

@@ -5,9 +5,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.CopySource;
-import io.troupe.sharding.DeliveryFilter;
 import io.troupe.sharding.DeliveryName;
-import io.troupe.sharding.DeliveryPage;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.Progress;
@@ -50,7 +48,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -149,20 +146,6 @@ public final class DataJobs {
           requireNoRestore();
           return new DeliveryDrop(job, shards).many(names);
         });
-  }
-
-  public CompletionStage<DeliveryPage> stuckDeliveries(
-      DeliveryFilter filter, Optional<String> from, int limit) {
-    try {
-      return StuckSearch.begin(system, filter, from, limit)
-          .orElseThrow(
-              () ->
-                  new IllegalStateException(
-                      "the shards are starting, or wait for a restore: ask again later"))
-          .thenApply(StuckSearch.Found::toPage);
-    } catch (IllegalStateException e) {
-      return CompletableFuture.failedStage(e);
-    }
   }
 
   public CompletionStage<AdminResult<Done>> leaveOutOfView(

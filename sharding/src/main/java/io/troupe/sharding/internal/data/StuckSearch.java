@@ -1,8 +1,5 @@
 package io.troupe.sharding.internal.data;
 
-import io.troupe.sharding.DeliveryFilter;
-import io.troupe.sharding.DeliveryName;
-import io.troupe.sharding.DeliveryPage;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.Steps;
@@ -20,8 +17,8 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import io.troupe.sharding.spi.DeliveryFilter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,14 +40,9 @@ public final class StuckSearch {
   private static final Duration MAX_WAIT = Duration.ofSeconds(5);
   private static final Pattern PLACE = Pattern.compile("([0-9]{1,19})-([0-9]{1,19})");
 
-  /** A {@link DeliveryPage} with the commands. */
+  /** A page, with the commands as they are stored. */
   public record Found(
-      List<Delivery> items, boolean hasMore, Optional<String> next, List<Integer> silentShards) {
-    public DeliveryPage toPage() {
-      return new DeliveryPage(
-          items.stream().map(StuckSearch::itemOf).toList(), hasMore, next, silentShards);
-    }
-  }
+      List<Delivery> items, boolean hasMore, Optional<String> next, List<Integer> silentShards) {}
 
   /** One index of one shard. */
   private record Source(Shard shard, DueOrder index) {
@@ -228,16 +220,5 @@ public final class StuckSearch {
             .map(it -> it.shard().number())
             .distinct()
             .toList());
-  }
-
-  private static DeliveryPage.Item itemOf(Delivery delivery) {
-    DeliveryId id = delivery.getId();
-    return new DeliveryPage.Item(
-        new DeliveryName(id.getPersistenceId(), id.getNumber()),
-        id.hasReceiver() ? Optional.of(id.getReceiver()) : Optional.empty(),
-        id.hasTimer() ? Optional.of(id.getTimer()) : Optional.empty(),
-        Instant.ofEpochMilli(delivery.getDue()),
-        delivery.getFailures(),
-        Optional.of(delivery.getLastFailure()).filter(why -> delivery.getFailures() > 0));
   }
 }

@@ -1,10 +1,10 @@
-package io.troupe.sharding;
+package io.troupe.sharding.spi;
 
 import java.util.Optional;
 
 /**
- * Chooses sends and timers for {@link ShardingAdmin#stuckDeliveries}. Each must meet all conditions
- * that are present. The entity that has a timer counts as its sender and as its receiver.
+ * Chooses sends and timers for {@link StuckDeliveries}. Each must meet all conditions that are
+ * present. The entity that has a timer counts as its sender and as its receiver.
  *
  * @param type the name of the receiver's type
  * @param receiver a persistence id, which is {@code TYPE|id}
@@ -43,30 +43,5 @@ public record DeliveryFilter(
     } else if (cause.filter(String::isEmpty).isPresent()) {
       throw new IllegalArgumentException("the cause is empty: give a part of the last failure");
     }
-  }
-
-  /** Returns this filter for receivers of one type. */
-  public DeliveryFilter withType(String name) {
-    return new DeliveryFilter(Optional.of(name), receiver, sender, kind, cause);
-  }
-
-  /** Returns this filter for one receiver. */
-  public DeliveryFilter withReceiver(String persistenceId) {
-    return new DeliveryFilter(type, Optional.of(persistenceId), sender, kind, cause);
-  }
-
-  /** Returns this filter for one sender. */
-  public DeliveryFilter withSender(String persistenceId) {
-    return new DeliveryFilter(type, receiver, Optional.of(persistenceId), kind, cause);
-  }
-
-  /** Returns this filter for sends, or for timers. */
-  public DeliveryFilter withKind(Kind only) {
-    return new DeliveryFilter(type, receiver, sender, Optional.of(only), cause);
-  }
-
-  /** Returns this filter for those whose last failure contains a text. */
-  public DeliveryFilter withCause(String part) {
-    return new DeliveryFilter(type, receiver, sender, kind, Optional.of(part));
   }
 }
