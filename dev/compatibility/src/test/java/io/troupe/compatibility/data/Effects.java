@@ -4,7 +4,7 @@ import static io.troupe.compatibility.data.BackedUpEntities.done;
 import static io.troupe.compatibility.data.Systems.await;
 import static io.troupe.compatibility.data.Systems.get;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.troupe.compatibility.data.Purse.Then;
 import io.troupe.compatibility.data.Scenario.Engine;
@@ -20,8 +20,10 @@ import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -50,6 +52,8 @@ final class Effects {
   private static final List<Then> PAYMENTS =
       List.of(Then.SEND, Then.SEND, Then.SEND, Then.SCHEDULE_SOON, Then.SCHEDULE_LATE);
 
+  private static final String COMMAND_CLASS = "command-class.bin";
+
   private static final ProjectionId PROJECTION = ProjectionId.of("amounts", Purse.TAG);
 
   private final ActorSystem<?> system;
@@ -76,6 +80,7 @@ final class Effects {
             get(new StoredProjections(node.system).statusOfAll()).stream()
                 .anyMatch(it -> it.lag().filter(lag -> lag.waiting() == 0).isPresent()));
     assertThat(node.rows()).containsExactly("payer 12345");
+    Files.write(directory.resolve(COMMAND_CLASS), classFileOfCommand());
     Files.writeString(directory.resolve("token.txt"), Long.toString(node.acquire("writer")));
     ShardingAdmin admin = ShardingAdmin.get(node.system);
     done(
@@ -86,30 +91,51 @@ final class Effects {
 
   static void check(Path directory, Engine engine) throws IOException {
     long token = Long.parseLong(Files.readString(directory.resolve("token.txt")));
+    boolean canCompare = canCompareCommands(directory);
     try (Systems nodes = nodes(directory, engine, "")) {
       Effects node = new Effects(nodes, true);
-      node.checkAll();
+      node.checkAll(canCompare);
       assertThat(node.acquire("reader")).isGreaterThan(token);
     }
     try (Systems nodes = nodes(directory.resolve("restored"), engine, Entities.AWAIT_RESTORE)) {
       Effects node = new Effects(nodes, true);
       done(
           ShardingAdmin.get(node.system).restore(directory.resolve("backups").toUri(), step -> {}));
-      node.checkAll();
+      node.checkAll(canCompare);
       assertThat(node.acquire("reader")).isGreaterThan(token);
     }
     try (Systems nodes = nodes(directory.resolve("imported"), engine, "")) {
       Effects node = new Effects(nodes, true);
       done(
           ShardingAdmin.get(node.system).importFrom(directory.resolve("export.jsonl"), step -> {}));
-      node.checkAll();
+      node.checkAll(canCompare);
     }
   }
 
-  private void checkAll() {
+  /**
+   * A receipt of level 4 tells another command from a repeat only while the command's class file
+   * has the same bytes, and these depend on the compiler. So only fresh data is sure to refuse it.
+   */
+  private static boolean canCompareCommands(Path directory) throws IOException {
+    Path stored = directory.resolve(COMMAND_CLASS);
+    return Systems.levelOf(directory, 1) != 4
+        || (Files.exists(stored)
+            && Arrays.equals(Files.readAllBytes(stored), classFileOfCommand()));
+  }
+
+  private static byte[] classFileOfCommand() throws IOException {
+    try (InputStream file = Purse.class.getResourceAsStream("Purse$Pay.class")) {
+      return file.readAllBytes();
+    }
+  }
+
+  private void checkAll(boolean canCompare) {
     payAll();
-    assertThatThrownBy(() -> pay("key-1", 9, Then.SEND))
-        .hasRootCauseInstanceOf(KeyReusedException.class);
+    // Refused or not, another command with a used key must not count in what follows.
+    Throwable refusal = catchThrowable(() -> pay("key-1", 9, Then.SEND));
+    if (canCompare || refusal != null) {
+      assertThat(refusal).hasRootCauseInstanceOf(KeyReusedException.class);
+    }
     project();
     await("the sends and the timer are projected", () -> projected.size() >= 4);
     assertThat(projected)
