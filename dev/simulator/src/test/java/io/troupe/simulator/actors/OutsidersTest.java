@@ -119,15 +119,22 @@ class OutsidersTest {
 
   @Test
   @Tag("ci")
-  void an_id_that_is_too_long_for_rows_is_named() {
+  void ids_that_are_too_long_for_rows_are_left_out_by_their_whole_or_shown_name() {
     run(
         (world, diaries) -> {
           String id = "long" + "x".repeat(2_000);
-          diaries.start(false).write(id, "a");
+          diaries.start(false);
+          Stream.of("", "1", "2", "3", "4").forEach(end -> diaries.write(id + end, "a"));
           diaries.upgrade();
 
           assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|longxxx", "1024 bytes");
           assertThat(leaveOut(world, diaries, id)).isInstanceOf(AdminResult.Done.class);
+          String failure = summary(world, diaries).failure().orElseThrow();
+          String shown = failure.substring(failure.indexOf("long"), failure.indexOf(" cannot"));
+          for (int others = 0; others < 4; others++) {
+            assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Done.class);
+          }
+          assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Refused.class);
           assertThat(diaries.rows()).isEmpty();
           assertThat(summary(world, diaries).failure()).isEmpty();
         });

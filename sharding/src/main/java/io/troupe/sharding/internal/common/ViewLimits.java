@@ -30,6 +30,9 @@ public final class ViewLimits {
   /** From this compatibility level on, no entity lacks its rows unless it is named as left out. */
   public static final int LEVEL_OF_ALL_IDS = 5;
 
+  /** Ends a {@link #shortened} id. */
+  public static final String ELLIPSIS = "...";
+
   private ViewLimits() {}
 
   /** Returns a persistence id as errors and lists name it: the beginning of a very long one. */
@@ -39,7 +42,7 @@ public final class ViewLimits {
       return persistenceId;
     }
     boolean splitsPair = Character.isLowSurrogate(persistenceId.charAt(end));
-    return persistenceId.substring(0, splitsPair ? end - 1 : end) + "...";
+    return persistenceId.substring(0, splitsPair ? end - 1 : end) + ELLIPSIS;
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.admin.job.Job;
@@ -11,10 +12,12 @@ import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.RebuildRows;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
@@ -24,23 +27,62 @@ import troupe.shaded.protobuf.ByteString;
 /** Lets a view be read without an entity whose rows cannot be made, for an operator. */
 record LeavingOut(String view, String type, String entityId) {
   private static final Logger LOG = LoggerFactory.getLogger(LeavingOut.class);
+  private static final String NOT_AWAITED =
+      "the view does not wait for this entity: `troupe views` names an entity whose rows cannot be"
+          + " made";
+
+  /** So many ids with one beginning are looked at in each shard. */
+  private static final int MAX_ALIKE = 100;
 
   CompletionStage<AdminResult<Done>> run(Job job, Shards shards) {
     if (view.isEmpty() || type.isEmpty() || entityId.isEmpty()) {
       throw new Refusal(
           "name the view, the entity's type and its id, as `troupe views` shows them");
     }
-    Shard shard = shards.of(Names.require("persistence id", type + "|" + entityId));
+    String persistenceId = Names.require("persistence id", type + "|" + entityId);
+    Shard shard = shards.of(persistenceId);
     if (shard.level() < ViewLimits.LEVEL_OF_ALL_IDS) {
       throw new Refusal(
           ("that needs compatibility level %1$d: upgrade all nodes, and do not set"
                   + " troupe.compatibility.max-level below %1$d")
               .formatted(ViewLimits.LEVEL_OF_ALL_IDS));
     }
+    return marked(shard, entityId, 1)
+        .thenCompose(
+            marked ->
+                marked.stream().anyMatch(it -> it.getKey().toStringUtf8().equals(entityId))
+                    ? leaveOut(job, shard, persistenceId)
+                    : findShortened(shards, persistenceId)
+                        .thenCompose(whole -> leaveOut(job, shards.of(whole), whole)));
+  }
+
+  private CompletionStage<List<KeyedValue>> marked(Shard shard, String from, int limit) {
     return ViewReads.keptBy(shard)
         .thenCompose(
-            kept -> ViewReads.marked(shard, find(kept), ByteString.copyFromUtf8(entityId), 1))
-        .thenCompose(marked -> leaveOut(job, shard, marked));
+            kept -> ViewReads.marked(shard, find(kept), ByteString.copyFromUtf8(from), limit))
+        .thenApply(Listing::getRowsList);
+  }
+
+  /**
+   * Returns a very long persistence id that keeps the view closed, by the beginning that errors
+   * show. The beginning does not tell the shard. No such id can have rows, so any will do.
+   */
+  private CompletionStage<String> findShortened(Shards shards, String shown) {
+    List<Shard> asked = entityId.endsWith(ViewLimits.ELLIPSIS) ? shards.all() : List.of();
+    return Stages.all(asked.stream().map(shard -> marked(shard, beginning(), MAX_ALIKE)))
+        .thenApply(
+            marked ->
+                marked.stream()
+                    .flatMap(List::stream)
+                    .filter(it -> !it.getIsLeftOut())
+                    .map(it -> type + "|" + it.getKey().toStringUtf8())
+                    .filter(id -> ViewLimits.shortened(id).equals(shown))
+                    .findFirst()
+                    .orElseThrow(() -> new Refusal(NOT_AWAITED)));
+  }
+
+  private String beginning() {
+    return entityId.substring(0, entityId.length() - ViewLimits.ELLIPSIS.length());
   }
 
   private KeptView find(KeptViews kept) {
@@ -53,15 +95,10 @@ record LeavingOut(String view, String type, String entityId) {
                     "no view with this name has this type: `troupe views` lists the views"));
   }
 
-  private CompletionStage<AdminResult<Done>> leaveOut(Job job, Shard shard, Listing marked) {
-    if (marked.getRowsCount() == 0 || !marked.getRows(0).getKey().toStringUtf8().equals(entityId)) {
-      throw new Refusal(
-          "the view does not wait for this entity: `troupe views` names an entity whose rows cannot"
-              + " be made");
-    }
+  private CompletionStage<AdminResult<Done>> leaveOut(Job job, Shard shard, String persistenceId) {
     RebuildRows.Builder rows = RebuildRows.newBuilder().setLastMark(Long.MAX_VALUE);
     rows.addEntitiesBuilder()
-        .setPersistenceId(type + "|" + entityId)
+        .setPersistenceId(persistenceId)
         .addViewsBuilder()
         .setView(view)
         .setIsLeftOut(true);
