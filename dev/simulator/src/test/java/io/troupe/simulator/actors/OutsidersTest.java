@@ -88,6 +88,26 @@ class OutsidersTest {
   }
 
   @Test
+  void a_running_entity_and_its_row_follow_the_snapshot_of_another_actor() {
+    run(
+        (world, diaries) -> {
+          diaries.start(true);
+          for (int node = 0; node < 3; node++) {
+            String id = "anna" + node;
+            Stream.of("a", "n").forEach(text -> diaries.write(id, text));
+
+            diaries.fromOutside(node, id, it -> it.saveSnapshot("other"));
+
+            assertThat(diaries.rows()).containsEntry(id, "other");
+            assertThat(diaries.write(id, "s")).isTrue();
+            assertThat(diaries.rows()).containsEntry(id, "others");
+            assertThat(diaries.write(id, "!")).isTrue();
+            assertThat(diaries.read(node, id)).isEqualTo("others!");
+          }
+        });
+  }
+
+  @Test
   void a_reader_cannot_write_on_the_state_that_the_entity_has_changed_since() {
     run(
         (world, diaries) -> {
@@ -240,7 +260,7 @@ class OutsidersTest {
     String text = Character.toString('a' + random.nextInt(26));
     int node = random.nextInt(3);
     int kept = random.nextInt(3);
-    switch (random.nextInt(13)) {
+    switch (random.nextInt(14)) {
       case 0 -> diaries.write(id, "stop");
       case 1 -> diaries.fromOutside(node, id, Diaries.Outsider::deleteAll);
       case 2 -> diaries.fromOutside(node, id, it -> it.deleteMessages(it.lastSequenceNr() - kept));
@@ -249,6 +269,7 @@ class OutsidersTest {
               node, id, it -> it.deleteSnapshots(SnapshotSelectionCriteria.latest()));
       case 4 -> diaries.fromOutside(node, id, it -> it.persist(text, stored -> {}));
       case 5 -> diaries.write(id, "child deletes");
+      case 6 -> diaries.fromOutside(node, id, it -> it.saveSnapshot(text));
       default -> diaries.write(id, text);
     }
   }

@@ -36,7 +36,7 @@ final class EntityActors {
     private boolean isErased;
     private boolean isMended;
 
-    /** Whether a mend stops it, although it was not being passivated. */
+    /** Whether it is stopped to recover again, although it was not being passivated. */
     private boolean isInterrupted;
 
     private Active(ActorRef actor, long nowNanos) {
@@ -153,6 +153,15 @@ final class EntityActors {
     if (entity != null && entity.buffer == null) {
       entity.buffer = new ArrayList<>();
       entity.actor.tell(stopMessage, host);
+    }
+  }
+
+  /** Passivates an entity so that it recovers again. It stays remembered. */
+  void renew(String entityId) {
+    Active entity = entities.get(entityId);
+    if (entity != null && entity.buffer == null) {
+      entity.isInterrupted = true;
+      passivate(entity, type.stopMessage());
     }
   }
 

@@ -105,6 +105,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private final Measurements.OfType measured;
   private final BiConsumer<String, String> erasureWatcher;
   private final Consumer<String> mendWatcher;
+  private final Consumer<String> snapshotWatcher;
   private final KeyedCommands keyed;
   private final RecoveryFailures failures;
 
@@ -148,19 +149,24 @@ final class HostActor implements ConfirmationRounds.Host {
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.run().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
-    String prefix = setup.type().keyOf("");
-    this.mendWatcher =
-        id -> {
-          if (id.startsWith(prefix)) {
-            self.tell(new Task(() -> onMended(id.substring(prefix.length()))), self);
-          }
-        };
+    this.mendWatcher = watcherOfIds(self, this::onMended);
+    this.snapshotWatcher = watcherOfIds(self, entities::renew);
     this.erasureWatcher =
         (type, entityId) -> {
           if (type.equals(setup.type().name())) {
             self.tell(new Task(() -> onErased(entityId)), self);
           }
         };
+  }
+
+  /** Returns what takes persistence ids on any thread, and gives this type's ids to a task. */
+  private Consumer<String> watcherOfIds(ActorRef self, Consumer<String> task) {
+    String prefix = setup.type().keyOf("");
+    return id -> {
+      if (id.startsWith(prefix)) {
+        self.tell(new Task(() -> task.accept(id.substring(prefix.length()))), self);
+      }
+    };
   }
 
   static Behavior<Object> create(Setup setup) {
@@ -173,6 +179,7 @@ final class HostActor implements ConfirmationRounds.Host {
     setup.lease().whenEnded(() -> self.tell(new LeaseEnded(), self));
     setup.shard().link().watchErasures(erasureWatcher);
     setup.shard().link().watchMends(mendWatcher);
+    setup.shard().link().watchSnapshots(snapshotWatcher);
     setup.settings().idle().ifPresent(this::passivateIdle);
     if (setup.settings().remembersEntities()) {
       starts.startRemembered(remembered, setup.settings().startRate());
@@ -465,6 +472,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private void onPostStop() {
     setup.shard().link().unwatchErasures(erasureWatcher);
     setup.shard().link().unwatchMends(mendWatcher);
+    setup.shard().link().unwatchSnapshots(snapshotWatcher);
     dropped.report();
     failures.removeAll();
     measured.addEntities(-entities.ids().size());

@@ -49,6 +49,7 @@ public final class ReplicaLink {
   private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
   private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
+  private final Set<Consumer<String>> snapshotWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
   private volatile long oldestWait = WaitingDeliveries.NEVER;
   private volatile Supplier<Optional<Delivery>> oldestDelivery = Optional::empty;
@@ -109,6 +110,24 @@ public final class ReplicaLink {
 
   void mended(String persistenceId) {
     mendWatchers.forEach(each -> each.accept(persistenceId));
+  }
+
+  /**
+   * Adds one who is told, on the replica's thread, of each entity with views that gets a snapshot
+   * from another actor.
+   *
+   * @param watcher gets the persistence id, and must return at once
+   */
+  public void watchSnapshots(Consumer<String> watcher) {
+    snapshotWatchers.add(watcher);
+  }
+
+  public void unwatchSnapshots(Consumer<String> watcher) {
+    snapshotWatchers.remove(watcher);
+  }
+
+  void gotSnapshot(String persistenceId) {
+    snapshotWatchers.forEach(each -> each.accept(persistenceId));
   }
 
   /** Returns the sends and timers that wait in this node's replica. */

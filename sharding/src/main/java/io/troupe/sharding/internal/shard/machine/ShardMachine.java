@@ -342,13 +342,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
                         part.getAppend().getPersistenceId(), /* keepsState= */ false, reply));
         yield reply;
       }
-      case SAVE_SNAPSHOT -> {
-        SaveSnapshot save = command.getSaveSnapshot();
-        yield changingHistory(
-            save.getPersistenceId(),
-            keepsState(save.getPersistenceId(), save.getRun(), save.getActor()),
-            snapshots.save(save));
-      }
+      case SAVE_SNAPSHOT -> apply(command.getSaveSnapshot());
       case DELETE_SNAPSHOTS -> {
         DeleteSnapshots delete = command.getDeleteSnapshots();
         yield deleting(
@@ -418,6 +412,21 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       link.mended(id);
     }
     return changingHistory(id, keepsState(id, run, actor), reply);
+  }
+
+  /**
+   * Another actor's snapshot may have another state, so a running entity with rows recovers again.
+   * That actor may as well be a reader, so the entity is passivated, and loses no message.
+   */
+  private Reply apply(SaveSnapshot save) {
+    String id = save.getPersistenceId();
+    long actor = save.getActor();
+    Reply reply = snapshots.save(save);
+    if (reply.hasDone() && actor != 0 && actor != Guests.OWN_ENTITY && views.includesTypeOf(id)) {
+      events.noteUnseenChange(id);
+      link.gotSnapshot(id);
+    }
+    return changingHistory(id, keepsState(id, save.getRun(), actor), reply);
   }
 
   private Reply changingHistory(String id, boolean keepsState, Reply reply) {

@@ -199,6 +199,11 @@ public final class Events {
     put(id, stream(id).toBuilder().setIsCut(true).setIsCutUnseen(hasViews));
   }
 
+  /** Notes that an id's entity may have another state than a recovery gives, until its claim. */
+  public void noteUnseenChange(String id) {
+    put(id, stream(id).toBuilder().setIsCutUnseen(true));
+  }
+
   private static Reply claimed(StreamRecord stream) {
     return Reply.newBuilder()
         .setDone(Done.newBuilder().setNewest(stream.getNewest()).setIsFenced(stream.getIsFenced()))
