@@ -9,6 +9,9 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ViewNotReadyException;
 import io.troupe.sharding.spi.StoredViews;
+import io.troupe.simulator.Loss;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Entities and their view, beside unusual ids and other actors with the same persistence ids. */
 class OutsidersTest {
@@ -105,6 +109,54 @@ class OutsidersTest {
             assertThat(diaries.read(node, id)).isEqualTo("others!");
           }
         });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_view_opens_after_the_restore_of_an_id_that_was_cleaned_up_and_used_again(
+      @TempDir Path backups) {
+    run(
+        (world, diaries) -> {
+          cleanUpAndRestore(world, diaries, backups.toUri());
+
+          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_restore_names_such_an_entity_if_its_snapshots_are_in_another_plugin(
+      @TempDir Path backups) {
+    run(
+        "pekko.persistence.snapshot-store.plugin = pekko.persistence.no-snapshot-store",
+        (world, diaries) -> {
+          cleanUpAndRestore(world, diaries, backups.toUri());
+
+          assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|anna", "no snapshot");
+        });
+  }
+
+  private static void cleanUpAndRestore(StoreWorld world, Diaries diaries, URI backups) {
+    diaries.start(true);
+    Stream.of("a", "n", "stop").forEach(text -> diaries.write("anna", text));
+    diaries.fromOutside(1, "anna", Diaries.Outsider::deleteAll);
+    assertThat(diaries.rows()).isEmpty();
+    diaries.write("anna", "x");
+    ShardingAdmin admin = ShardingAdmin.get(diaries.system(0));
+    assertThat(Stores.get(world, admin.backup(backups, true, progress -> {})))
+        .isInstanceOf(AdminResult.Done.class);
+
+    world.all().forEach(node -> node.crash(Loss.EVERYTHING));
+    world.pass(Duration.ofSeconds(10));
+    world.forgetTerms();
+    for (ActorNode<?> node : world.all()) {
+      node.wipe();
+      node.configure(ConfigFactory.parseString("troupe.sharding.await-restore = on"));
+      node.restart();
+    }
+    world.pass(Duration.ofSeconds(10));
+    SteppedRestore.run(world, NodeProcess.of(world.all().get(0)), backups, Integer.MAX_VALUE);
+    diaries.start(true);
   }
 
   @Test

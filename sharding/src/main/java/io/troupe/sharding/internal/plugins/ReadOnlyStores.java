@@ -25,25 +25,32 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
     PERHAPS_LEFT_BEHIND
   }
 
+  /** What is known of deleted events that no snapshot in the replicated store stands for. */
+  private enum Cut {
+    NONE,
+    MADE_HERE,
+    RESTORED
+  }
+
   private final ActorSystem system;
   private final Snapshots snapshots;
   private final StateStorage states;
 
   private final DerivedPlugins derived;
 
-  private final boolean acceptsCut;
+  private final Cut cut;
 
-  private ReadOnlyStores(ReadOnlyStores whole) {
+  private ReadOnlyStores(ReadOnlyStores whole, Cut cut) {
     this.system = whole.system;
     this.snapshots = whole.snapshots;
     this.states = whole.states;
     this.derived = whole.derived;
-    this.acceptsCut = true;
+    this.cut = cut;
   }
 
   private ReadOnlyStores(ActorSystem system, Snapshots snapshots) {
     this.snapshots = snapshots;
-    this.acceptsCut = false;
+    this.cut = Cut.NONE;
     this.system = system;
     this.derived = new DerivedPlugins(system.settings().config());
     this.states =
@@ -66,14 +73,19 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
         system, hasSnapshots ? Snapshots.COPIED : Snapshots.PERHAPS_LEFT_BEHIND);
   }
 
-  /** Returns the same stores for an id whose history an actor has cut on purpose. */
-  public ReadOnlyStores acceptingCut() {
-    return new ReadOnlyStores(this);
+  /**
+   * Returns the same stores for an id whose history an actor has cut on purpose.
+   *
+   * @param isRestored whether a backup says so. That does not count for a behavior with another
+   *     snapshot plugin, whose snapshots the backup lacks
+   */
+  public ReadOnlyStores acceptingCut(boolean isRestored) {
+    return new ReadOnlyStores(this, isRestored ? Cut.RESTORED : Cut.MADE_HERE);
   }
 
   @Override
   public Plugin journal(Plugin own, Plugin ownSnapshots) {
-    if (acceptsCut) {
+    if (cut == Cut.MADE_HERE || (cut == Cut.RESTORED && !readsOtherPlugin(ownSnapshots))) {
       return derived.of(own, "journal", ReadOnlyJournal.Lenient.class);
     }
     boolean mayLackSnapshots =

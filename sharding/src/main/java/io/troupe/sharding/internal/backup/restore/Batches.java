@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
+import io.troupe.sharding.internal.shard.machine.records.Guests;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -168,7 +169,11 @@ final class Batches implements ChainReader.Sink {
         return;
       }
       boolean isOfFullBackup = unsent.getFirst().isOfFullBackup();
-      Batch.Builder batch = Batch.newBuilder().setAfter(loaded).setIsOfFullBackup(isOfFullBackup);
+      Batch.Builder batch =
+          Batch.newBuilder()
+              .setAfter(loaded)
+              .setIsOfFullBackup(isOfFullBackup)
+              .setKeepsCuts(destination.level() >= Guests.LEVEL);
       long bytes = 0;
       do {
         bytes += unsent.getFirst().bytes();

@@ -41,7 +41,7 @@ record RecoveredRows(
     String entityId = marked.getKey().toStringUtf8();
     String id = views.type() + "|" + entityId;
     return limit
-        .take(() -> recover(id, entityId, marked.getIsCut(), namesLongIds))
+        .take(() -> recover(id, entityId, storesFor(marked), namesLongIds))
         .handleAsync(
             (recovered, failure) -> {
               RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
@@ -56,11 +56,14 @@ record RecoveredRows(
             usersCode);
   }
 
+  private ReadOnlyStores storesFor(KeyedValue marked) {
+    return marked.getIsCut() ? stores.acceptingCut(marked.getIsCutRestored()) : stores;
+  }
+
   private CompletionStage<TrialRecovery.Recovered> recover(
-      String id, String entityId, boolean isCut, boolean namesLongIds) {
+      String id, String entityId, ReadOnlyStores source, boolean namesLongIds) {
     if (ByteString.copyFromUtf8(id).size() <= RowLimits.MAX_NAME_BYTES) {
-      return TrialRecovery.run(
-          system, id, () -> behaviors.apply(entityId), isCut ? stores.acceptingCut() : stores);
+      return TrialRecovery.run(system, id, () -> behaviors.apply(entityId), source);
     }
     return namesLongIds
         ? CompletableFuture.failedStage(

@@ -191,6 +191,28 @@ class ShardFormatTest {
   }
 
   @Test
+  void a_shard_at_level_5_restores_a_cut_as_ever_and_only_if_the_batch_says_so()
+      throws IOException {
+    List<Command> commands = new ArrayList<>();
+    commands.add(load(1, Load.newBuilder().setBegin("1-1.0")));
+    for (int after = 0; after < 2; after++) {
+      History.Builder cut =
+          History.newBuilder()
+              .setPersistenceId("a|" + after)
+              .setHighest(2)
+              .setDeletedTo(2)
+              .setIsCut(true);
+      Batch.Builder batch =
+          Batch.newBuilder()
+              .setAfter(after)
+              .setKeepsCuts(after == 1)
+              .addRecords(BackupRecord.newBuilder().setHistory(cut).build().toByteString());
+      commands.add(load(2 + after, Load.newBuilder().setBatch(batch)));
+    }
+    requireGolden("shard-level-5-restored-cut.txt", commands);
+  }
+
+  @Test
   void a_shard_at_level_4_stores_mends_as_ever(@TempDir Path other) throws IOException {
     List<Command> commands = new ArrayList<>();
     try (OneShard shard = new OneShard(other, 7)) {

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.proto.backup.DurableState;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
+import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -67,12 +68,11 @@ public final class LoadedRecords {
     this.rows = rows;
   }
 
-  /**
-   * @param replacesNothing saves the search for what an earlier backup had
-   */
-  void load(BackupRecord record, boolean replacesNothing) {
+  /** Stores one of the records of a batch. */
+  void load(BackupRecord record, Batch batch) {
+    boolean replacesNothing = batch.getIsOfFullBackup(); // saves a search for older records
     switch (record.getBodyCase()) {
-      case HISTORY -> load(record.getHistory());
+      case HISTORY -> load(record.getHistory(), batch.getKeepsCuts());
       case SNAPSHOT -> load(record.getSnapshot(), replacesNothing);
       case DELETED_SNAPSHOTS -> load(record.getDeletedSnapshots());
       case STATE -> load(record.getState(), replacesNothing);
@@ -86,16 +86,19 @@ public final class LoadedRecords {
     }
   }
 
-  private void load(History history) {
+  private void load(History history, boolean keepsCuts) {
     if (history.getHighest() == 0) {
       return;
     }
     String id = history.getPersistenceId();
     StreamRecord before = streams.get(id);
+    boolean isCut = keepsCuts && history.getIsCut();
     StreamRecord.Builder stream =
         before.toBuilder()
             .setNewest(Math.max(before.getNewest(), history.getHighest()))
-            .setDeletedTo(Math.max(before.getDeletedTo(), history.getDeletedTo()));
+            .setDeletedTo(Math.max(before.getDeletedTo(), history.getDeletedTo()))
+            .setIsCut(isCut)
+            .setIsCutRestored(isCut);
     if (before.getNumber() == 0) {
       stream.setNumber(counters.nextStream());
       overlay.put(keys.name(stream.getNumber()), id.getBytes(UTF_8));

@@ -128,9 +128,7 @@ public final class Loading {
     }
     long checksum = status.getChecksum();
     for (ByteString record : batch.getRecordsList().subList((int) known, batch.getRecordsCount())) {
-      records.load(
-          Overlay.parse(record.asReadOnlyByteBuffer(), BackupRecord.parser()),
-          batch.getIsOfFullBackup());
+      records.load(Overlay.parse(record.asReadOnlyByteBuffer(), BackupRecord.parser()), batch);
       checksum = LoadChecksum.add(checksum, record);
     }
     put(

@@ -176,7 +176,8 @@ final class RecordPage {
         History.newBuilder()
             .setPersistenceId(stream.id())
             .setHighest(stream.newest())
-            .setDeletedTo(stream.deletedTo());
+            .setDeletedTo(stream.deletedTo())
+            .setIsCut(stream.isCut());
     long[] last = {Math.max(from - 1, stream.deletedTo())};
     long[] historyBytes = {0};
     boolean[] isCutShort = {false};

@@ -24,9 +24,10 @@ final class StreamGroup {
   private static final int STREAM_BYTES = 150;
 
   /** The part of a {@link StreamRecord} that a backup needs. */
-  record Member(String id, long number, long newest, long deletedTo) {
+  record Member(String id, long number, long newest, long deletedTo, boolean isCut) {
     static Member of(String id, StreamRecord stream) {
-      return new Member(id, stream.getNumber(), stream.getNewest(), stream.getDeletedTo());
+      return new Member(
+          id, stream.getNumber(), stream.getNewest(), stream.getDeletedTo(), stream.getIsCut());
     }
   }
 

@@ -196,7 +196,7 @@ public final class Events {
 
   /** Notes that another actor than its entity has left an id without a whole history. */
   void noteCut(String id, boolean hasViews) {
-    put(id, stream(id).toBuilder().setIsCut(true).setIsCutUnseen(hasViews));
+    put(id, changing(id, stream(id)).setIsCut(true).clearIsCutRestored().setIsCutUnseen(hasViews));
   }
 
   /** Notes that an id's entity may have another state than a recovery gives, until its claim. */
@@ -437,7 +437,9 @@ public final class Events {
     if (to > stream.getDeletedTo()) {
       leaveToPurge(stream);
       String id = delete.getPersistenceId();
-      put(id, changing(id, stream).setDeletedTo(to));
+      // An entity deletes only events that its snapshot stands for, so a build must find one again.
+      boolean isRetention = delete.getRun() != 0 && delete.getActor() == 0;
+      put(id, changing(id, stream).setDeletedTo(to).setIsCut(stream.getIsCut() && !isRetention));
     }
     return Replies.DONE;
   }
@@ -486,7 +488,7 @@ public final class Events {
     return next;
   }
 
-  /** Notes that events are added or deleted. Once in a generation is enough. */
+  /** Notes that events are added, deleted or cut. Once in a generation is enough. */
   private StreamRecord.Builder changing(String persistenceId, StreamRecord stream) {
     if (stream.getChangedIn() != changes.generation()) {
       changes.historyChanged(persistenceId, stream.getNewest());

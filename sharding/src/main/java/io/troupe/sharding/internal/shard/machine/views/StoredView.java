@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.views;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.Listing;
@@ -215,7 +216,11 @@ final class StoredView {
     Listing.Builder marked = ids(keys::mark, from, limit);
     for (KeyedValue.Builder entity : marked.getRowsBuilderList()) {
       String id = record.getType() + "|" + entity.getKey().toStringUtf8();
-      entity.setIsLeftOut(isLeftOut(EntityList.idIn(id))).setIsCut(streams.get(id).getIsCut());
+      StreamRecord stream = streams.get(id);
+      entity
+          .setIsLeftOut(isLeftOut(EntityList.idIn(id)))
+          .setIsCut(stream.getIsCut())
+          .setIsCutRestored(stream.getIsCutRestored());
     }
     return marked;
   }

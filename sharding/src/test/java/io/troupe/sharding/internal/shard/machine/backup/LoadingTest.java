@@ -35,9 +35,13 @@ import io.troupe.sharding.internal.proto.store.ReadIds;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
+import io.troupe.sharding.internal.shard.machine.GuestCommands;
 import io.troupe.sharding.internal.shard.machine.HeldLeases;
+import io.troupe.sharding.internal.shard.machine.ViewCommands;
+import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
@@ -320,6 +324,39 @@ class LoadingTest {
     assertThat(fresh.write("a|0", inTerm(1, claim("a|0", 2, 2))).getDone().getNewest())
         .isEqualTo(3);
     assertThat(fresh.write("a|0", inTerm(1, remember("a", true, "0"))).hasDone()).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void an_increment_brings_a_cut_until_the_entity_deletes_events_and_only_at_level_5(
+      boolean isAtLevel5) throws IOException {
+    for (String id : List.of("a|0", "a|1")) {
+      old.write(id, saveSnapshot(id, 1, 1, "state"));
+      old.write(id, GuestCommands.by(0, 1, Commands.deleteEvents(id, 1)));
+    }
+    backUp();
+    for (String id : List.of("a|0", "a|1")) {
+      old.write(id, GuestCommands.by(Guests.NO_ENTITY, 1, Commands.deleteSnapshots(id, 1)));
+    }
+    backUp();
+    old.write("a|1", GuestCommands.by(0, 1, Commands.deleteEvents("a|1", 2)));
+    Manifest last = backUp();
+    if (!isAtLevel5) {
+      fresh.stayBelowLevel3();
+    }
+
+    assertThat(restore(BackupChoice.newest())).isEqualTo(done(last));
+
+    List<String> cut = new ArrayList<>();
+    Query.Builder marked = Query.newBuilder();
+    marked.getOutdatedBuilder().setNumber(1).setLimit(10);
+    for (int shard = 0; shard < fresh.shards(); shard++) {
+      fresh.write(shard, ViewCommands.keep("a", "view"));
+      fresh.read(shard, marked).getListing().getRowsList().stream()
+          .filter(KeyedValue::getIsCut)
+          .forEach(entity -> cut.add(entity.getKey().toStringUtf8()));
+    }
+    assertThat(cut).isEqualTo(isAtLevel5 ? List.of("0") : List.of());
   }
 
   private static Command inTerm(long term, Command command) {
