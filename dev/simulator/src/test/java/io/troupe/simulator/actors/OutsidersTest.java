@@ -9,6 +9,9 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ViewNotReadyException;
 import io.troupe.sharding.spi.StoredViews;
+import io.troupe.simulator.Loss;
+import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Entities and their view, beside unusual ids and other actors with the same persistence ids. */
 class OutsidersTest {
@@ -88,6 +92,74 @@ class OutsidersTest {
   }
 
   @Test
+  void a_running_entity_and_its_row_follow_the_snapshot_of_another_actor() {
+    run(
+        (world, diaries) -> {
+          diaries.start(true);
+          for (int node = 0; node < 3; node++) {
+            String id = "anna" + node;
+            Stream.of("a", "n").forEach(text -> diaries.write(id, text));
+
+            diaries.fromOutside(node, id, it -> it.saveSnapshot("other"));
+
+            assertThat(diaries.rows()).containsEntry(id, "other");
+            assertThat(diaries.write(id, "s")).isTrue();
+            assertThat(diaries.rows()).containsEntry(id, "others");
+            assertThat(diaries.write(id, "!")).isTrue();
+            assertThat(diaries.read(node, id)).isEqualTo("others!");
+          }
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_view_opens_after_the_restore_of_an_id_that_was_cleaned_up_and_used_again(
+      @TempDir Path backups) {
+    run(
+        (world, diaries) -> {
+          cleanUpAndRestore(world, diaries, backups.toUri());
+
+          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_restore_names_such_an_entity_if_its_snapshots_are_in_another_plugin(
+      @TempDir Path backups) {
+    run(
+        "pekko.persistence.snapshot-store.plugin = pekko.persistence.no-snapshot-store",
+        (world, diaries) -> {
+          cleanUpAndRestore(world, diaries, backups.toUri());
+
+          assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|anna", "no snapshot");
+        });
+  }
+
+  private static void cleanUpAndRestore(StoreWorld world, Diaries diaries, URI backups) {
+    diaries.start(true);
+    Stream.of("a", "n", "stop").forEach(text -> diaries.write("anna", text));
+    diaries.fromOutside(1, "anna", Diaries.Outsider::deleteAll);
+    assertThat(diaries.rows()).isEmpty();
+    diaries.write("anna", "x");
+    ShardingAdmin admin = ShardingAdmin.get(diaries.system(0));
+    assertThat(Stores.get(world, admin.backup(backups, true, progress -> {})))
+        .isInstanceOf(AdminResult.Done.class);
+
+    world.all().forEach(node -> node.crash(Loss.EVERYTHING));
+    world.pass(Duration.ofSeconds(10));
+    world.forgetTerms();
+    for (ActorNode<?> node : world.all()) {
+      node.wipe();
+      node.configure(ConfigFactory.parseString("troupe.sharding.await-restore = on"));
+      node.restart();
+    }
+    world.pass(Duration.ofSeconds(10));
+    SteppedRestore.run(world, NodeProcess.of(world.all().get(0)), backups, Integer.MAX_VALUE);
+    diaries.start(true);
+  }
+
+  @Test
   void a_reader_cannot_write_on_the_state_that_the_entity_has_changed_since() {
     run(
         (world, diaries) -> {
@@ -119,15 +191,22 @@ class OutsidersTest {
 
   @Test
   @Tag("ci")
-  void an_id_that_is_too_long_for_rows_is_named() {
+  void ids_that_are_too_long_for_rows_are_left_out_by_their_whole_or_shown_name() {
     run(
         (world, diaries) -> {
           String id = "long" + "x".repeat(2_000);
-          diaries.start(false).write(id, "a");
+          diaries.start(false);
+          Stream.of("", "1", "2", "3", "4").forEach(end -> diaries.write(id + end, "a"));
           diaries.upgrade();
 
           assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|longxxx", "1024 bytes");
           assertThat(leaveOut(world, diaries, id)).isInstanceOf(AdminResult.Done.class);
+          String failure = summary(world, diaries).failure().orElseThrow();
+          String shown = failure.substring(failure.indexOf("long"), failure.indexOf(" cannot"));
+          for (int others = 0; others < 4; others++) {
+            assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Done.class);
+          }
+          assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Refused.class);
           assertThat(diaries.rows()).isEmpty();
           assertThat(summary(world, diaries).failure()).isEmpty();
         });
@@ -233,7 +312,7 @@ class OutsidersTest {
     String text = Character.toString('a' + random.nextInt(26));
     int node = random.nextInt(3);
     int kept = random.nextInt(3);
-    switch (random.nextInt(13)) {
+    switch (random.nextInt(14)) {
       case 0 -> diaries.write(id, "stop");
       case 1 -> diaries.fromOutside(node, id, Diaries.Outsider::deleteAll);
       case 2 -> diaries.fromOutside(node, id, it -> it.deleteMessages(it.lastSequenceNr() - kept));
@@ -242,6 +321,7 @@ class OutsidersTest {
               node, id, it -> it.deleteSnapshots(SnapshotSelectionCriteria.latest()));
       case 4 -> diaries.fromOutside(node, id, it -> it.persist(text, stored -> {}));
       case 5 -> diaries.write(id, "child deletes");
+      case 6 -> diaries.fromOutside(node, id, it -> it.saveSnapshot(text));
       default -> diaries.write(id, text);
     }
   }
