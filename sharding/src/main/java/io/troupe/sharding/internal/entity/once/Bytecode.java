@@ -18,9 +18,13 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
   static final int ALOAD_0 = 42;
   static final int ARETURN = 176;
   static final int GETSTATIC = 178;
+  static final int GETFIELD = 180;
   static final int PUTFIELD = 181;
   static final int INVOKESPECIAL = 183;
+  static final int INVOKESTATIC = 184;
   static final int NEW = 187;
+  private static final int DUP = 89;
+  private static final int CHECKCAST = 192;
   private static final int LDC = 18;
   private static final int IINC = 132;
 
@@ -28,6 +32,27 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
   record Instruction(int opcode, String operand, List<Integer> targets) {
     boolean pushesConstant() {
       return (opcode >= 1 && opcode <= 20) || opcode == GETSTATIC;
+    }
+
+    boolean needsNoVariable() {
+      return pushesConstant() || isCall() || opcode == NEW || opcode == DUP || opcode == CHECKCAST;
+    }
+
+    boolean loadsVariable() {
+      return opcode >= 21 && opcode <= 45;
+    }
+
+    boolean setsVariable() {
+      return opcode >= 54 && opcode <= 78;
+    }
+
+    boolean reads(String field) {
+      return opcode == GETFIELD && operand.equals(field);
+    }
+
+    /** Returns whether this is a jump with a condition. */
+    boolean isTest() {
+      return (opcode >= 153 && opcode <= 166) || opcode == 198 || opcode == 199;
     }
 
     boolean isCall() {

@@ -71,7 +71,7 @@ final class ComparedFields {
           .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
           .filter(field -> !field.isSynthetic() && field.trySetAccessible())
           .sorted(Comparator.comparing(Field::getName))
-          .map(field -> new Compared(field, LazyFields.kindOf(field)))
+          .map(field -> new Compared(field, LazyFields.kindOf(field, type)))
           .filter(it -> it.kind() != LazyFields.Kind.COMPUTED || isOfProtobuf(it.field()))
           .forEach(fields::add);
     }
