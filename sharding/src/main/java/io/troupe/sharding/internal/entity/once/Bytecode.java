@@ -23,6 +23,7 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
   static final int INVOKESPECIAL = 183;
   static final int INVOKESTATIC = 184;
   static final int NEW = 187;
+  static final int IFNONNULL = 199;
   private static final int DUP = 89;
   private static final int CHECKCAST = 192;
   private static final int LDC = 18;

@@ -13,7 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads those fields of a user's object that {@link CommandValues} compares. */
 final class ComparedFields {
-  private record Compared(Field field, LazyFields.Kind kind) {}
+  private record Compared(Field field, LazyFields.Kind kind, Optional<Object> byDefault) {
+    /** Returns whether a getter may have put the value in place of null. */
+    boolean isLikeNull(@Nullable Object value) {
+      return (kind == LazyFields.Kind.GIVEN_OR_EMPTY && isEmpty(value))
+          || (byDefault.isPresent() && byDefault.get().equals(value));
+    }
+  }
 
   private static final ClassValue<List<Compared>> FIELDS =
       new ClassValue<>() {
@@ -34,7 +40,7 @@ final class ComparedFields {
         Optional<String> text = CommandFields.protobufText(each.field(), value);
         values.add(text.isPresent() ? text.get() : value);
       } else {
-        values.add(each.kind() == LazyFields.Kind.GIVEN_OR_EMPTY && isEmpty(value) ? null : value);
+        values.add(each.isLikeNull(value) ? null : value);
       }
     }
     return values;
@@ -71,7 +77,10 @@ final class ComparedFields {
           .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
           .filter(field -> !field.isSynthetic() && field.trySetAccessible())
           .sorted(Comparator.comparing(Field::getName))
-          .map(field -> new Compared(field, LazyFields.kindOf(field, type)))
+          .map(
+              field ->
+                  new Compared(
+                      field, LazyFields.kindOf(field, type), LazyFields.defaultOf(field, type)))
           .filter(it -> it.kind() != LazyFields.Kind.COMPUTED || isOfProtobuf(it.field()))
           .forEach(fields::add);
     }

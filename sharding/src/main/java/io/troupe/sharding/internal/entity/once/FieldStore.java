@@ -6,6 +6,7 @@ import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -89,6 +90,23 @@ record FieldStore(Method method, int index) {
   /** Returns whether the store is like {@code this.field = other.field}. */
   boolean isOfCopy() {
     return before(1).reads(field());
+  }
+
+  /** Returns the text or the enum constant of a store like {@code if (field == null) field = X}. */
+  Optional<Object> defaultOf(Class<?> type) {
+    if (!before(4).reads(field())
+        || before(3).opcode() != Bytecode.IFNONNULL
+        || before(2).opcode() != Bytecode.ALOAD_0) {
+      return Optional.empty();
+    }
+    String operand = before(1).operand();
+    if (type.isEnum()) {
+      return Stream.<Object>of(type.getEnumConstants())
+          .filter(
+              it -> operand.equals(nameOf(type, ((Enum<?>) it).name(), type.descriptorString())))
+          .findAny();
+    }
+    return operand.startsWith("\"") ? Optional.of(operand.substring(1)) : Optional.empty();
   }
 
   /** Returns whether the method does no more than {@code this.field = new ArrayList<>()}. */

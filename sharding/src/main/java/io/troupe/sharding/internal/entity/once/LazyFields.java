@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -47,23 +48,39 @@ final class LazyFields {
     } else if (name.endsWith("cache") && Map.class.isAssignableFrom(field.getType())) {
       return Kind.COMPUTED; // a map is filled without a store, so only its name can tell
     }
-    List<Class<?>> heirs = heirsOf(field, type);
-    Set<String> names =
-        heirs.stream()
-            .map(it -> FieldStore.nameOf(it, field.getName(), field.getType().descriptorString()))
-            .collect(Collectors.toSet());
-    List<FieldStore> inGetters =
-        storesIn(heirs.stream(), names).filter(FieldStore::isInGetter).toList();
-    if (inGetters.isEmpty()) {
+    List<FieldStore> inGetters = inGetters(field, type);
+    if (inGetters.isEmpty() || defaultOf(field, type).isPresent()) {
       return Kind.GIVEN;
     } else if (inGetters.stream().allMatch(FieldStore::leavesCollectionEmpty)) {
       return Kind.GIVEN_OR_EMPTY;
     }
     boolean isGiven =
         Modifier.isPublic(modifiers)
-            || storesIn(heirs.stream().flatMap(it -> Stream.of(it.getNestMembers())), names)
+            || storesIn(
+                    heirsOf(field, type).stream().flatMap(it -> Stream.of(it.getNestMembers())),
+                    field,
+                    type)
                 .anyMatch(it -> !inGetters.contains(it) && !it.isOfConstant() && !it.isOfCopy());
     return isGiven ? Kind.GIVEN : Kind.COMPUTED;
+  }
+
+  /** Returns the value that the getters of a field put in place of null, and that equals null. */
+  static Optional<Object> defaultOf(Field field, Class<?> type) {
+    if (Modifier.isFinal(field.getModifiers())) {
+      return Optional.empty();
+    }
+    List<Optional<Object>> defaults =
+        inGetters(field, type).stream()
+            .map(it -> it.defaultOf(field.getType()))
+            .distinct()
+            .toList();
+    return defaults.size() == 1 ? defaults.get(0) : Optional.empty();
+  }
+
+  private static List<FieldStore> inGetters(Field field, Class<?> type) {
+    return storesIn(heirsOf(field, type).stream(), field, type)
+        .filter(FieldStore::isInGetter)
+        .toList();
   }
 
   /** Returns the class that declares a field, and its subclasses that can set the field. */
@@ -76,9 +93,12 @@ final class LazyFields {
     return heirs;
   }
 
-  private static Stream<FieldStore> storesIn(Stream<Class<?>> types, Set<String> fields) {
-    return types
-        .flatMap(it -> FieldStore.allIn(it).stream())
-        .filter(it -> fields.contains(it.field()));
+  private static Stream<FieldStore> storesIn(Stream<Class<?>> code, Field field, Class<?> type) {
+    Set<String> names =
+        heirsOf(field, type).stream()
+            .map(it -> FieldStore.nameOf(it, field.getName(), field.getType().descriptorString()))
+            .collect(Collectors.toSet());
+    return code.flatMap(it -> FieldStore.allIn(it).stream())
+        .filter(it -> names.contains(it.field()));
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -131,6 +133,34 @@ class LazyFieldsTest {
     }
   }
 
+  private static final class WithDefaults implements Used {
+    private String currency;
+    private DayOfWeek day;
+
+    void setCurrency(String currency) {
+      this.currency = currency;
+    }
+
+    String currency() {
+      if (currency == null) {
+        currency = "EUR";
+      }
+      return currency;
+    }
+
+    DayOfWeek day() {
+      if (day == null) {
+        day = DayOfWeek.MONDAY;
+      }
+      return day;
+    }
+
+    @Override
+    public Object use(String with) {
+      return currency() + day();
+    }
+  }
+
   private static final class Sum implements Used {
     private long cents;
 
@@ -198,7 +228,8 @@ class LazyFieldsTest {
         new StartingEmpty(),
         new WithMap(),
         new Heir(),
-        new OfScala());
+        new OfScala(),
+        new WithDefaults());
   }
 
   static Stream<Used> contents() {
@@ -215,6 +246,15 @@ class LazyFieldsTest {
   @MethodSource("contents")
   void a_method_that_keeps_what_it_is_given_changes_the_command(Used command) {
     assertThat(isChangedByUse(command)).as(command.getClass().getSimpleName()).isTrue();
+  }
+
+  @Test
+  void a_field_with_a_default_counts_also_if_only_a_deserializer_sets_it() throws Exception {
+    WithDefaults onFriday = new WithDefaults();
+    WithDefaults.class.getDeclaredField("day").set(onFriday, DayOfWeek.FRIDAY);
+
+    assertThat(CommandValues.of(onFriday).values())
+        .isNotEqualTo(CommandValues.of(new WithDefaults()).values());
   }
 
   private static boolean isChangedByUse(Used command) {
