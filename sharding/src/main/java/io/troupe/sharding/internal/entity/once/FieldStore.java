@@ -123,7 +123,7 @@ record FieldStore(Method method, int index) {
    * parameters computes a field unless it has done so before.
    */
   boolean isInGetter() {
-    if (method.name().equals("<init>") || Modifier.isStatic(method.modifiers())) {
+    if (method.name().equals("<init>") || Modifier.isStatic(method.modifiers()) || isInCopier()) {
       return false;
     } else if (method.descriptor().startsWith("()")) {
       return Modifier.isPrivate(method.modifiers()) || returnsValue();
@@ -131,6 +131,14 @@ record FieldStore(Method method, int index) {
     return returnsValue()
         && allIn(method).allMatch(it -> it.isAfterTest() && !it.mayAddUp())
         && allIn(method).anyMatch(FieldStore::isOfResult);
+  }
+
+  /** Returns whether the method makes another object of its class, and sets that one's field. */
+  private boolean isInCopier() {
+    String owner = field().substring(0, field().indexOf(' '));
+    return (method.name().equals("clone") || method.descriptor().endsWith(")L" + owner + ";"))
+        && (code().subList(0, lastTest()).stream().noneMatch(it -> it.reads(field()))
+            || mayAddUp());
   }
 
   private boolean returnsValue() {

@@ -220,6 +220,25 @@ class LazyFieldsTest {
     }
   }
 
+  private static final class Copied implements Used {
+    private List<String> items = new ArrayList<>();
+    private boolean isUrgent;
+
+    Copied urgent() {
+      Copied copy = new Copied();
+      if (items != null) {
+        copy.items = new ArrayList<>(items);
+      }
+      copy.isUrgent = true;
+      return copy;
+    }
+
+    @Override
+    public Object use(String with) {
+      return items.add(with);
+    }
+  }
+
   static Stream<Used> caches() {
     return Stream.of(
         new WithParameter(),
@@ -233,7 +252,7 @@ class LazyFieldsTest {
   }
 
   static Stream<Used> contents() {
-    return Stream.of(new Sum(), new SetOnce(), new Swap(), new Fluent(), new Adder());
+    return Stream.of(new Sum(), new SetOnce(), new Swap(), new Fluent(), new Adder(), new Copied());
   }
 
   @ParameterizedTest
@@ -255,6 +274,12 @@ class LazyFieldsTest {
 
     assertThat(CommandValues.of(onFriday).values())
         .isNotEqualTo(CommandValues.of(new WithDefaults()).values());
+  }
+
+  @Test
+  void a_field_that_is_set_in_a_copy_counts() {
+    assertThat(CommandValues.of(new Copied().urgent()).values())
+        .isNotEqualTo(CommandValues.of(new Copied()).values());
   }
 
   private static boolean isChangedByUse(Used command) {
