@@ -11,7 +11,8 @@ import org.apache.pekko.pattern.StatusReply;
  * taken effect, and whether it may be repeated.
  *
  * <p>It describes this one ask. An earlier ask for the same request may have taken effect, so a
- * repeat must always keep its key.
+ * repeat must always keep its key. After {@code AskPattern} or {@code ActorContext.ask}, an
+ * exception of Troupe is one that an actor has passed on: do not ask this class about it.
  */
 public record AskFailure(Effect effect, Repeat repeat) {
 
