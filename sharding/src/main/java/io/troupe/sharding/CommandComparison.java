@@ -28,8 +28,8 @@ public final class CommandComparison {
   }
 
   /**
-   * Compares the classes of the commands and the values of their fields, at any depth. This is the
-   * default. Actor references, {@code Instant}s, transient and volatile fields, and fields that
+   * Compares the classes of the commands and the values of their fields, also nested ones. This is
+   * the default. Actor references, {@code Instant}s, transient and volatile fields, and fields that
    * only a getter fills are left out. If a release has removed a class of the first command, or has
    * changed its fields or its code, the second command counts as a repeat.
    */
