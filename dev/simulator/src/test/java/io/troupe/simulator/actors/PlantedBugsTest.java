@@ -163,7 +163,7 @@ class PlantedBugsTest {
         // The shard does not check the receipt.
         arguments(
             List.of(NO_LOOK_UP, new OmittedCall("ShardRows", "refusalOfKey", "getIsUsed")),
-            4,
+            11,
             "I39"),
         // The shard takes the write of a cancelled timer's command.
         arguments(
@@ -181,7 +181,7 @@ class PlantedBugsTest {
   @Test
   void a_receipt_that_expires_while_its_send_waits_is_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Receipts", "expire", "contains");
-    requireFound(bug, "violationOfLostReplies", 50, 400, "I40");
+    requireFound(bug, "violationOfLostReplies", 53, 400, "I40");
   }
 
   /** These seeds find the bugs in rows, so the shard's check is what protects here. */
@@ -191,7 +191,7 @@ class PlantedBugsTest {
     MutantLoader mutant = new MutantLoader(List.of(NO_LOOK_UP, NO_VOIDING));
 
     assertThat(mutant.violation("violationOfTransfers", 3)).isEmpty();
-    assertThat(mutant.violation("violationOfTransfers", 4)).isEmpty();
+    assertThat(mutant.violation("violationOfTransfers", 11)).isEmpty();
   }
 
   static Stream<Arguments> inHealth() {

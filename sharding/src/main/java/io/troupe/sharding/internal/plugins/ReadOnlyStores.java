@@ -25,7 +25,7 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
     PERHAPS_LEFT_BEHIND
   }
 
-  /** What is known of deleted events that no snapshot in the replicated store stands for. */
+  /** The kinds of deleted history that no snapshot in the replicated store stands for. */
   private enum Cut {
     NONE,
     MADE_HERE,
