@@ -37,4 +37,11 @@ class ViewSimulationTest {
     assertThat(List.of(Case.PAGE_CHECKED, Case.WRITTEN_WITH_OTHER_VERSION))
         .allMatch(it -> coverage.of(it.name()) > 0);
   }
+
+  /** In this run, a leader drops a view just as a leader that has the view takes its place. */
+  @Test
+  @Tag("ci")
+  void a_view_is_built_again_after_a_late_drop_of_a_former_leader() {
+    assertThat(VIEWS.run(837_619_157).coverage().of(Case.PAGE_CHECKED.name())).isPositive();
+  }
 }

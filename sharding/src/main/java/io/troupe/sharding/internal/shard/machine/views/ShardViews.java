@@ -297,6 +297,8 @@ public final class ShardViews {
                 views.remove(view);
               }
               overlay.put(stored);
+              // The drop may be a former leader's, and the present leader may need the view.
+              hasNewWork = true;
             });
     return Replies.DONE;
   }
