@@ -93,6 +93,19 @@ public interface ReplicaHost {
   /** Returns whether {@code peer} and this node hear each other, or it is this node. */
   boolean isReachable(NodeId peer);
 
+  /** Returns what is known of the connections to {@code peer}. This node is reachable. */
+  Contact contactWith(NodeId peer);
+
+  /**
+   * Sends a message to one of Troupe's system actors on the node that was last met, without
+   * blocking. From compatibility level 5 it takes a direct connection if there is one, and
+   * otherwise Artery. It arrives at most once, without a sender, and may overtake earlier messages.
+   *
+   * @param path {@code /system/troupe-} and a name of small letters and hyphens
+   * @param message has a serializer, and fits into Artery's {@code maximum-frame-size}
+   */
+  void tell(NodeId peer, String path, Object message);
+
   /** Greets an address, as if it were a contact point, until a node answers there. */
   void lookFor(Address address);
 

@@ -84,6 +84,12 @@ public interface Surroundings {
     return gatewayAt(address)::tell;
   }
 
+  /**
+   * Replaces the connections to a node, on which nothing has been answered for some seconds. The
+   * messages that wait for them may be lost.
+   */
+  default void reconnect(String address) {}
+
   /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
   default StateDatabase openStates(Path directory, StateOptions options) throws IOException {
     return options.isLeveldb()

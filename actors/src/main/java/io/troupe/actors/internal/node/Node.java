@@ -14,6 +14,7 @@ import io.troupe.actors.internal.pekko.RealTimeScheduler;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.PeerLink;
@@ -229,6 +230,23 @@ public final class Node implements ReplicaHost, Extension {
     return peer == null
         ? own != null && own.self().equals(node)
         : peer.isReachable().getAsBoolean();
+  }
+
+  @Override
+  public Contact contactWith(NodeId node) {
+    MetNode peer = met.get(node);
+    if (peer == null) {
+      return isReachable(node) ? Contact.REACHABLE : Contact.SILENT;
+    }
+    return peer.contact();
+  }
+
+  @Override
+  public void tell(NodeId node, String path, Object message) {
+    MetNode peer = met.get(node);
+    if (peer != null && !peer.tellDirectly(path, message)) {
+      surroundings.actorAt(peer.address(), path).accept(message);
+    }
   }
 
   /** Starts the replica of a group with its section of the configuration. */

@@ -4,12 +4,14 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.SerializationCheck;
 import io.troupe.actors.internal.transport.ArteryReconnection;
 import io.troupe.actors.internal.transport.GatewaySetup;
 import io.troupe.actors.internal.transport.Identity;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.NodeLevel;
+import io.troupe.actors.internal.transport.PeerFile;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.transport.direct.TlsCheck;
@@ -112,6 +114,9 @@ final class NodeStart {
     }
     Optional<DirectPort> port = Optional.ofNullable(direct).map(here -> openPort(here, directory));
     onEnd(system, leaseFile::close);
+    Optional<PeerFile> peerFile = port.map(open -> openPeerFile(directory));
+    Optional<ArteryStreams> artery =
+        surroundings instanceof ThisMachine machine ? machine.artery() : Optional.empty();
     SupportTable support =
         new SupportTable(leaseFile.earlierLease().toNanos(), incarnation, surroundings.nanoTime());
     NodeActor.GatewayPlan gateway =
@@ -121,6 +126,8 @@ final class NodeStart {
                 settings.gateway(),
                 surroundings,
                 port,
+                peerFile,
+                artery,
                 support,
                 met,
                 level,
@@ -136,13 +143,20 @@ final class NodeStart {
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {
     try {
-      DirectPort port = DirectPort.open(here, system);
+      DirectPort port = DirectPort.open(here, system, settings.gateway().timing().lease());
       onEnd(system, port::close);
       return port;
     } catch (TroupeConfigurationException wrong) {
       directory.close();
       throw wrong;
     }
+  }
+
+  private PeerFile openPeerFile(DataDirectory directory) {
+    PeerFile file =
+        new PeerFile(directory.resolve("peers"), system.dispatchers().lookup(TroupeDispatcher.IO));
+    onEnd(system, file::close);
+    return file;
   }
 
   private DataDirectory openDataDirectory(NodeId self, Path dataDir) {

@@ -1,12 +1,16 @@
 package io.troupe.actors.internal.node;
 
+import io.troupe.actors.internal.pekko.ArteryStreams;
+import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.spi.Surroundings;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorPaths;
 import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -26,11 +30,19 @@ final class ThisMachine implements Surroundings {
   private final org.apache.pekko.actor.ActorSystem system;
   private final Address address;
   private final ActorRefResolver resolver;
+  private final Optional<ArteryStreams> artery;
 
   ThisMachine(ActorSystem<?> system) {
     this.system = Adapter.toClassic(system);
     this.address = system.address();
     this.resolver = ActorRefResolver.get(system);
+    this.artery =
+        address.hasGlobalScope() ? NodeContract.arteryStreams(this.system) : Optional.empty();
+  }
+
+  /** Returns the streams of Artery, if they can be replaced. */
+  Optional<ArteryStreams> artery() {
+    return artery;
   }
 
   @Override
@@ -64,5 +76,10 @@ final class ThisMachine implements Surroundings {
   public Consumer<Object> actorAt(String peer, String path) {
     ActorSelection there = system.actorSelection(ActorPaths.fromString(peer + path));
     return message -> there.tell(message, org.apache.pekko.actor.ActorRef.noSender());
+  }
+
+  @Override
+  public void reconnect(String peer) {
+    artery.ifPresent(streams -> streams.reconnect(AddressFromURIString.parse(peer)));
   }
 }

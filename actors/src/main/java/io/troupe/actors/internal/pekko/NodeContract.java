@@ -4,10 +4,15 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.internal.pekko.PekkoFeature;
 import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.persistence.internal.pekko.PluginContract;
+import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The version and the internals of Pekko that every node needs. */
 public final class NodeContract {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeContract.class);
+
   private static final PekkoFeature GROUPS =
       new PekkoFeature(
           "replicated groups",
@@ -15,7 +20,21 @@ public final class NodeContract {
           "ActorUid OwnPermitsActor RealTimeScheduler SerializationCheck",
           system -> {});
 
+  private static final PekkoFeature RECONNECTION =
+      new PekkoFeature(
+          "to replace Artery's silent connections",
+          NodeContract.class,
+          "ArteryStreams",
+          system -> ArteryStreams.check());
+
   private NodeContract() {}
+
+  /** Returns the streams of Artery; empty if it has none, or they do not fit, which is logged. */
+  public static Optional<ArteryStreams> arteryStreams(ActorSystem system) {
+    Optional<String> refusal = RECONNECTION.refusal(system);
+    refusal.ifPresent(LOG::warn);
+    return refusal.isPresent() ? Optional.empty() : ArteryStreams.of(system);
+  }
 
   /** Refuses a version of Pekko that is not supported. */
   public static void checkVersion() {

@@ -16,8 +16,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 final class BeatActor {
   /** The dispatcher of Pekko's own heartbeats. */
-  static final DispatcherSelector DISPATCHER =
-      DispatcherSelector.fromConfig("pekko.actor.internal-dispatcher");
+  static final String DISPATCHER_ID = "pekko.actor.internal-dispatcher";
+
+  static final DispatcherSelector DISPATCHER = DispatcherSelector.fromConfig(DISPATCHER_ID);
 
   private record Beat() {}
 

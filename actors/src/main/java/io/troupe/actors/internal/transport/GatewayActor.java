@@ -7,9 +7,13 @@ import io.troupe.actors.internal.transport.GatewayCommand.Found;
 import io.troupe.actors.internal.transport.GatewayCommand.Register;
 import io.troupe.actors.internal.transport.GatewayCommand.Seek;
 import io.troupe.actors.internal.transport.GatewayCommand.Send;
+import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.internal.wire.ActorMessage;
+import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.OtherVersion;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -33,6 +37,7 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
   private final Handshake handshake;
   private final Liveness liveness;
   private final Envelopes envelopes;
+  private final Optional<EarlierPeers> earlierPeers;
 
   private GatewayActor(
       ActorContext<Object> context,
@@ -47,12 +52,27 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
     this.handshake = new Handshake(setup, peers, greeter);
     this.liveness = new Liveness(setup, peers, recipients, greeter);
     this.envelopes = new Envelopes(setup, peers, recipients, turns);
-    setup.direct().ifPresent(port -> port.setReachable(peers::isReachable));
+    this.earlierPeers = setup.peerFile().map(file -> new EarlierPeers(setup, file, peers, greeter));
+    setup.direct().ifPresent(port -> listen(port, peers));
     context.spawn(BeatActor.create(peers.all(), setup, self), "beats", BeatActor.DISPATCHER);
     setup.settings().contactPoints().forEach(handshake::discover);
     timers.startTimerWithFixedDelay(new Seek(), setup.settings().seekInterval());
     turns.start(this, self::tell);
     setup.direct().ifPresent(port -> port.receive(this::onDirect));
+    earlierPeers.ifPresent(earlier -> earlier.seek(handshake::isSought));
+  }
+
+  private void listen(DirectPort port, Peers peers) {
+    ActorContext<Object> context = getContext();
+    ActorRef<ActorMessage> delivery =
+        context.spawn(
+            ActorMessages.delivery(context.getSystem().classicSystem()),
+            "messages",
+            ActorMessages.DISPATCHER);
+    recipients.register(
+        Addressee.SYSTEM_ACTORS, (from, item) -> delivery.tell((ActorMessage) item));
+    port.setReachable(peers::isReachable);
+    port.receiveHellos(context.getSelf()::tell);
   }
 
   public static Behavior<Object> create(GatewaySetup setup, GatewayTurns turns) {
@@ -126,5 +146,6 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
   private void seek() {
     handshake.retry();
     liveness.greetSilent();
+    earlierPeers.ifPresent(earlier -> earlier.seek(handshake::isSought));
   }
 }

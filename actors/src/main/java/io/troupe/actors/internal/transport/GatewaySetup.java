@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
@@ -13,6 +14,8 @@ import java.util.function.Consumer;
  *
  * @param surroundings the clock, and the links to other nodes through Artery
  * @param direct the port for direct connections, which are preferred to Artery
+ * @param peerFile remembers the direct ports of other nodes, if this node has such a port
+ * @param artery the streams of Artery, if they can be probed and replaced
  * @param support between this node and others
  * @param met the other nodes; the gateway writes it, others read it
  * @param level this node's compatibility level
@@ -23,6 +26,8 @@ public record GatewaySetup(
     GatewaySettings settings,
     Surroundings surroundings,
     Optional<DirectPort> direct,
+    Optional<PeerFile> peerFile,
+    Optional<ArteryStreams> artery,
     SupportTable support,
     Map<NodeId, MetNode> met,
     NodeLevel level,

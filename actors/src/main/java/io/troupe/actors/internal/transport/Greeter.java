@@ -3,17 +3,23 @@ package io.troupe.actors.internal.transport;
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.pekko.ActorUid;
 import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Hello;
+import java.util.Optional;
 import org.apache.pekko.actor.ActorPath;
 
 /**
- * Sends this node's {@link Hello}, by actor selection where that is allowed.
+ * Sends this node's {@link Hello}: to the direct port of a node if that is known, and always
+ * through Artery, by actor selection where that is allowed.
  *
  * <p>Artery's {@code untrusted-mode} drops selections, so in that mode hellos go to references. The
  * one without a uid is the last resort: Artery's compression can bind it to no actor for good, if
  * it was used before the other gateway started. That gateway's own hello then tells the uid.
  */
 final class Greeter {
+  /** From this level on, hellos and messages to system actors take direct connections. */
+  static final int LEVEL_WITHOUT_ARTERY = 5;
+
   private final GatewaySetup setup;
   private final ActorPath gateway;
   private final boolean maySelect;
@@ -35,6 +41,7 @@ final class Greeter {
 
   /** Asks a peer for a hello, or the node that has taken its address. */
   void greetAgain(Peer peer) {
+    peer.direct().ifPresent(port -> greetDirectly(peer.address(), port, true));
     send(peer.address(), ActorUid.ANY, true);
     if (!maySelect) {
       send(peer.address(), peer.uid(), true);
@@ -42,24 +49,40 @@ final class Greeter {
   }
 
   void reply(Hello hello) {
+    directPortOf(hello).ifPresent(port -> greetDirectly(hello.address(), port, false));
     send(hello.address(), hello.uid(), false);
   }
 
-  private void send(String address, int uid, boolean wantsReply) {
+  /** Returns the direct port of a hello's sender, if that port takes hellos. */
+  static Optional<DirectAccess> directPortOf(Hello hello) {
+    return hello.direct().filter(port -> hello.levels().understood() >= LEVEL_WITHOUT_ARTERY);
+  }
+
+  /** Greets the one incarnation of a node that has told this node of its direct port. */
+  void greetDirectly(String address, DirectAccess there, boolean wantsReply) {
+    if (setup.level().level() >= LEVEL_WITHOUT_ARTERY) {
+      setup.direct().ifPresent(port -> port.greet(port.hostOf(address), there, hello(wantsReply)));
+    }
+  }
+
+  private Hello hello(boolean wantsReply) {
     Identity self = setup.identity();
-    Hello hello =
-        new Hello(
-            self.cluster(),
-            self.node(),
-            self.directory(),
-            self.incarnation(),
-            setup.address(),
-            wantsReply,
-            self.isGuest(),
-            ActorUid.of(gateway),
-            setup.direct().map(DirectPort::access),
-            setup.level().levels(),
-            setup.settings().timing());
+    return new Hello(
+        self.cluster(),
+        self.node(),
+        self.directory(),
+        self.incarnation(),
+        setup.address(),
+        wantsReply,
+        self.isGuest(),
+        ActorUid.of(gateway),
+        setup.direct().map(DirectPort::access),
+        setup.level().levels(),
+        setup.settings().timing());
+  }
+
+  private void send(String address, int uid, boolean wantsReply) {
+    Hello hello = hello(wantsReply);
     if (maySelect) {
       setup.surroundings().actorAt(address, gateway.toStringWithoutAddress()).accept(hello);
     } else {

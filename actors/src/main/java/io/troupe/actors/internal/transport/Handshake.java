@@ -49,6 +49,11 @@ final class Handshake {
     unanswered.forEach(address -> greeter.greet(address, true));
   }
 
+  /** Returns whether an address is greeted until it answers. */
+  boolean isSought(String address) {
+    return unanswered.contains(address);
+  }
+
   void onHello(Hello hello) {
     if (!hello.system().equals(setup.identity().cluster())) {
       if (isFirstReport(hello.address())) {
@@ -77,7 +82,7 @@ final class Handshake {
   private void accept(Hello hello) {
     Peer known = peers.get(hello.node()).orElse(null);
     if (known != null && known.incarnation() >= hello.incarnation()) {
-      known.onHello(hello);
+      known.onHello();
     } else if (known == null || mayReplace(known, hello)) {
       duplicates.remove(hello.node());
       peers.add(hello);

@@ -54,7 +54,7 @@ final class Liveness {
     }
   }
 
-  /** If only the connection is gone, the peer answers the hello and is no longer lost. */
+  /** If only the connection is gone, the peer answers again, and is then no longer lost. */
   void onConnectionReset(NodeId node, long incarnation) {
     peers
         .get(node)
@@ -62,7 +62,7 @@ final class Liveness {
         .ifPresent(
             peer -> {
               LOG.info("node {}: the connection to node {} was reset", setup.self(), node);
-              peer.markLost();
+              peer.onReset();
               greeter.greetAgain(peer);
               onLost(peer);
             });

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.PeerLink;
 import java.util.function.BooleanSupplier;
 
@@ -18,6 +19,22 @@ public record MetNode(
       links.noteUse();
     }
     return link;
+  }
+
+  /** Returns what is known of the connections to it. */
+  public Contact contact() {
+    boolean isHeardNow = isReachable.getAsBoolean();
+    if (link instanceof Links links && links.isRefused() && !isHeardNow) {
+      return Contact.REFUSING;
+    } else if (link instanceof Links links && links.isArterySilent() && isHeardNow) {
+      return Contact.WITHOUT_ARTERY;
+    }
+    return isHeardNow ? Contact.REACHABLE : Contact.SILENT;
+  }
+
+  /** Sends a message to a system actor; returns false if it must go through Artery. */
+  public boolean tellDirectly(String path, Object message) {
+    return link instanceof Links links && links.tellDirectly(path, message);
   }
 
   /** Returns its address, as Pekko writes it. */

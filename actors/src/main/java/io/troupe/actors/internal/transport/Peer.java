@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Item;
@@ -39,10 +40,22 @@ final class Peer {
   private final Reachability reachability;
   private final PeerRounds rounds = new PeerRounds();
   private final BeatPace pace;
+  private final PeerSilence silence;
   private List<Item> items = new ArrayList<>();
   private int bytes;
   private volatile long heardNanos;
   private volatile int unanswered;
+
+  /** The count of the latest beat that was sent, and of the latest that the node has answered. */
+  private volatile long sentBeat;
+
+  private volatile long answeredBeat;
+
+  /** The answer to a later beat than this one shows that the node is not lost. */
+  private volatile long doubtedBeat;
+
+  /** Belongs to the {@link BeatActor}. */
+  private long watchedNanos;
 
   /** Makes the peer that has sent {@code hello}. */
   Peer(GatewaySetup setup, Hello hello, Links links) {
@@ -53,6 +66,8 @@ final class Peer {
     this.timing = setup.settings().timing().agreedWith(hello.timing());
     this.support = setup.support().meet(hello.node(), timing.lease().toNanos(), now);
     this.pace = new BeatPace(timing, now);
+    this.silence = new PeerSilence(timing.lease());
+    this.watchedNanos = now;
     this.reachability = new Reachability(support, STALL_BEATS * timing.beat().toNanos(), now);
     heard();
   }
@@ -68,6 +83,11 @@ final class Peer {
   /** Returns the uid of the node's gateway. */
   int uid() {
     return hello.uid();
+  }
+
+  /** Returns the node's direct port, if that takes hellos. */
+  Optional<DirectAccess> direct() {
+    return Greeter.directPortOf(hello);
   }
 
   boolean isGuest() {
@@ -96,7 +116,25 @@ final class Peer {
   /** Sends a heartbeat, which asks for support, unless a node with so many peers can spare it. */
   void beat(int peers, long nowNanos) {
     if (pace.takeBeat(peers, links.takeUse(), nowNanos)) {
-      send(List.of(), Optional.of(support.beat(nowNanos)), rounds.repeated());
+      Beat beat = support.beat(nowNanos);
+      sentBeat = beat.count();
+      send(List.of(), Optional.of(beat), rounds.repeated());
+    }
+    watchLinks(nowNanos);
+  }
+
+  /** A pause of this node does not count as the other's silence: its answers may wait unread. */
+  private void watchLinks(long nowNanos) {
+    long nanos = Math.min(nowNanos - watchedNanos, STALL_BEATS * timing.beat().toNanos());
+    watchedNanos = nowNanos;
+    switch (silence.pass(nanos, answeredBeat, links.hasDirect())) {
+      case REPLACE_DIRECT -> links.replaceDirect();
+      case REPLACE_ALL -> links.replaceAll();
+      case CHECK_THE_REST -> links.checkTheRest();
+      case NOTHING -> {}
+    }
+    if (isReachable()) {
+      links.watchArtery(nanos);
     }
   }
 
@@ -110,6 +148,13 @@ final class Peer {
     SupportTiming kept = level < LEVEL_OF_LONG_LEASES ? SupportTiming.DEFAULT : timing;
     heardNanos = nowNanos;
     support.onBeat(beat, kept.lease().toNanos(), nowNanos);
+    if (beat.heard() > answeredBeat && beat.heard() <= sentBeat) {
+      answeredBeat = beat.heard();
+      if (unanswered > 0 && beat.heard() > doubtedBeat) {
+        unanswered = 0;
+        links.setRefused(false);
+      }
+    }
   }
 
   /** Returns whether the recipients were last told that the node is reachable. */
@@ -151,11 +196,9 @@ final class Peer {
     return heardNanos - nanos < 0;
   }
 
-  /** Records another hello of the same incarnation. One that wants a reply has not heard us. */
-  void onHello(Hello again) {
-    if (again.wantsReply()) {
-      links.reconnect();
-    }
+  /** Records another hello of the same incarnation. */
+  void onHello() {
+    links.setRefused(false);
     unanswered = 0;
     heard();
   }
@@ -165,14 +208,22 @@ final class Peer {
     if (isLost()) {
       return false;
     }
+    doubtedBeat = sentBeat;
     int count = unanswered + 1;
     unanswered = count;
     return isLost();
   }
 
-  /** Counts the node as lost until its next hello. */
-  void markLost() {
+  /** Counts the node as lost until its next hello, or until it answers a new beat. */
+  void onReset() {
+    doubtedBeat = sentBeat;
     unanswered = MAX_UNANSWERED;
+    links.setRefused(true);
+  }
+
+  /** Returns whether the node's machine refuses connections to its port. */
+  boolean isRefused() {
+    return links.isRefused();
   }
 
   boolean isLost() {

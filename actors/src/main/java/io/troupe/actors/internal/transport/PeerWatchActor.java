@@ -3,11 +3,14 @@ package io.troupe.actors.internal.transport;
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.protocols.NodeId;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Receive;
@@ -43,6 +46,8 @@ final class PeerWatchActor extends AbstractActorWithTimers {
    * @param minAge after which a connection counts as established
    * @param pause how long to wait after a connection that failed or ended; also how long one may
    *     take to be made
+   * @param isRefused is told, after each attempt that has failed, whether the peer's machine has
+   *     refused it. Otherwise nobody has answered
    */
   public record Setup(
       NodeId peer,
@@ -50,12 +55,18 @@ final class PeerWatchActor extends AbstractActorWithTimers {
       InetSocketAddress address,
       Duration minAge,
       Duration pause,
-      ActorRef<? super GatewayCommand.ConnectionReset> gateway) {}
+      ActorRef<? super GatewayCommand.ConnectionReset> gateway,
+      Consumer<Boolean> isRefused) {}
+
+  /** Replace the connection, which a fault of the network may have ended in silence. */
+  record Renew() implements DeadLetterSuppression {}
 
   private record Retry() {}
 
   private final Setup setup;
   private long connectedNanos;
+  private org.apache.pekko.actor.@Nullable ActorRef connection;
+  private boolean isRenewing;
 
   /** Connections still to be made, if they are closed at once, before the peer counts as dead. */
   private int triesLeft;
@@ -78,9 +89,10 @@ final class PeerWatchActor extends AbstractActorWithTimers {
   public Receive createReceive() {
     return receiveBuilder()
         .match(Tcp.Connected.class, connected -> onConnected())
-        .match(Tcp.CommandFailed.class, failed -> onRefused())
+        .match(Tcp.CommandFailed.class, this::onFailed)
         .match(Tcp.ConnectionClosed.class, closed -> onClosed())
         .match(Tcp.Received.class, unasked -> {}) // Artery's inbound side never speaks
+        .match(Renew.class, renew -> renew())
         .match(Retry.class, retry -> connect())
         .build();
   }
@@ -103,10 +115,36 @@ final class PeerWatchActor extends AbstractActorWithTimers {
 
   private void onConnected() {
     connectedNanos = System.nanoTime();
+    connection = getSender();
     getSender().tell(TcpMessage.register(getSelf()), getSelf());
   }
 
+  private void renew() {
+    if (connection != null && !isRenewing) {
+      isRenewing = true;
+      connection.tell(TcpMessage.close(), getSelf());
+    }
+  }
+
+  /** Pekko reports its own timeout with the exception of a refusal. */
+  private void onFailed(Tcp.CommandFailed failed) {
+    onEnded(
+        failed
+            .cause()
+            .exists(
+                cause ->
+                    cause instanceof ConnectException
+                        && !String.valueOf(cause.getMessage()).startsWith("Connect timeout")));
+  }
+
   private void onClosed() {
+    connection = null;
+    if (isRenewing) {
+      isRenewing = false;
+      triesLeft = 0;
+      connect();
+      return;
+    }
     boolean lasted = System.nanoTime() - connectedNanos >= setup.minAge.toNanos();
     if (lasted) {
       triesLeft = TRIES;
@@ -115,11 +153,12 @@ final class PeerWatchActor extends AbstractActorWithTimers {
       triesLeft--;
       connect();
     } else {
-      onRefused();
+      onEnded(/* wasRefused= */ true);
     }
   }
 
-  private void onRefused() {
+  private void onEnded(boolean wasRefused) {
+    setup.isRefused.accept(wasRefused);
     if (triesLeft > 0) {
       triesLeft = 0;
       setup.gateway.tell(new GatewayCommand.ConnectionReset(setup.peer, setup.incarnation));

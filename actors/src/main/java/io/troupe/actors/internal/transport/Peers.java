@@ -43,8 +43,16 @@ final class Peers {
 
   /** Adds the sender of a hello, in the place of any peer with its id or its address. */
   void add(Hello hello) {
-    close(peer -> peer.address().equals(hello.address()) || peer.node().equals(hello.node()));
+    Predicate<Peer> isEarlier =
+        peer -> peer.address().equals(hello.address()) || peer.node().equals(hello.node());
+    // Artery may not have noticed either that a node has ended, if it has ended in silence.
+    boolean doubtsArtery =
+        all().stream().anyMatch(it -> it.address().equals(hello.address()) && !it.isRefused());
+    close(isEarlier);
     Links links = connect.apply(hello);
+    if (doubtsArtery) {
+      links.doubtArtery();
+    }
     Peer peer = new Peer(setup, hello, links);
     byNode.put(hello.node(), peer);
     int understood = hello.levels().understood();

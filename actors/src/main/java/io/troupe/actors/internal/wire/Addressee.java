@@ -4,13 +4,20 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.util.Locale;
 
-/** The receiver of an item on a node: a group, the roles of a synod, or those of registers. */
+/**
+ * The receiver of an item on a node: a group, the roles of a synod, those of registers, or a part
+ * of the node itself.
+ */
 public record Addressee(Kind kind, GroupId name) {
+  /** The receiver of each {@link ActorMessage}. */
+  public static final Addressee SYSTEM_ACTORS = new Addressee(Kind.NODE, new GroupId("actors"));
+
   /** The kind of receiver; each kind has names of its own. */
   public enum Kind {
     GROUP,
     SYNOD,
-    REGISTER
+    REGISTER,
+    NODE
   }
 
   public static Addressee group(GroupId name) {

@@ -2,7 +2,7 @@ package io.troupe.actors.internal.wire;
 
 /** One thing in an {@link Envelope}. */
 public sealed interface Item extends io.troupe.actors.wire.Item
-    permits RaftItem, ClientRequest, ClientReply, PaxosItem, RegisterItem {
+    permits RaftItem, ClientRequest, ClientReply, PaxosItem, RegisterItem, ActorMessage {
   /** Bytes that an item takes beyond its payload, ballots and texts, at most. */
   int OVERHEAD_BYTES = 320;
 
@@ -30,5 +30,7 @@ public sealed interface Item extends io.troupe.actors.wire.Item
     R onPaxos(PaxosItem item);
 
     R onRegister(RegisterItem item);
+
+    R onActorMessage(ActorMessage item);
   }
 }

@@ -12,10 +12,10 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +32,7 @@ class PeerWatchActorTest {
 
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   private final TestProbe<ConnectionReset> gateway = kit.createTestProbe(ConnectionReset.class);
+  private final TestProbe<Boolean> refusals = kit.createTestProbe(Boolean.class);
   private ServerSocket peer = listen(0);
 
   @BeforeEach
@@ -122,7 +123,32 @@ class PeerWatchActorTest {
     assertThat(peer.accept().isConnected()).isTrue();
   }
 
-  private void watch(Duration toLast, Duration pause) {
+  @Test
+  void a_port_at_which_nobody_listens_counts_as_refusing() throws IOException {
+    peer.close();
+
+    watch(Duration.ZERO, LONG_PAUSE);
+
+    refusals.expectMessage(true);
+  }
+
+  @Test
+  void a_connection_that_is_renewed_is_no_hint() throws IOException {
+    ActorRef watch = watch(Duration.ZERO, LONG_PAUSE);
+    try (Socket old = peer.accept()) {
+      // More than the sockets hold: this returns when the actor knows of the connection.
+      old.setSendBufferSize(64 << 10);
+      old.getOutputStream().write(new byte[2 << 20]);
+      peer.close();
+
+      watch.tell(new PeerWatchActor.Renew(), watch);
+
+      refusals.expectMessage(true);
+      gateway.expectNoMessage(Duration.ZERO);
+    }
+  }
+
+  private ActorRef watch(Duration toLast, Duration pause) {
     PeerWatchActor.Setup setup =
         new PeerWatchActor.Setup(
             PEER,
@@ -130,13 +156,10 @@ class PeerWatchActorTest {
             InetSocketAddress.createUnresolved("127.0.0.1", peer.getLocalPort()),
             toLast,
             pause,
-            gateway.getRef());
-    kit.spawn(
-        Behaviors.setup(
-            context -> {
-              Adapter.actorOf(context, PeerWatchActor.props(setup));
-              return Behaviors.empty();
-            }));
+            gateway.getRef(),
+            refusals.ref()::tell);
+    return ((ExtendedActorSystem) kit.system().classicSystem())
+        .systemActorOf(PeerWatchActor.props(setup), "watch");
   }
 
   private static ServerSocket listen(int port) {

@@ -105,6 +105,18 @@ public final class Samples {
         "Envelope-with-round",
         new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 3, new SharedRound(12, 34, 56)));
     all.put(
+        "ActorMessage",
+        new Envelope(
+            NODE,
+            5,
+            PEER,
+            List.of(
+                new ActorMessage(
+                    "/system/troupe-health", 1_742_004, "Q", Bytes.wrap(new byte[] {8, 1}))),
+            Optional.empty(),
+            5,
+            SharedRound.NONE));
+    all.put(
         "Envelope-level-2",
         new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 2, SharedRound.NONE));
     all.put(

@@ -1,7 +1,5 @@
 package io.troupe.actors.internal.transport.direct;
 
-import static java.util.concurrent.TimeUnit.MILLISECONDS;
-
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.gateway.EncodedEnvelope;
@@ -10,43 +8,35 @@ import io.troupe.protocols.NodeId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import troupe.shaded.io.netty.bootstrap.Bootstrap;
 import troupe.shaded.io.netty.buffer.ByteBuf;
 import troupe.shaded.io.netty.buffer.ByteBufOutputStream;
-import troupe.shaded.io.netty.channel.Channel;
-import troupe.shaded.io.netty.channel.ChannelFuture;
-import troupe.shaded.io.netty.channel.ChannelFutureListener;
-import troupe.shaded.io.netty.channel.EventLoopGroup;
-import troupe.shaded.io.netty.handler.ssl.SslHandler;
 
 /**
  * The connection to one incarnation of another node. It is made again whenever it ends, and the
- * node's host name is resolved each time. Delivers at most once, in order while a connection lasts.
- * Thread-safe.
+ * node's addresses are looked up each time. Delivers at most once, in order while a connection
+ * lasts. Thread-safe.
  */
-@SuppressWarnings("FutureReturnValueIgnored") // a failure shows when the channel closes
 public final class DirectConnection {
   private static final Logger LOG = LoggerFactory.getLogger(DirectConnection.class);
 
-  /** The time between two attempts to connect. */
+  /** The least time from the beginning of one attempt to connect to that of the next. */
   private static final int PAUSE_MILLIS = 500;
 
-  /** A younger connection is not replaced: what was sent on it may not have been answered yet. */
-  private static final long MIN_AGE_NANOS = TimeUnit.SECONDS.toNanos(3);
+  /** Keeps the attempts of many nodes apart. */
+  private static final int MAX_JITTER_MILLIS = 50;
 
   private final NodeId node;
-  private final String host;
+  private final PeerHost host;
   private final DirectAccess access;
-  private final Bootstrap bootstrap;
-  private final Resolver resolver;
-  private final Predicate<SSLSession> isTrusted;
+  private final Dialer dialer;
   private final int maxFrameBytes;
 
   /** The connection, once the token has been sent on it. */
@@ -56,29 +46,28 @@ public final class DirectConnection {
   private volatile @Nullable Frames frames;
 
   private volatile boolean isClosed;
-  private volatile long readyNanos;
+  private volatile boolean hasConnected;
   private volatile boolean isDropping;
+
+  /** Whether the connection was closed for its silence. */
+  private volatile boolean isGivenUp;
 
   /** Belongs to Netty's thread. */
   private final ConnectionWarning warning;
 
   DirectConnection(
       NodeId node,
-      String host,
+      PeerHost host,
       DirectAccess access,
-      Bootstrap bootstrap,
-      Resolver resolver,
-      Predicate<SSLSession> isTrusted,
+      Dialer dialer,
       Predicate<NodeId> isReachable,
       int maxFrameBytes) {
     this.node = node;
     this.host = host;
     this.access = access;
-    this.bootstrap = bootstrap;
-    this.resolver = resolver;
-    this.isTrusted = isTrusted;
+    this.dialer = dialer;
     this.maxFrameBytes = maxFrameBytes;
-    this.warning = new ConnectionWarning(node, host + ":" + access.port(), isReachable);
+    this.warning = new ConnectionWarning(node, host.name() + ":" + access.port(), isReachable);
   }
 
   /**
@@ -136,107 +125,89 @@ public final class DirectConnection {
       if (frame.length > maxFrameBytes || !channel.isActive() || !channel.isWritable()) {
         return false;
       }
-      ByteBuf buffer = channel.alloc().ioBuffer(DirectPort.LENGTH_BYTES + frame.length);
-      channel.send(buffer.writeInt(frame.length).writeBytes(frame));
+      channel.send(channel.frameOf(frame));
       return true;
     }
 
     @Override
     public void close() {
-      channel.close();
+      channel.closeAtOnce();
     }
   }
 
-  /** Replaces the connection, as nothing that is sent on it seems to arrive. */
+  /** Returns whether a connection was ever made. */
+  public boolean hasConnected() {
+    return hasConnected;
+  }
+
+  /** Replaces the connection, if there is one, as nothing that is sent on it seems to arrive. */
   public void reconnect() {
-    if (System.nanoTime() - readyNanos > MIN_AGE_NANOS) {
-      closeReady();
+    OutgoingChannel channel = ready;
+    if (channel != null) {
+      isGivenUp = true;
+      channel.closeAtOnce();
     }
   }
 
   /** Ends the connection for good. */
   public void close() {
     isClosed = true;
-    closeReady();
-  }
-
-  private void closeReady() {
-    Channel channel = ready;
-    if (channel != null) {
-      channel.close();
-    }
+    reconnect();
   }
 
   void open() {
     if (!isClosed) {
-      resolver.resolve(host).whenCompleteAsync(this::onResolved, loop());
+      long beganNanos = System.nanoTime();
+      dialer.locate(host, addresses -> connect(addresses, beganNanos));
     }
   }
 
-  private void onResolved(@Nullable InetAddress address, @Nullable Throwable failure) {
-    if (address == null) {
-      onEnded(String.valueOf(failure));
-    } else {
-      bootstrap
-          .connect(address, access.port())
-          .addListener((ChannelFutureListener) this::onConnected);
-    }
-  }
-
-  private void onConnected(ChannelFuture attempt) {
-    Channel channel = attempt.channel();
-    if (!attempt.isSuccess()) {
-      onEnded(attempt.cause().toString());
+  private void connect(List<InetAddress> addresses, long beganNanos) {
+    if (addresses.isEmpty()) {
+      onEnded("its name has no address", beganNanos);
       return;
     }
-    channel.closeFuture().addListener(closed -> onEnded("the connection was closed"));
-    SslHandler tls = channel.pipeline().get(SslHandler.class);
-    if (tls == null) {
-      sendToken(channel);
-    } else {
-      tls.handshakeFuture()
-          .addListener(
-              handshake -> {
-                if (handshake.isSuccess() && isTrusted.test(tls.engine().getSession())) {
-                  sendToken(channel);
-                } else {
-                  channel.close();
-                }
-              });
-    }
+    InetAddress address = addresses.get(0);
+    dialer.dial(
+        host,
+        address,
+        access,
+        channel -> onReady(channel, address),
+        why -> {
+          if (!isClosed && (ready == null || isGivenUp || millisSince(beganNanos) < PAUSE_MILLIS)) {
+            host.onFailed(address);
+          }
+          onEnded(why, beganNanos);
+        });
   }
 
-  private void sendToken(Channel channel) {
-    ByteBuf frame = channel.alloc().ioBuffer(DirectPort.LENGTH_BYTES + Long.BYTES);
-    channel
-        .writeAndFlush(frame.writeInt(Long.BYTES).writeLong(access.token()))
-        .addListener(
-            written -> {
-              if (written.isSuccess()) {
-                readyNanos = System.nanoTime();
-                ready = (OutgoingChannel) channel;
-                frames = new Frames((OutgoingChannel) channel);
-                warning.connected();
-              }
-              if (isClosed) {
-                channel.close();
-              }
-            });
+  private void onReady(OutgoingChannel channel, InetAddress address) {
+    isGivenUp = false;
+    hasConnected = true;
+    ready = channel;
+    frames = new Frames(channel);
+    host.onConnected(address);
+    warning.connected();
+    if (isClosed) {
+      channel.closeAtOnce();
+    }
   }
 
   /** A connection that had worked is made again at once: followers cannot wait for a pause. */
-  private void onEnded(String why) {
-    boolean hadWorked =
-        ready != null && System.nanoTime() - readyNanos > MILLISECONDS.toNanos(PAUSE_MILLIS);
+  private void onEnded(String why, long beganNanos) {
+    long pauseMillis = Math.max(0, PAUSE_MILLIS - millisSince(beganNanos));
+    if (ready == null) {
+      pauseMillis += ThreadLocalRandom.current().nextInt(MAX_JITTER_MILLIS);
+    }
     ready = null;
     frames = null;
-    if (!isClosed && !loop().isShuttingDown()) {
+    if (!isClosed) {
       warning.failed(why);
-      loop().schedule(this::open, hadWorked ? 0 : PAUSE_MILLIS, MILLISECONDS);
+      dialer.after(pauseMillis, this::open);
     }
   }
 
-  private EventLoopGroup loop() {
-    return bootstrap.config().group();
+  private static long millisSince(long nanos) {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - nanos);
   }
 }

@@ -4,31 +4,30 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.gateway.WireSerializer;
 import io.troupe.protocols.NodeId;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import troupe.shaded.io.netty.bootstrap.Bootstrap;
 import troupe.shaded.io.netty.bootstrap.ServerBootstrap;
 import troupe.shaded.io.netty.channel.Channel;
 import troupe.shaded.io.netty.channel.ChannelFuture;
-import troupe.shaded.io.netty.channel.ChannelHandlerContext;
-import troupe.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import troupe.shaded.io.netty.channel.ChannelInitializer;
 import troupe.shaded.io.netty.channel.ChannelOption;
 import troupe.shaded.io.netty.channel.EventLoopGroup;
-import troupe.shaded.io.netty.channel.WriteBufferWaterMark;
 import troupe.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import troupe.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import troupe.shaded.io.netty.handler.codec.LengthFieldBasedFrameDecoder;
@@ -40,15 +39,13 @@ import troupe.shaded.io.netty.util.concurrent.DefaultThreadFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing does not fail
 public final class DirectPort implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DirectPort.class);
-
   /** Before each frame stands its length. */
   static final int LENGTH_BYTES = Integer.BYTES;
 
-  /** The most bytes that may wait for one node that does not read. More is lost. */
-  private static final int MAX_WAITING_BYTES = 32 << 20;
-
-  private static final int CONNECT_MILLIS = 5_000;
+  /**
+   * Bounds the hosts that are remembered: a node without shards may have a new one at each start.
+   */
+  private static final int MAX_HOSTS = 4_096;
 
   private final DirectSettings settings;
   private final @Nullable Tls tls;
@@ -58,20 +55,29 @@ public final class DirectPort implements AutoCloseable {
       new NioEventLoopGroup(1, new DefaultThreadFactory("troupe-direct", /* daemon= */ true));
   private final Channel server;
   private final DirectAccess access;
+  private final Dialer dialer;
+  private final Greetings greetings;
+  private final Map<String, PeerHost> hosts = new ConcurrentHashMap<>();
+  private volatile Consumer<Hello> hellos = tooEarly -> {};
   private volatile Consumer<Envelope> gateway = tooEarly -> {};
   private volatile Consumer<byte[]> frames = tooEarly -> {};
   private volatile Predicate<NodeId> isReachable = tooEarly -> false;
 
-  private DirectPort(DirectSettings settings, ExtendedActorSystem system, Resolver resolver) {
+  private DirectPort(
+      DirectSettings settings, ExtendedActorSystem system, Duration lease, Resolver resolver) {
     this.settings = settings;
     this.resolver = resolver;
     this.tls = Tls.of(system).orElse(null);
     this.serializer = new WireSerializer(system);
+    this.dialer = new Dialer(loop, settings, tls, lease);
+    this.greetings = new Greetings(dialer);
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loop)
             .channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.TCP_NODELAY, true)
+            // Lets the kernel free a connection that the other node has replaced in a partition.
+            .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childHandler(initializer(this::receiveFrom))
             .bind(settings.bound())
             .awaitUninterruptibly();
@@ -95,14 +101,18 @@ public final class DirectPort implements AutoCloseable {
   /**
    * Begins to listen.
    *
+   * @param lease of this node, which bounds the wait for a connection
    * @throws TroupeConfigurationException if the port cannot be had
    */
-  public static DirectPort open(DirectSettings settings, ActorSystem<?> system) {
-    return open(settings, system, Resolver.ofJvm(system.dispatchers().lookup(TroupeDispatcher.IO)));
+  public static DirectPort open(DirectSettings settings, ActorSystem<?> system, Duration lease) {
+    return open(
+        settings, system, lease, Resolver.ofJvm(system.dispatchers().lookup(TroupeDispatcher.IO)));
   }
 
-  static DirectPort open(DirectSettings settings, ActorSystem<?> system, Resolver resolver) {
-    return new DirectPort(settings, (ExtendedActorSystem) Adapter.toClassic(system), resolver);
+  static DirectPort open(
+      DirectSettings settings, ActorSystem<?> system, Duration lease, Resolver resolver) {
+    return new DirectPort(
+        settings, (ExtendedActorSystem) Adapter.toClassic(system), lease, resolver);
   }
 
   /** Returns what other nodes need to know to connect. */
@@ -120,6 +130,11 @@ public final class DirectPort implements AutoCloseable {
     frames = receiver;
   }
 
+  /** Does the same with the hellos of {@link #greet}. */
+  public void receiveHellos(Consumer<Hello> receiver) {
+    hellos = receiver;
+  }
+
   /** Sets what tells a closed port from a dead node, for the log. Any thread may ask it. */
   public void setReachable(Predicate<NodeId> nodes) {
     isReachable = nodes;
@@ -128,6 +143,10 @@ public final class DirectPort implements AutoCloseable {
   /** A connection says by its token what it brings. */
   private static long tokenForFrames(DirectAccess access) {
     return ~access.token();
+  }
+
+  private static long tokenForHellos(DirectAccess access) {
+    return access.token() ^ Long.MIN_VALUE;
   }
 
   private void receiveFrom(Channel channel) {
@@ -145,59 +164,52 @@ public final class DirectPort implements AutoCloseable {
                     access.token(),
                     bytes -> gateway.accept((Envelope) serializer.fromBinary(bytes, "E")),
                     tokenForFrames(access),
-                    bytes -> frames.accept(bytes)),
+                    bytes -> frames.accept(bytes),
+                    tokenForHellos(access),
+                    bytes -> onHello(bytes, channel)),
                 session -> tls != null && tls.trustsClient(host, session)));
   }
 
+  private void onHello(byte[] bytes, Channel channel) {
+    InetAddress source = ((InetSocketAddress) channel.remoteAddress()).getAddress();
+    channel.close();
+    if (serializer.fromBinary(bytes, "H") instanceof Hello hello
+        && AddressFromURIString.parse(hello.address()).hasGlobalScope()) {
+      hostOf(hello.address()).greetedFrom(source, hello.incarnation());
+      hellos.accept(hello);
+    }
+  }
+
+  /** Returns the host of the node that has a Pekko address. */
+  public PeerHost hostOf(String address) {
+    if (hosts.size() > MAX_HOSTS) {
+      hosts.clear();
+    }
+    return hosts.computeIfAbsent(
+        address, it -> new PeerHost(AddressFromURIString.parse(it).getHost().get(), resolver));
+  }
+
+  /** Sends a hello, which may be lost, to a node that understands compatibility level 5. */
+  public void greet(PeerHost host, DirectAccess there, Hello hello) {
+    greetings.send(
+        host, new DirectAccess(there.port(), tokenForHellos(there)), serializer.toBinary(hello));
+  }
+
   /** Returns a connection as {@link #connect} does, for other bytes than envelopes. */
-  public DirectConnection connectForFrames(NodeId node, String host, DirectAccess there) {
+  public DirectConnection connectForFrames(NodeId node, PeerHost host, DirectAccess there) {
     return connect(node, host, new DirectAccess(there.port(), tokenForFrames(there)));
   }
 
   /** Returns a connection to a node, which is made in the background, again and again. */
-  public DirectConnection connect(NodeId node, String host, DirectAccess there) {
-    Bootstrap bootstrap =
-        new Bootstrap()
-            .group(loop)
-            .channelFactory(() -> new OutgoingChannel(tls != null))
-            .option(ChannelOption.TCP_NODELAY, true)
-            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-            .option(
-                ChannelOption.WRITE_BUFFER_WATER_MARK,
-                new WriteBufferWaterMark(MAX_WAITING_BYTES / 2, MAX_WAITING_BYTES))
-            .handler(
-                initializer(
-                    channel -> {
-                      if (tls != null) {
-                        channel.pipeline().addLast(tls.client(host, there.port()));
-                      }
-                      channel.pipeline().addLast(new OutgoingEnd());
-                    }));
-    settings.client().ifPresent(bootstrap::localAddress);
+  public DirectConnection connect(NodeId node, PeerHost host, DirectAccess there) {
     DirectConnection connection =
         new DirectConnection(
-            node,
-            host,
-            there,
-            bootstrap,
-            resolver,
-            session -> tls != null && tls.trustsServer(host, session),
-            other -> isReachable.test(other),
-            settings.maxFrameBytes());
+            node, host, there, dialer, other -> isReachable.test(other), settings.maxFrameBytes());
     connection.open();
     return connection;
   }
 
-  /** The other node never speaks on a connection that was made from here. */
-  private static final class OutgoingEnd extends ChannelInboundHandlerAdapter {
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.debug("the connection to {} ends", context.channel().remoteAddress(), cause);
-      context.channel().close();
-    }
-  }
-
-  private static ChannelInitializer<Channel> initializer(Consumer<Channel> prepare) {
+  static ChannelInitializer<Channel> initializer(Consumer<Channel> prepare) {
     return new ChannelInitializer<>() {
       @Override
       protected void initChannel(Channel channel) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.channel.ChannelHandlerContext;
 import troupe.shaded.io.netty.channel.ChannelPromise;
 import troupe.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 
@@ -25,6 +26,22 @@ final class OutgoingChannel extends NioSocketChannel {
 
   OutgoingChannel(boolean isEncrypted) {
     this.isEncrypted = isEncrypted;
+  }
+
+  /** Returns a frame that has these bytes. */
+  ByteBuf frameOf(byte[] bytes) {
+    return alloc()
+        .ioBuffer(DirectPort.LENGTH_BYTES + bytes.length)
+        .writeInt(bytes.length)
+        .writeBytes(bytes);
+  }
+
+  /** Closes without the last message of TLS, which would wait for a node that does not read. */
+  void closeAtOnce() {
+    ChannelHandlerContext first = pipeline().firstContext();
+    if (first != null) {
+      first.close();
+    }
   }
 
   /** Sends a frame behind those that were sent before, and releases it. Does not block. */

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.wire.gateway;
 
 import static io.troupe.actors.internal.wire.format.Fields.natural;
 
+import io.troupe.actors.internal.wire.ActorMessage;
 import io.troupe.actors.internal.wire.CarriedOutcome;
 import io.troupe.actors.internal.wire.CarriedOutcome.Committed;
 import io.troupe.actors.internal.wire.CarriedOutcome.Reason;
@@ -186,8 +187,14 @@ final class GatewayCodec {
           new RegisterItem(
               Fields.groupId(item.getRegister().getRegister()),
               RegisterMessageCodec.decode(item.getRegister().getMessage()));
+      case ACTOR_MESSAGE -> decode(item.getActorMessage());
       case BODY_NOT_SET -> throw new WireFormatException("unknown kind of item");
     };
+  }
+
+  private static ActorMessage decode(GatewayProto.ActorMessage item) {
+    return new ActorMessage(
+        item.getPath(), item.getSerializer(), item.getManifest(), Fields.decode(item.getMessage()));
   }
 
   private static RaftItem decode(GatewayProto.RaftItem item) {

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.wire.gateway;
 
+import io.troupe.actors.internal.wire.ActorMessage;
 import io.troupe.actors.internal.wire.CarriedOutcome.Committed;
 import io.troupe.actors.internal.wire.CarriedOutcome.Rejected;
 import io.troupe.actors.internal.wire.CarriedOutcome.Unknown;
@@ -76,6 +77,18 @@ final class ItemEncoder implements Item.Handler<GatewayProto.Item> {
             GatewayProto.RegisterItem.newBuilder()
                 .setRegister(item.register().value())
                 .setMessage(RegisterMessageCodec.encode(item.message())))
+        .build();
+  }
+
+  @Override
+  public GatewayProto.Item onActorMessage(ActorMessage item) {
+    return GatewayProto.Item.newBuilder()
+        .setActorMessage(
+            GatewayProto.ActorMessage.newBuilder()
+                .setPath(item.path())
+                .setSerializer(item.serializer())
+                .setManifest(item.manifest())
+                .setMessage(Fields.encode(item.message())))
         .build();
   }
 

@@ -9,10 +9,13 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.internal.wire.Levels;
 import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.support.SupportTiming;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -28,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -46,7 +50,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two nodes' ports in one process; what arrives goes to a probe. */
 @Timeout(60)
 class DirectPortTest {
-  private static final String HOST = "127.0.0.1";
+  private static final String ADDRESS = "pekko://test@127.0.0.1:1";
+  private static final String NAMED = "pekko://test@there:1";
+  private static final Duration LEASE = Duration.ofMillis(600);
   private static final NodeId HERE = new NodeId("here");
   private static final NodeId THERE = new NodeId("there");
 
@@ -58,7 +64,7 @@ class DirectPortTest {
   }
 
   private DirectPort open(int port) {
-    return DirectPort.open(settings(port), kit.system());
+    return DirectPort.open(settings(port), kit.system(), LEASE);
   }
 
   private static DirectSettings settings(int port) {
@@ -81,7 +87,7 @@ class DirectPortTest {
     try (DirectPort here = open(0);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, HOST, there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
 
       IntStream.range(1, 100).forEach(i -> assertThat(connection.send(envelope(i))).isTrue());
@@ -101,7 +107,7 @@ class DirectPortTest {
     try (DirectPort here = open(0)) {
       DirectPort there = open(0);
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, HOST, there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
 
       there.close();
@@ -122,19 +128,77 @@ class DirectPortTest {
         host ->
             Objects.requireNonNullElse(
                 answers.poll(), CompletableFuture.completedStage(InetAddress.getLoopbackAddress()));
-    try (DirectPort here = DirectPort.open(settings(0), kit.system(), names);
-        DirectPort there = open(0);
-        ServerSocket old = new ServerSocket(there.access().port(), 1, oldAddress)) {
+    try (DirectPort here = DirectPort.open(settings(0), kit.system(), LEASE, names);
+        DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, "there", there.access());
+      DirectConnection connection;
+      try (ServerSocket old = new ServerSocket(there.access().port(), 1, oldAddress)) {
+        connection = here.connect(THERE, here.hostOf(NAMED), there.access());
 
-      old.accept().close();
+        old.accept().close();
+      }
 
       untilAsserted(
           () -> {
             connection.send(envelope(1));
             probe.expectMessage(Duration.ofMillis(20), envelope(1));
           });
+    }
+  }
+
+  @Test
+  void a_node_is_reached_where_its_hello_came_from_although_its_name_does_not_resolve_there()
+      throws IOException {
+    TestProbe<Envelope> envelopes = kit.createTestProbe(Envelope.class);
+    TestProbe<Hello> hellos = kit.createTestProbe(Hello.class);
+    InetAddress oldAddress = InetAddress.getByName("127.0.0.2");
+    Resolver outdated = host -> CompletableFuture.completedStage(oldAddress);
+    try (DirectPort here = DirectPort.open(settings(0), kit.system(), LEASE, outdated);
+        DirectPort there = open(0)) {
+      here.receiveHellos(hellos.ref()::tell);
+      there.receive(envelopes.ref()::tell);
+      Hello hello = helloOf(there);
+
+      there.greet(there.hostOf(ADDRESS), here.access(), hello);
+
+      hellos.expectMessage(hello);
+      sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access()), envelopes);
+      assertThat(here.hostOf(NAMED).movedTo()).contains(InetAddress.getLoopbackAddress());
+    }
+  }
+
+  private static Hello helloOf(DirectPort port) {
+    return new Hello(
+        "test",
+        THERE,
+        new UUID(1, 2),
+        3,
+        NAMED,
+        true,
+        false,
+        4,
+        Optional.of(port.access()),
+        new Levels(5, 5),
+        SupportTiming.DEFAULT);
+  }
+
+  @Test
+  void a_name_server_that_falls_silent_holds_up_no_connection() {
+    TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
+    AtomicInteger lookUps = new AtomicInteger();
+    Resolver answersOnce =
+        host ->
+            lookUps.incrementAndGet() == 1
+                ? CompletableFuture.completedStage(InetAddress.getLoopbackAddress())
+                : new CompletableFuture<>();
+    try (DirectPort here = DirectPort.open(settings(0), kit.system(), LEASE, answersOnce);
+        DirectPort there = open(0)) {
+      there.receive(probe.ref()::tell);
+      for (int connection = 0; connection < 3; connection++) {
+        sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access()), probe);
+      }
+
+      assertThat(lookUps).hasValue(2);
     }
   }
 
@@ -158,7 +222,7 @@ class DirectPortTest {
     try (DirectPort here = open(0);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, HOST, there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
       CompletableFuture<Done> thawed = new CompletableFuture<>();
       AtomicInteger arrived = new AtomicInteger();
@@ -205,19 +269,16 @@ class DirectPortTest {
           attempts.incrementAndGet();
           return CompletableFuture.completedStage(InetAddress.getLoopbackAddress());
         };
-    try (DirectPort here = DirectPort.open(settings(0), kit.system(), counting);
+    try (DirectPort here = DirectPort.open(settings(0), kit.system(), LEASE, counting);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, HOST, there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
       sendFirst(connection, probe);
       int before = attempts.get();
 
-      untilAsserted(
-          () -> {
-            connection.reconnect(); // does nothing while the connection is young
-            assertThat(attempts).hasValueGreaterThan(before);
-          });
+      connection.reconnect();
 
+      untilAsserted(() -> assertThat(attempts).hasValueGreaterThan(before));
       untilAsserted(() -> assertThat(connection.send(envelope(2))).isTrue());
       probe.fishForMessage(
           Duration.ofSeconds(30),
@@ -273,6 +334,7 @@ class DirectPortTest {
     kit = ActorTestKit.create(tls(keys));
 
     assertThatEnvelopesArriveInOrder();
+    a_node_is_reached_where_its_hello_came_from_although_its_name_does_not_resolve_there();
     TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
     try (DirectPort there = open(0);
         Socket plain = new Socket(InetAddress.getLoopbackAddress(), there.access().port())) {

@@ -1,0 +1,174 @@
+package io.troupe.actors.internal.transport.direct;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.troupe.actors.internal.wire.DirectAccess;
+import java.net.InetAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import troupe.shaded.io.netty.bootstrap.Bootstrap;
+import troupe.shaded.io.netty.buffer.ByteBuf;
+import troupe.shaded.io.netty.channel.Channel;
+import troupe.shaded.io.netty.channel.ChannelFuture;
+import troupe.shaded.io.netty.channel.ChannelHandlerContext;
+import troupe.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
+import troupe.shaded.io.netty.channel.ChannelOption;
+import troupe.shaded.io.netty.channel.EventLoopGroup;
+import troupe.shaded.io.netty.channel.WriteBufferWaterMark;
+import troupe.shaded.io.netty.handler.ssl.SslHandler;
+
+/**
+ * Makes single connections to other nodes. Each step has a bound: resolving the name, connecting,
+ * and agreeing on TLS. It calls back on Netty's thread. Thread-safe.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a failure shows when the channel closes
+final class Dialer {
+  private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
+
+  /** The most bytes that may wait for one node that does not read. More is lost. */
+  private static final int MAX_WAITING_BYTES = 32 << 20;
+
+  /** A name server may be cut off too. After this time, the name's last address is taken. */
+  private static final int RESOLVE_MILLIS = 200;
+
+  private static final int MIN_CONNECT_MILLIS = 500;
+  private static final int MAX_CONNECT_MILLIS = 5_000;
+
+  /** The first handshakes of a JVM take far longer than a round trip. */
+  private static final int MIN_HANDSHAKE_MILLIS = 3_000;
+
+  private final EventLoopGroup loop;
+  private final DirectSettings settings;
+  private final @Nullable Tls tls;
+  private final int connectMillis;
+
+  /**
+   * @param lease bounds the wait for a connection. A new attempt is quicker than TCP's repeats, and
+   *     a node that takes longer for one round trip is of no use
+   */
+  Dialer(EventLoopGroup loop, DirectSettings settings, @Nullable Tls tls, Duration lease) {
+    this.loop = loop;
+    this.settings = settings;
+    this.tls = tls;
+    this.connectMillis =
+        (int) Math.min(Math.max(lease.toMillis(), MIN_CONNECT_MILLIS), MAX_CONNECT_MILLIS);
+  }
+
+  /** Runs a task on Netty's thread, unless the port is closed. */
+  void after(long millis, Runnable task) {
+    try {
+      if (!loop.isShuttingDown()) {
+        loop.schedule(task, millis, MILLISECONDS);
+      }
+    } catch (RejectedExecutionException closed) {
+      LOG.debug("no connection is made any more", closed);
+    }
+  }
+
+  /** Resolves a host's name, and passes on its addresses, the best first. There may be none. */
+  void locate(PeerHost host, Consumer<List<InetAddress>> then) {
+    CompletableFuture<Boolean> isOver = new CompletableFuture<>();
+    isOver.thenRun(() -> after(0, () -> then.accept(host.addresses())));
+    host.resolve().whenComplete((resolved, failure) -> isOver.complete(true));
+    after(RESOLVE_MILLIS, () -> isOver.complete(true));
+  }
+
+  /**
+   * Connects, and sends the token.
+   *
+   * @param onReady gets the connection once the token is written
+   * @param onEnded is told once why the attempt has failed, or that the connection has ended
+   */
+  void dial(
+      PeerHost host,
+      InetAddress address,
+      DirectAccess there,
+      Consumer<OutgoingChannel> onReady,
+      Consumer<String> onEnded) {
+    ChannelFuture attempt = bootstrap(host, there).connect(address, there.port());
+    attempt.addListener(
+        done -> {
+          if (attempt.isSuccess()) {
+            OutgoingChannel channel = (OutgoingChannel) attempt.channel();
+            channel.closeFuture().addListener(end -> onEnded.accept("the connection was closed"));
+            whenTrusted(host, channel, () -> sendToken(channel, there, onReady));
+          } else {
+            onEnded.accept(attempt.cause().toString());
+          }
+        });
+  }
+
+  private Bootstrap bootstrap(PeerHost host, DirectAccess there) {
+    Bootstrap bootstrap =
+        new Bootstrap()
+            .group(loop)
+            .channelFactory(() -> new OutgoingChannel(tls != null))
+            .option(ChannelOption.TCP_NODELAY, true)
+            .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis)
+            .option(
+                ChannelOption.WRITE_BUFFER_WATER_MARK,
+                new WriteBufferWaterMark(MAX_WAITING_BYTES / 2, MAX_WAITING_BYTES))
+            .handler(DirectPort.initializer(channel -> prepare(channel, host, there)));
+    settings.client().ifPresent(bootstrap::localAddress);
+    return bootstrap;
+  }
+
+  private void prepare(Channel channel, PeerHost host, DirectAccess there) {
+    if (tls != null) {
+      SslHandler client = tls.client(host.name(), there.port());
+      client.setHandshakeTimeoutMillis(Math.max(MIN_HANDSHAKE_MILLIS, 3 * connectMillis));
+      channel.pipeline().addLast(client);
+    }
+    channel.pipeline().addLast(new OutgoingEnd());
+  }
+
+  private void whenTrusted(PeerHost host, Channel channel, Runnable then) {
+    SslHandler client = channel.pipeline().get(SslHandler.class);
+    Tls checks = tls;
+    if (checks == null) {
+      then.run();
+    } else if (client != null) { // otherwise the channel has closed
+      client
+          .handshakeFuture()
+          .addListener(
+              handshake -> {
+                if (handshake.isSuccess()
+                    && checks.trustsServer(host.name(), client.engine().getSession())) {
+                  then.run();
+                } else {
+                  channel.close();
+                }
+              });
+    }
+  }
+
+  private static void sendToken(
+      OutgoingChannel channel, DirectAccess there, Consumer<OutgoingChannel> onReady) {
+    ByteBuf frame = channel.alloc().ioBuffer(DirectPort.LENGTH_BYTES + Long.BYTES);
+    channel
+        .writeAndFlush(frame.writeInt(Long.BYTES).writeLong(there.token()))
+        .addListener(
+            written -> {
+              if (written.isSuccess()) {
+                onReady.accept(channel);
+              } else {
+                channel.close();
+              }
+            });
+  }
+
+  /** The other node never speaks on a connection that was made from here. */
+  private static final class OutgoingEnd extends ChannelInboundHandlerAdapter {
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      LOG.debug("the connection to {} ends", context.channel().remoteAddress(), cause);
+      context.channel().close();
+    }
+  }
+}
