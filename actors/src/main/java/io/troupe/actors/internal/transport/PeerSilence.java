@@ -11,10 +11,10 @@ import java.time.Duration;
  * messages, which a peer that has only paused would still read, and which nobody repeats.
  */
 final class PeerSilence {
-  /** The time that Artery gets at first, if nothing else leads to the peer. It then doubles. */
-  private static final long SHORTEST_FOR_ARTERY_NANOS = Duration.ofSeconds(3).toNanos();
+  private static final long FOR_ARTERY_NANOS = Duration.ofSeconds(10).toNanos();
 
-  private static final long LONGEST_FOR_ARTERY_NANOS = Duration.ofSeconds(10).toNanos();
+  /** The time that Artery gets if nothing else leads to the peer. Later attempts get twice that. */
+  private static final long FOR_ARTERY_ALONE_NANOS = Duration.ofSeconds(3).toNanos();
 
   /** The next thing to do. */
   enum Step {
@@ -26,7 +26,7 @@ final class PeerSilence {
   }
 
   private final long forDirectNanos;
-  private long forArteryNanos = SHORTEST_FOR_ARTERY_NANOS;
+  private long forArteryAloneNanos = FOR_ARTERY_ALONE_NANOS;
   private long answered;
   private long directSilentNanos;
   private long arterySilentNanos;
@@ -47,16 +47,16 @@ final class PeerSilence {
       answered = answeredBeat;
       directSilentNanos = 0;
       arterySilentNanos = 0;
-      forArteryNanos = SHORTEST_FOR_ARTERY_NANOS;
+      forArteryAloneNanos = FOR_ARTERY_ALONE_NANOS;
       Step step = hasReplaced ? Step.CHECK_THE_REST : Step.NOTHING;
       hasReplaced = false;
       return step;
     }
     directSilentNanos += nanos;
     arterySilentNanos += nanos;
-    long forArtery = hasDirect ? LONGEST_FOR_ARTERY_NANOS : forArteryNanos;
+    long forArtery = hasDirect ? FOR_ARTERY_NANOS : forArteryAloneNanos;
     if (arterySilentNanos >= Math.max(forArtery, forDirectNanos)) {
-      forArteryNanos = Math.min(2 * forArteryNanos, LONGEST_FOR_ARTERY_NANOS);
+      forArteryAloneNanos = 2 * FOR_ARTERY_ALONE_NANOS;
       arterySilentNanos = 0;
       return replace(Step.REPLACE_ALL);
     }

@@ -43,8 +43,8 @@ class PeerSilenceTest {
 
   @Test
   void artery_is_replaced_sooner_if_it_is_the_only_way() {
-    assertThat(timesOf(Step.REPLACE_ALL, 30, 0, false))
-        .containsExactly(3_000, 9_000, 19_000, 29_000);
+    assertThat(timesOf(Step.REPLACE_ALL, 22, 0, false))
+        .containsExactly(3_000, 9_000, 15_000, 21_000);
 
     assertThat(silence.pass(BEAT, 1, false)).isEqualTo(Step.CHECK_THE_REST);
 

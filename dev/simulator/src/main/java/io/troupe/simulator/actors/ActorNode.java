@@ -153,6 +153,7 @@ final class ActorNode<P> implements FaultyNode {
     forgetLast();
     lives++;
     world.trace().record(id().value(), "start", "life " + lives);
+    world.nodes().forEach(peer -> world.connections().replace(id(), peer));
     MountedDisk disk = new MountedDisk(parts.disk());
     Links links = new Links(parts, world, lives, disk);
     SimulatedSystem process =

@@ -117,6 +117,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
   private final Map<NodeId, ActorNode<P>> byId = new HashMap<>();
   private final Map<String, NodeId> byAddress = new HashMap<>();
   private final SimulatedNetwork<Parcel> network;
+  private final Connections connections;
   private final Map<Term, NodeId> leaders = new HashMap<>();
   private final Map<GroupId, Frame> newestMembers = new HashMap<>();
 
@@ -146,6 +147,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
             seed.stream("network"),
             coverage,
             new Delivery());
+    this.connections = new Connections(time, network);
     this.directory = RunDirectories.create();
     for (NodeId id : ids) {
       nodes.add(
@@ -318,7 +320,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   /** Gives a parcel to the network. */
   void post(NodeId from, NodeId to, Parcel parcel) {
-    network.send(from, to, parcel);
+    connections.send(from, to, parcel);
+  }
+
+  final Connections connections() {
+    return connections;
   }
 
   /** Returns by how much the time of day on a node is ahead of the usual one. */

@@ -92,6 +92,13 @@ final class Links implements Surroundings {
   }
 
   @Override
+  public void reconnect(String address) {
+    if (!world.isOver(parts.id(), life)) {
+      world.connections().replace(parts.id(), world.nodeAt(address));
+    }
+  }
+
+  @Override
   public StateDatabase openStates(Path directory, boolean useNative, int writeBufferBytes)
       throws IOException {
     return disk.openStates();

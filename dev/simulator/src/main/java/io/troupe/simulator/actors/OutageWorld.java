@@ -86,6 +86,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   /** Lets the faults of an outage begin, and returns what ends them. */
   final Runnable strike(Outage outage) {
     trace().record("-", "fault", outage);
+    outage.faults().forEach(fault -> coverage().count(fault.getClass().getSimpleName(), 1));
     List<Runnable> ends = outage.faults().stream().map(fault -> fault.strike(this)).toList();
     return () -> {
       trace().record("-", "heal", outage);

@@ -7,6 +7,7 @@ import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** A fault of an {@link OutageWorld}, as data. Nodes are named by their place, from 0. */
 sealed interface StoreFault {
@@ -46,6 +47,66 @@ sealed interface StoreFault {
           new SimulatedNetwork.Block((from, to) -> ids.contains(from) || ids.contains(to));
       world.network().cut(block);
       return () -> world.network().mend(block);
+    }
+  }
+
+  /** Nodes are isolated by a network that drops their packets, which TCP then repeats. */
+  record PacketsDropped(List<Integer> nodes) implements StoreFault {
+    @Override
+    public List<Integer> stopped() {
+      return nodes;
+    }
+
+    @Override
+    public Runnable strike(OutageWorld world) {
+      Runnable end = new Isolated(nodes).strike(world);
+      eachLink(world, nodes, world.connections()::stall);
+      eachLink(world, nodes, (one, other) -> world.connections().stall(other, one));
+      return end;
+    }
+  }
+
+  /**
+   * At the end of the outage, a firewall forgets the connections that some nodes have made.
+   *
+   * @param bothWays whether it also forgets those that were made to these nodes
+   */
+  record ConnectionsForgotten(List<Integer> nodes, boolean bothWays) implements StoreFault {
+    @Override
+    public Runnable strike(OutageWorld world) {
+      return () -> {
+        eachLink(world, nodes, world.connections()::forget);
+        if (bothWays) {
+          eachLink(world, nodes, (one, other) -> world.connections().forget(other, one));
+        }
+      };
+    }
+  }
+
+  /** A machine loses its power. Its node starts elsewhere, where its name leads only at the end. */
+  record Moved(int node, Loss loss) implements StoreFault {
+    @Override
+    public List<Integer> stopped() {
+      return List.of(node);
+    }
+
+    @Override
+    public Runnable strike(OutageWorld world) {
+      ActorNode<NodeId> moved = world.all().get(node);
+      moved.crash(loss);
+      eachLink(world, stopped(), (one, other) -> world.connections().forget(other, one));
+      world.connections().setNameOutdated(moved.id(), true);
+      moved.restart();
+      return () -> world.connections().setNameOutdated(moved.id(), false);
+    }
+  }
+
+  /** Calls {@code action} with each of some nodes, and each other node of the world. */
+  private static void eachLink(
+      OutageWorld world, List<Integer> some, BiConsumer<NodeId, NodeId> action) {
+    for (int node : some) {
+      NodeId one = world.nodes().get(node);
+      world.nodes().stream().filter(it -> !it.equals(one)).forEach(it -> action.accept(one, it));
     }
   }
 

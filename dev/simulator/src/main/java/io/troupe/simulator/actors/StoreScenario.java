@@ -48,7 +48,7 @@ public final class StoreScenario {
   private final String settings;
   private final List<Outage> outages;
 
-  private StoreScenario(Recipe recipe, OptionalInt givenNodes) {
+  private StoreScenario(Recipe recipe, OptionalInt givenNodes, boolean hasHabitsOfTcp) {
     this.recipe = recipe;
     this.random = new Seed(recipe.seed()).stream("shape");
     this.nodes = givenNodes.orElse(3 + random.nextInt(2));
@@ -62,14 +62,22 @@ public final class StoreScenario {
             .boxed()
             .toList();
     String drawn = drawSettings();
-    List<Outage> all = IntStream.range(0, OUTAGES).mapToObj(number -> drawOutage()).toList();
+    List<Outage> all =
+        IntStream.range(0, OUTAGES)
+            .mapToObj(number -> hasHabitsOfTcp ? withHabitOfTcp(drawOutage()) : drawOutage())
+            .toList();
     this.settings = mayOutrunTheSoundReplica(all) ? drawn + LONG_LOGS : drawn;
     this.outages = recipe.faults().map(kept -> kept.stream().map(all::get).toList()).orElse(all);
   }
 
   /** Returns the scenario of a recipe, of which the seed and the {@code faults} count. */
   public static StoreScenario draw(Recipe recipe) {
-    return new StoreScenario(recipe, OptionalInt.empty());
+    return new StoreScenario(recipe, OptionalInt.empty(), /* hasHabitsOfTcp= */ false);
+  }
+
+  /** Returns such a scenario in which each outage leaves connections that do not deliver. */
+  static StoreScenario drawWithHabitsOfTcp(Recipe recipe) {
+    return new StoreScenario(recipe, OptionalInt.empty(), /* hasHabitsOfTcp= */ true);
   }
 
   /**
@@ -77,7 +85,8 @@ public final class StoreScenario {
    * as another may not have caught up after earlier faults.
    */
   static List<Outage> drawOutages(long seed, int nodes) {
-    return new StoreScenario(Recipe.of(seed), OptionalInt.of(nodes)).outages;
+    return new StoreScenario(Recipe.of(seed), OptionalInt.of(nodes), /* hasHabitsOfTcp= */ false)
+        .outages;
   }
 
   Recipe recipe() {
@@ -158,6 +167,22 @@ public final class StoreScenario {
         length,
         random.nextBoolean() ? 0 : 1 + random.nextInt(3),
         faults);
+  }
+
+  /** The habit comes alone, or beside the other faults. */
+  private Outage withHabitOfTcp(Outage outage) {
+    List<StoreFault> faults = new ArrayList<>();
+    faults.add(
+        switch (random.nextInt(3)) {
+          case 0 -> new StoreFault.PacketsDropped(someNodes(nodes));
+          case 1 -> new StoreFault.ConnectionsForgotten(someNodes(nodes), random.nextBoolean());
+          default -> new StoreFault.Moved(random.nextInt(nodes), drawLoss());
+        });
+    if (random.nextBoolean()) {
+      faults.addAll(outage.faults());
+    }
+    return new Outage(
+        outage.relocates(), outage.delay(), outage.length(), outage.relocations(), faults);
   }
 
   private Duration drawLength() {

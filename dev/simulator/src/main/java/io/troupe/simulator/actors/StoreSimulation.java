@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -29,8 +30,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
  * One run of the store's plugins for Pekko Persistence, through long outages. Persistent actors and
  * a durable state are written, deleted and recovered on any node, and a projection reads along;
  * each {@link StoreClient} checks what it gets (I32 to I34). Within ten seconds of the end of an
- * outage every shard must take writes from every node (L8), and then all clients must go on (L2).
- * No process is restarted for that.
+ * outage every shard must take writes from every node (L8), all nodes must reach each other (L16),
+ * and then all clients must go on (L2). No process is restarted for that.
  *
  * <p>{@link EntitySimulation} has the short faults in quick succession, and shards that move.
  */
@@ -132,7 +133,10 @@ public final class StoreSimulation extends OutageWorld {
       }
       pass(outage.length());
       end.run();
-      requireAllShardsServe();
+      long dueNanos = time().nowNanos() + SERVES_AGAIN.toNanos();
+      Set<String> unwritten = writeToAllShards();
+      requireAllShardsServe(unwritten, dueNanos);
+      requireAllNodesMeet(dueNanos);
       requireAllClientsGoOn();
     }
     awaitLateRequests();
@@ -142,10 +146,31 @@ public final class StoreSimulation extends OutageWorld {
     await("the projection does not get all events", projection::hasAll);
   }
 
-  /** L8. */
-  private void requireAllShardsServe() {
+  /** L16. */
+  private void requireAllNodesMeet(long dueNanos) {
+    await("time stands still", () -> strangers().isEmpty() || time().nowNanos() > dueNanos);
+    if (!strangers().isEmpty()) {
+      throw new InvariantViolation(
+          "L16", SERVES_AGAIN.toSeconds() + " s after an outage, " + strangers());
+    }
+  }
+
+  private List<String> strangers() {
+    List<String> strangers = new ArrayList<>();
+    for (ActorNode<NodeId> node : all()) {
+      ReplicaHost host = ReplicaHost.get(NodeProcess.of(node).system());
+      for (NodeId peer : nodes()) {
+        if (!host.isReachable(peer) || connections().isStuck(node.id(), peer)) {
+          strangers.add(node.id() + " does not reach " + peer);
+        }
+      }
+    }
+    return strangers;
+  }
+
+  /** Returns the writes that are not yet done, as they go on. */
+  private Set<String> writeToAllShards() {
     Set<String> waiting = new TreeSet<>();
-    long dueNanos = time().nowNanos() + SERVES_AGAIN.toNanos();
     for (ActorNode<NodeId> node : all()) {
       NodeProcess process = NodeProcess.of(node);
       String unknown = "any shard at " + node.id();
@@ -159,6 +184,11 @@ public final class StoreSimulation extends OutageWorld {
                 waiting.remove(unknown);
               });
     }
+    return waiting;
+  }
+
+  /** L8. */
+  private void requireAllShardsServe(Set<String> waiting, long dueNanos) {
     await("time stands still", () -> waiting.isEmpty() || time().nowNanos() > dueNanos);
     if (!waiting.isEmpty()) {
       throw new InvariantViolation(

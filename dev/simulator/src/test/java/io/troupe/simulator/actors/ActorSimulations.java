@@ -20,6 +20,7 @@ public enum ActorSimulations implements Simulation {
   BACKUP_CHAINS,
   STORE,
   STORE_BACKUPS,
+  CONNECTIONS,
   TRANSFERS,
   PROJECTIONS,
   VIEWS,
@@ -32,7 +33,7 @@ public enum ActorSimulations implements Simulation {
   @Override
   public Recipe recipe(long seed) {
     return switch (this) {
-      case GROUP, STORE, REPAIRS, STOPS -> Recipe.of(seed);
+      case GROUP, STORE, CONNECTIONS, REPAIRS, STOPS -> Recipe.of(seed);
       default -> Recipe.of(seed, EntityScenario.HORIZON_MILLIS);
     };
   }
@@ -59,6 +60,7 @@ public enum ActorSimulations implements Simulation {
       case BACKUP_CHAINS -> ENTITIES.world(recipe, trace).withScheduledBackups();
       case STORE -> new StoreSimulation(StoreScenario.draw(recipe), trace);
       case STORE_BACKUPS -> STORE.world(recipe, trace).withBackups();
+      case CONNECTIONS -> new StoreSimulation(StoreScenario.drawWithHabitsOfTcp(recipe), trace);
       case TRANSFERS -> new TransferSimulation(TransferScenario.draw(seed), trace);
       case PROJECTIONS -> new TransferSimulation(TransferScenario.drawWithProjections(seed), trace);
       case VIEWS -> new ViewSimulation(TransferScenario.draw(seed), trace);
@@ -86,6 +88,7 @@ public enum ActorSimulations implements Simulation {
       case STORE_BACKUPS ->
           BACKUPS.cases().filter(it -> it != BackupCase.BACKUP_ENDED_WITH_ITS_NODE);
       case STORE -> Stream.of(StoreCase.values());
+      case CONNECTIONS -> Stream.of("PacketsDropped", "ConnectionsForgotten", "Moved");
       case TRANSFERS -> Stream.of(TransferCase.values());
       case PROJECTIONS -> Stream.of(ProjectionCase.values());
       case VIEWS -> Stream.of(ViewSimulation.Case.values());

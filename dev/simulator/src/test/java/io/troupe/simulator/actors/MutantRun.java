@@ -30,6 +30,11 @@ public final class MutantRun {
     return violationOf(() -> ActorSimulations.STORE.run(seed));
   }
 
+  /** Returns what such a run finds if its outages leave silent connections, or an empty string. */
+  public static String violationOfConnections(long seed) {
+    return violationOf(() -> ActorSimulations.CONNECTIONS.run(seed));
+  }
+
   /** Returns what a run of transfers by keys, sends and timers finds, or an empty string. */
   public static String violationOfTransfers(long seed) {
     return violationOf(() -> ActorSimulations.TRANSFERS.run(seed));

@@ -103,6 +103,12 @@ class PlantedBugsTest {
   }
 
   @Test
+  void silent_connections_that_are_never_replaced_are_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Peer", "watchLinks", "replaceAll");
+    requireFound(bug, "violationOfConnections", 1, 10, "L(8|16)");
+  }
+
+  @Test
   void a_claim_that_names_nobody_is_found() throws ReflectiveOperationException {
     requireFound(new OmittedCall("Events", "claim", "setClaimedBy"), "violationOfPlugins", 1, 30);
   }

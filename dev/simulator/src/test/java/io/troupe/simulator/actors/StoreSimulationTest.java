@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import static io.troupe.simulator.actors.ActorSimulations.CONNECTIONS;
 import static io.troupe.simulator.actors.ActorSimulations.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -34,6 +35,19 @@ class StoreSimulationTest {
   @Tag("ci")
   void a_paused_node_fills_two_damaged_ones_whose_logs_reach_back_to_its_state() {
     assertThatNoException().isThrownBy(() -> STORE.run(814545144));
+  }
+
+  @Test
+  @Tag("ci")
+  void all_goes_on_after_outages_that_leave_silent_connections() {
+    Coverage coverage = new Coverage();
+    for (int seed = 1;
+        seed <= 6 && !CONNECTIONS.missing(coverage.others().keySet()).isEmpty();
+        seed++) {
+      coverage.add(CONNECTIONS.run(seed).coverage());
+    }
+
+    assertThat(CONNECTIONS.missing(coverage.others().keySet())).isEmpty();
   }
 
   private static void assertReached(Coverage coverage, List<StoreCase> cases) {
