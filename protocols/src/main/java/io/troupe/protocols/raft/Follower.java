@@ -213,9 +213,13 @@ final class Follower implements RaftRole {
     electionDeadlineNanos = nowNanos + 3 * RaftSettings.REST_INTERVAL.toNanos();
   }
 
-  /** Expects to hear the leader soon: another replica misses it. */
+  /**
+   * Expects to hear the leader soon: another replica misses it. That replica may not reach the
+   * leader, so this one wakes it, with a request that changes no state.
+   */
   private void wake(long nowNanos) {
-    if (isResting) {
+    if (isResting && leader != null) {
+      context.outbox.send(leader, new RequestPreVote(context.term(), context.log().last()));
       isResting = false;
       missedNanos = nowNanos + context.settings.electionTimeoutNanos();
       postponeElection(nowNanos);

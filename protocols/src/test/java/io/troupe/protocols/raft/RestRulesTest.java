@@ -188,13 +188,14 @@ class RestRulesTest {
   }
 
   @Test
-  void a_follower_at_rest_keeps_to_its_leader_without_hearing_it() {
+  void a_follower_at_rest_keeps_to_its_leader_and_wakes_it_for_a_replica_that_misses_it() {
     ReplicaFixture follower = followerAtRest();
 
     assertThat(follower.tickAfterMs(LONG_MS)).isEmpty();
     assertThat(follower.replica.wakeAtNanos()).isGreaterThan(LONG_MS * MS);
     assertThat(follower.receive(C, new RequestPreVote(1, at(2, 1))))
-        .containsExactly(send(C, new PreVoteReply(1, 2, false)));
+        .containsExactly(
+            send(C, new PreVoteReply(1, 2, false)), send(B, new RequestPreVote(1, at(2, 1))));
   }
 
   @Test
