@@ -64,6 +64,17 @@ public sealed interface NodeFault extends Fault {
     }
   }
 
+  /** One node runs only at the beginning of each period, as under a CPU quota. */
+  record Starve(Target who, long runsNanos, long periodNanos, long forNanos) implements NodeFault {
+    @Override
+    public void strike(FaultyWorld world) {
+      Pause rest = new Pause(Target.node(who.in(world)), periodNanos - runsNanos);
+      for (long at = 0; at + periodNanos <= forNanos; at += periodNanos) {
+        world.time().after(at + runsNanos, () -> rest.strike(world));
+      }
+    }
+  }
+
   /**
    * A node is cut off from all others but one, and later from that one, too. It may rely on the
    * last one for a while.

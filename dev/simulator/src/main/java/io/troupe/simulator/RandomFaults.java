@@ -141,6 +141,34 @@ public final class RandomFaults {
   }
 
   /**
+   * Returns a plan in which links are cut, or nodes starve, for so long that leaders move to fitter
+   * nodes. A node may die meanwhile.
+   */
+  public FaultPlan drawUnfitNodes(long horizonNanos) {
+    FaultPlan calm = FaultPlan.calm();
+    List<FaultPlan.Timed> faults = new ArrayList<>();
+    for (int left = 1 + random.nextInt(2); left > 0; left--) {
+      long at = horizonNanos / 8 + random.nextLong(horizonNanos / 8);
+      faults.add(new FaultPlan.Timed(at, lasting(horizonNanos - at)));
+    }
+    if (random.nextBoolean()) {
+      Fault crash = new NodeFault.Crash(target(), loss(), duration(), random.nextBoolean());
+      faults.add(new FaultPlan.Timed(horizonNanos / 4 + random.nextLong(horizonNanos / 2), crash));
+    }
+    return new FaultPlan(calm.network(), calm.schedule(), calm.disk(), faults);
+  }
+
+  private Fault lasting(long forNanos) {
+    int from = node();
+    long period = SHORT / 2 + random.nextLong(SHORT / 2);
+    return switch (random.nextInt(3)) {
+      case 0 -> new NetworkFault.Bridge(target(), forNanos);
+      case 1 -> new NetworkFault.CutLink(from, (from + 1) % nodes, forNanos);
+      default -> new NodeFault.Starve(target(), period / 10, period, forNanos);
+    };
+  }
+
+  /**
    * Returns a plan against leases. Leaders lose their followers one by one, while clocks differ in
    * speed as much as they may, and the clock of a leader leaps.
    */

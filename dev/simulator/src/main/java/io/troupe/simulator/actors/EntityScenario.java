@@ -37,7 +37,10 @@ public final class EntityScenario {
     FaultPlan plan =
         switch (shape.nextInt(8)) {
           case 0 -> FaultPlan.calm();
-          case 1 -> nodes > 3 ? dice.drawLongAbsences(horizon) : FaultPlan.calm();
+          case 1 ->
+              nodes > 3 && root.stream("absences").nextBoolean()
+                  ? dice.drawLongAbsences(horizon)
+                  : dice.drawUnfitNodes(horizon);
           case 2 -> dice.drawFrozenLeaders(horizon);
           default -> dice.drawForThreeReplicas(horizon);
         };
