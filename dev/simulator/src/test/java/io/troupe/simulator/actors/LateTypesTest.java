@@ -242,7 +242,7 @@ class LateTypesTest {
             workers,
             number -> {
               started.add(number);
-              return Behaviors.ignore();
+              return Behaviors.empty(); // one that ignores its stop would add 4 s to a hand-over
             });
   }
 

@@ -29,6 +29,7 @@ class LivenessTest {
           "troupe-refill",
           "troupe-maintenance",
           "troupe-leader-work",
+          "troupe-fitness",
           "troupe-leaders",
           "troupe-placement",
           "troupe-ring",

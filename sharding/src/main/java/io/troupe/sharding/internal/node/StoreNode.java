@@ -1,10 +1,14 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.downing.OutsideNodes;
 import io.troupe.sharding.internal.cluster.downing.ProviderRisk;
+import io.troupe.sharding.internal.cluster.fitness.FitnessActor;
+import io.troupe.sharding.internal.cluster.fitness.FitnessView;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.leave.Departure;
 import io.troupe.sharding.internal.cluster.maintenance.Maintenance;
 import io.troupe.sharding.internal.cluster.placement.LeaderSpreadActor;
@@ -14,6 +18,7 @@ import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
 import io.troupe.sharding.internal.common.EntitySettings;
+import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
@@ -63,6 +68,7 @@ public final class StoreNode implements Extension {
   private final ShardDatabase database;
   private final Maintenance maintenance;
   private final HealthMonitor health;
+  private final FitnessView fitness;
 
   /** Exists once there is a placement. Used on the thread of the ring's coordinator. */
   private @Nullable ActorRef<PlacementActor.Event> placementActor;
@@ -119,6 +125,9 @@ public final class StoreNode implements Extension {
     health.problems().add("the entities", () -> run.measurements().failing().problems(run.self()));
     Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
     health.problems().add("the sends and timers", () -> overdue(overdueAfter));
+    LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
+    this.fitness =
+        FitnessActor.start(system, () -> ring.placement().map(nodesOf).orElse(List.of()), health);
     StoreParts.start(system, this);
     health.start(system);
     new Departure(system, run.id(), health, ring::placement, ring::client).register();
@@ -232,10 +241,17 @@ public final class StoreNode implements Extension {
   private ActorRef<PlacementActor.Event> startShards(Placement first) {
     ShardGroups groups = ShardGroups.open(first, host, database, shards.largeItems(), shared);
     groups.replicas().forEach(replica -> health.watch(replica.group()));
-    TypeWatch types = new TypeWatch(host, health, shards.usedTypes());
+    TypeWatch types = new TypeWatch(host, health, shards.usedTypes(), fitness);
     SystemActors.start(
         system,
-        LeaderSpreadActor.create(groups.shards(), types, health.problems()),
+        LeaderSpreadActor.create(
+            new LeaderSpreadActor.Setup(
+                groups.shards(),
+                ring.client().replica().group(),
+                () -> ring.placement().orElse(first).ringVoters(),
+                types,
+                fitness,
+                health.problems())),
         "troupe-leaders",
         ShardingDispatcher.SELECTOR);
     maintenance.start(

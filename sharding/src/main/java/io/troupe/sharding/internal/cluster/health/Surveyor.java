@@ -31,10 +31,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/**
- * Asks the nodes of the store for their reports, and answers their questions. The messages take
- * Artery, as the first ones to entities do, so an answer shows that this way is open. Thread-safe.
- */
+/** Asks the nodes of the store for their reports, and answers their questions. Thread-safe. */
 public final class Surveyor {
   private static final String NAME = "troupe-health";
 
@@ -199,8 +196,7 @@ public final class Surveyor {
     if (node.equals(self)) {
       receive(message);
     } else if (asksOthers()) {
-      host.addressOf(node)
-          .ifPresent(at -> host.surroundings().actorAt(at, "/system/" + NAME).accept(message));
+      host.tell(node, "/system/" + NAME, message);
     }
   }
 

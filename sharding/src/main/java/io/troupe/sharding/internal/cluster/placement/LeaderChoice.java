@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.fitness.Fitness;
 import io.troupe.sharding.internal.cluster.health.Candidate;
 import io.troupe.sharding.internal.common.UsedTypes.Use;
 import java.util.Collection;
@@ -13,12 +14,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides by their entity types which nodes may lead a shard. Pure.
+ * Decides by their entity types and their fitness which nodes may lead a shard. Pure.
  *
  * <p>Two nodes are compared by the types of the greatest {@link Need} in which they differ. One is
  * better if it has all of these types that the other has; if each lacks one, neither is better. A
- * leader that has a choice hands over only to a better node, or to an equal one that the table
- * prefers. So no shard goes round in a circle (L13).
+ * leader that has a choice hands over only to a better node, or to an equal one that is fitter, or
+ * that is fit and preferred by the table. So no shard goes round in a circle (L13). Types come
+ * first, as a leader without a type serves none of its callers.
  *
  * @param candidates the reachable nodes of the store
  * @param uses of the types that some candidate lacks
@@ -26,7 +28,11 @@ import java.util.stream.Stream;
  *     unused types count, too
  */
 record LeaderChoice(
-    NodeId self, Map<NodeId, Candidate> candidates, Set<Use> uses, Set<NodeId> changedLately) {
+    NodeId self,
+    Map<NodeId, Candidate> candidates,
+    Set<Use> uses,
+    Set<NodeId> changedLately,
+    Fitness fitness) {
 
   /** The reasons why a leader needs a type, the greatest first. */
   private enum Need {
@@ -41,31 +47,42 @@ record LeaderChoice(
     LACKS_A_TYPE
   }
 
-  /** Returns whether a node could lead the shard, and would run all that this node runs there. */
+  /**
+   * Returns whether a node is fit to lead the shard, and would run all that this node runs there.
+   */
   boolean mayTake(NodeId node, int shard) {
-    return isFit(node, shard) && covers(node, shard);
+    return couldLead(node, shard) && fitness.isFit(node) && covers(node, shard);
   }
 
   /**
-   * Returns the holder to which this node should pass the shard, because this node lacks a type.
+   * Returns the holder to which this node should pass the shard, because this node lacks a type or
+   * is less fit.
    *
    * @param hasJustWon if not, a type that nobody uses is no reason to disturb the entities
    */
   Optional<NodeId> betterLeader(int shard, List<NodeId> holders, boolean hasJustWon) {
     Need least = hasJustWon ? Need.MAY_BE_ASKED : Need.RUNS_BY_ITSELF;
-    return best(shard, fitOthers(shard, holders)).stream()
-        .filter(node -> rank(node, self, shard, least) == Rank.BETTER)
-        .findFirst();
+    List<NodeId> others = possibleOthers(shard, holders);
+    List<NodeId> haveMoreTypes =
+        best(shard, others).stream()
+            .filter(node -> rank(node, self, shard, least) == Rank.BETTER)
+            .toList();
+    List<NodeId> better =
+        haveMoreTypes.isEmpty()
+            ? others.stream().filter(node -> fitness.isFitter(node) && covers(node, shard)).toList()
+            : haveMoreTypes;
+    return fitness.fittest(better).stream().findFirst();
   }
 
   /** Returns the nodes that should follow if this one must go; none if any will do. */
   List<NodeId> successors(int shard) {
-    List<NodeId> best = best(shard, fitOthers(shard, candidates.keySet()));
+    List<NodeId> best = best(shard, possibleOthers(shard, candidates.keySet()));
+    List<NodeId> fittest = fitness.fittest(best);
     boolean differ =
         candidates.keySet().stream()
             .filter(node -> !node.equals(self))
             .anyMatch(node -> isBeaten(node, best, shard));
-    return differ ? best : List.of();
+    return differ || !fittest.equals(best) ? fittest : List.of();
   }
 
   /** A move waits while no target could follow this node, and one may still start its types. */
@@ -92,8 +109,8 @@ record LeaderChoice(
     return rank(node, self, shard, Need.MAY_BE_ASKED) != Rank.LACKS_A_TYPE;
   }
 
-  private List<NodeId> fitOthers(int shard, Collection<NodeId> nodes) {
-    return nodes.stream().filter(node -> !node.equals(self) && isFit(node, shard)).toList();
+  private List<NodeId> possibleOthers(int shard, Collection<NodeId> nodes) {
+    return nodes.stream().filter(node -> !node.equals(self) && couldLead(node, shard)).toList();
   }
 
   private List<NodeId> best(int shard, List<NodeId> nodes) {
@@ -129,7 +146,7 @@ record LeaderChoice(
         .collect(Collectors.toSet());
   }
 
-  private boolean isFit(NodeId node, int shard) {
+  private boolean couldLead(NodeId node, int shard) {
     return Optional.ofNullable(candidates.get(node))
         .filter(it -> it.isFit().test(shard))
         .isPresent();

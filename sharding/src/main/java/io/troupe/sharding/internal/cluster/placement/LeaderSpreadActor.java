@@ -1,10 +1,13 @@
 package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.actors.Leadership;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.fitness.Fitness;
+import io.troupe.sharding.internal.cluster.fitness.FitnessView;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.time.Duration;
@@ -12,8 +15,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -25,8 +30,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hands over the shards that another node should lead. A shard for which this node lacks an entity
- * type goes at once. The others are spread as the table prefers, a few at a time, so that hardly
- * anybody waits. {@link LeaderChoice} says which nodes may take them.
+ * type, or has a fitter node, goes at once. The others are spread as the table prefers, a few at a
+ * time, so that hardly anybody waits. {@link LeaderChoice} says which nodes may take them. The ring
+ * group moves only to a fitter node.
  */
 public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderSpreadActor.class);
@@ -39,6 +45,15 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
 
   /** A node that lacks more entries would keep the shard's writers waiting in a hand-over. */
   private static final long MAX_LAG_TO_PASS_ON = 1_000;
+
+  /** The dependencies of this actor. */
+  public record Setup(
+      List<Shard> shards,
+      HostedGroup<?, ?, ?> ring,
+      Supplier<List<NodeId>> ringVoters,
+      TypeWatch types,
+      FitnessView fitness,
+      ProblemSources health) {}
 
   /** The messages to this actor. */
   sealed interface Event {}
@@ -54,7 +69,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   /**
    * A hand-over that should be made.
    *
-   * @param isUrgent whether this node lacks a type that the target has
+   * @param isUrgent whether this node lacks a type that the target has, or is less fit
    */
   private record Offer(Lead lead, NodeId target, boolean isUrgent) {}
 
@@ -73,6 +88,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     }
   }
 
+  private final Setup setup;
   private final NodeId self;
   private final List<Lead> leads;
   private final TypeWatch types;
@@ -82,27 +98,29 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   private long ledBefore;
   private long ledAsTold;
 
-  private LeaderSpreadActor(
-      ActorContext<Event> context, List<Shard> shards, TypeWatch types, ProblemSources health) {
+  private LeaderSpreadActor(ActorContext<Event> context, Setup setup) {
     super(context);
+    this.setup = setup;
     ReplicaHost host = ReplicaHost.get(context.getSystem());
     this.self = host.self().orElseThrow();
-    this.leads = shards.stream().map(Lead::new).toList();
-    this.types = types;
+    this.leads = setup.shards().stream().map(Lead::new).toList();
+    this.types = setup.types();
     this.surroundings = host.surroundings();
     this.random = surroundings.newRandom();
     for (Lead lead : leads) {
       lead.shard.group().preferSuccessors(() -> types.choice().successors(lead.shard.number()));
       lead.shard.group().watchLeader(now -> context.getSelf().tell(new LeaderChanged(lead, now)));
     }
-    health.add("the leaders", () -> problems);
+    ActorRef<Event> actor = context.getSelf();
+    setup.fitness().onHandicap(() -> actor.tell(new Tick()));
+    setup.health().add("the leaders", () -> problems);
   }
 
-  public static Behavior<Event> create(List<Shard> shards, TypeWatch types, ProblemSources health) {
+  public static Behavior<Event> create(Setup setup) {
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
-          return Behaviors.setup(context -> new LeaderSpreadActor(context, shards, types, health));
+          return Behaviors.setup(context -> new LeaderSpreadActor(context, setup));
         });
   }
 
@@ -142,7 +160,17 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     }
     due.stream().filter(Offer::isUrgent).limit(PASSED_ON_AT_ONCE).forEach(this::askForLag);
     due.stream().filter(it -> !it.isUrgent()).limit(SPREAD_AT_ONCE).forEach(this::askForLag);
+    offerRing(choice.fitness());
     return this;
+  }
+
+  /** The ring's leader replaces nodes that it does not reach, and all nodes must reach it. */
+  private void offerRing(Fitness fitness) {
+    List<NodeId> fitter =
+        fitness.fittest(setup.ringVoters().get().stream().filter(fitness::isFitter).toList());
+    if (!fitter.isEmpty()) {
+      setup.ring().offerLeadership(fitter.get(random.nextInt(fitter.size()))); // one may be behind
+    }
   }
 
   private Optional<Offer> offerOf(Lead lead, LeaderChoice choice) {

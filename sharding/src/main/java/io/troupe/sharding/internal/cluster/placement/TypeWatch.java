@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.fitness.FitnessView;
 import io.troupe.sharding.internal.cluster.health.Candidate;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
 import io.troupe.sharding.internal.common.ProblemSources;
@@ -34,17 +35,19 @@ public final class TypeWatch {
   private final NodeId self;
   private final HealthMonitor health;
   private final UsedTypes used;
+  private final FitnessView fitness;
 
   // Guarded by this.
   private final Map<NodeId, Heard> heard = new HashMap<>();
   private final Map<NodeId, Set<String>> lastTypes = new HashMap<>();
   private final Map<NodeId, Long> changedNanos = new HashMap<>();
 
-  public TypeWatch(ReplicaHost host, HealthMonitor health, UsedTypes used) {
+  public TypeWatch(ReplicaHost host, HealthMonitor health, UsedTypes used, FitnessView fitness) {
     this.host = host;
     this.self = host.self().orElseThrow();
     this.health = health;
     this.used = used;
+    this.fitness = fitness;
     health.notes().listen(UseNote.TOPIC, this::onNote);
   }
 
@@ -101,7 +104,8 @@ public final class TypeWatch {
         self,
         candidates,
         lackedBySome(uses, candidates.values()).collect(Collectors.toSet()),
-        Set.copyOf(changedNanos.keySet()));
+        Set.copyOf(changedNanos.keySet()),
+        fitness.now());
   }
 
   /** Without notes, any type may be in use. */

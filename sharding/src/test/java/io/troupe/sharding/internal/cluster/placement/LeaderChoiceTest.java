@@ -1,8 +1,12 @@
 package io.troupe.sharding.internal.cluster.placement;
 
+import static io.troupe.sharding.internal.cluster.fitness.Standing.FIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.fitness.Fitness;
+import io.troupe.sharding.internal.cluster.fitness.Handicap;
+import io.troupe.sharding.internal.cluster.fitness.Standing;
 import io.troupe.sharding.internal.cluster.health.Candidate;
 import io.troupe.sharding.internal.common.UsedTypes.Use;
 import java.util.ArrayList;
@@ -15,6 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class LeaderChoiceTest {
   private static final List<NodeId> NODES = Stream.of("a", "b", "c").map(NodeId::new).toList();
@@ -25,9 +31,21 @@ class LeaderChoiceTest {
           new Use("Order", true, Set.of()),
           new Use("workers", false, Set.of(0)));
 
+  private static final int SAME_TYPES = (1 << 12) - 1;
+  private static final Standing CUT = new Standing(new Handicap(1, false), true);
+  private static final Standing STARVED = new Standing(new Handicap(0, true), true);
+  private static final Standing ON_PROBATION = new Standing(Handicap.NONE, true);
+
+  static Stream<List<Standing>> standings() {
+    return Stream.of(
+        List.of(FIT, FIT, FIT), List.of(CUT, STARVED, FIT), List.of(FIT, CUT, STARVED));
+  }
+
   /** L13, for all ways in which three nodes can have four types. The table prefers the first. */
-  @Test
-  void a_shard_never_returns_to_a_node_and_ends_where_all_asked_types_run_if_it_can() {
+  @ParameterizedTest
+  @MethodSource("standings")
+  void a_shard_never_returns_to_a_node_and_ends_where_all_asked_types_run_if_it_can(
+      List<Standing> standings) {
     for (int bits = 0; bits < 1 << 12; bits++) {
       Map<NodeId, Candidate> nodes = candidates(bits);
       List<NodeId> leaders = new ArrayList<>();
@@ -36,7 +54,7 @@ class LeaderChoiceTest {
         NodeId self = next.get();
         assertThat(leaders).as("%s", nodes).doesNotContain(self);
         leaders.add(self);
-        LeaderChoice choice = new LeaderChoice(self, nodes, USES, nodes.keySet());
+        LeaderChoice choice = choice(self, nodes, standings);
         Optional<NodeId> preferred =
             Optional.of(NODES.get(0)).filter(it -> !it.equals(self) && choice.mayTake(it, 0));
         next = choice.betterLeader(0, NODES, true).or(() -> preferred);
@@ -46,6 +64,37 @@ class LeaderChoiceTest {
           .as("%s", nodes)
           .isEqualTo(nodes.values().stream().anyMatch(LeaderChoiceTest::hasAskedTypes));
     }
+  }
+
+  @Test
+  void a_leader_with_a_handicap_passes_the_shard_to_the_fittest_holder() {
+    assertThat(atFirst(CUT, STARVED, FIT).betterLeader(0, NODES, false)).contains(NODES.get(2));
+    assertThat(atFirst(CUT, ON_PROBATION, FIT).betterLeader(0, NODES, false))
+        .contains(NODES.get(2));
+    assertThat(atFirst(CUT, STARVED, CUT).betterLeader(0, NODES, false)).contains(NODES.get(1));
+    assertThat(atFirst(CUT, CUT, CUT).betterLeader(0, NODES, false)).isEmpty();
+    assertThat(atFirst(ON_PROBATION, FIT, FIT).betterLeader(0, NODES, false)).isEmpty();
+  }
+
+  @Test
+  void a_node_that_is_not_fit_gets_a_shard_only_if_no_other_can_lead() {
+    for (Standing unfit : List.of(CUT, STARVED, ON_PROBATION)) {
+      assertThat(atFirst(FIT, unfit, FIT).mayTake(NODES.get(1), 0)).isFalse();
+      assertThat(atFirst(FIT, unfit, FIT).successors(0)).containsExactly(NODES.get(2));
+      assertThat(atFirst(FIT, unfit, unfit).successors(0)).isEmpty();
+    }
+  }
+
+  private static LeaderChoice atFirst(Standing... standings) {
+    return choice(NODES.get(0), candidates(SAME_TYPES), List.of(standings));
+  }
+
+  private static LeaderChoice choice(
+      NodeId self, Map<NodeId, Candidate> nodes, List<Standing> standings) {
+    Map<NodeId, Standing> others = new TreeMap<>();
+    NODES.forEach(node -> others.put(node, standings.get(NODES.indexOf(node))));
+    Handicap own = others.remove(self).handicap();
+    return new LeaderChoice(self, nodes, USES, nodes.keySet(), new Fitness(own, others, FIT));
   }
 
   private static boolean hasAskedTypes(Candidate node) {
