@@ -53,7 +53,7 @@ public final class View<V> {
   }
 
   /**
-   * Takes the rows of one entity: at most 1,000, and 128 KiB in all. A value takes at most 16 KiB.
+   * Takes the rows of one entity: at most 1,000, and 128 KiB in all.
    *
    * @param <V> the value of a row
    */

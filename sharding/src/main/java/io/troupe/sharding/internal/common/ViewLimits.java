@@ -9,9 +9,6 @@ public final class ViewLimits {
   /** The longest encoded key, in bytes. */
   public static final int MAX_KEY_BYTES = 1 << 10;
 
-  /** The largest serialized value of a row, in bytes. */
-  public static final int MAX_VALUE_BYTES = 16 << 10;
-
   /** The most rows of one entity in one view. */
   public static final int MAX_ROWS_OF_ENTITY = 1_000;
 

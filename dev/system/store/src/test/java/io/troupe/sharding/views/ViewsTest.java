@@ -278,7 +278,7 @@ class ViewsTest {
                     (text, rows) -> {
                       switch ((String) text) {
                         case "throw" -> throw new ArithmeticException("planted");
-                        case "large" -> rows.put(ViewKey.of(""), new byte[17 << 10]);
+                        case "large" -> rows.put(ViewKey.of(""), new byte[128 << 10]);
                         case "many" ->
                             IntStream.range(0, 1_001).forEach(i -> rows.put(ViewKey.of(i), i));
                         case "heavy" ->
@@ -292,7 +292,7 @@ class ViewsTest {
 
     Map.of(
             "throw", "ArithmeticException: planted",
-            "large", "at most 16384 are stored",
+            "large", "more than 131072 bytes",
             "many", "more than 1000 rows",
             "heavy", "more than 131072 bytes",
             "unbound", "serialization-bindings")
@@ -302,6 +302,26 @@ class ViewsTest {
                     .hasMessageContainingAll("Failing|1", "the view failing", why));
     assertThat(get(ask(node, type, "1", ""))).isEqualTo("good");
     assertThat(all(node, view.all())).containsExactly("good:1");
+  }
+
+  @Test
+  void one_value_may_take_all_the_room_of_its_entity() {
+    View<String> view = View.of("documents", String.class);
+    int times = (128 << 10) - 64;
+    EntityTypeKey<Write> type =
+        start(
+            node,
+            "Document",
+            effects ->
+                effects.view(
+                    view,
+                    (text, rows) -> rows.put(ViewKey.of(text), ((String) text).repeat(times))));
+    List<String> texts = List.of("a", "b", "c", "d", "e", "f", "g", "h");
+    texts.forEach(text -> write(type, text, text));
+
+    assertThat(get(views.read(view.all())).rows())
+        .map(row -> row.value().substring(times - 1))
+        .isEqualTo(texts);
   }
 
   @Test

@@ -81,7 +81,7 @@ public record TypeViews(
       bytes += key.size() + value.getSerializedSize();
       if (bytes > ViewLimits.MAX_BYTES_OF_ENTITY) {
         throw new IllegalArgumentException(
-            "the rows of one entity take more than %d bytes: put fewer or smaller ones"
+            "the rows of one entity take more than %d bytes: put fewer or smaller ones, and ask the entity for the rest"
                 .formatted(ViewLimits.MAX_BYTES_OF_ENTITY));
       }
       rows.addRows(KeyedValue.newBuilder().setKey(key).setValue(value));
@@ -90,20 +90,13 @@ public record TypeViews(
   }
 
   private Serialized serialize(Object value) {
-    Serialized serialized;
     try {
-      serialized = serializer.apply(value);
+      return serializer.apply(value);
     } catch (Exception e) { // serializers throw checked exceptions, too
       throw new IllegalArgumentException(
           "a value of %s cannot be serialized: bind its class to a serializer in pekko.actor.serialization-bindings (%s)"
               .formatted(value.getClass().getName(), e),
           e);
     }
-    if (serialized.getSerializedSize() > ViewLimits.MAX_VALUE_BYTES) {
-      throw new IllegalArgumentException(
-          "the value of a row takes %d bytes, and at most %d are stored: put less into it, and ask the entity for the rest"
-              .formatted(serialized.getSerializedSize(), ViewLimits.MAX_VALUE_BYTES));
-    }
-    return serialized;
   }
 }
