@@ -11,8 +11,7 @@ import org.apache.pekko.pattern.StatusReply;
  * taken effect, and whether it may be repeated.
  *
  * <p>It describes this one ask. An earlier ask for the same request may have taken effect, so a
- * repeat must always keep its key. After {@code AskPattern} or {@code ActorContext.ask}, an
- * exception of Troupe is one that an actor has passed on: do not ask this class about it.
+ * repeat must always keep its key.
  */
 public record AskFailure(Effect effect, Repeat repeat) {
 

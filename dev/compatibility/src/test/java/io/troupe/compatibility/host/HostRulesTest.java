@@ -184,6 +184,7 @@ class HostRulesTest {
             "NodeModules",
             "OpenTelemetryAgent",
             "PayloadView",
+            "PekkoAsks",
             "Requester",
             "StateComparison",
             "StateText",

@@ -28,6 +28,7 @@ import io.troupe.sharding.internal.entity.routing.Routes;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef.Marked;
+import io.troupe.sharding.internal.pekko.PekkoAsks;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.Objects;
@@ -250,10 +251,22 @@ final class RegionActor extends AbstractBehavior<Object> {
     }
   }
 
+  private static void followAsk(Object message, org.apache.pekko.actor.ActorRef sender) {
+    if (!(message instanceof Keyed keyed)) {
+      PekkoAsks.follow(sender);
+      PekkoAsks.follow(message);
+    } else if (!keyed.isDelivery()) {
+      PekkoAsks.follow(keyed.command());
+    }
+  }
+
   private Behavior<Object> route(Addressed addressed, Trace trace) {
     org.apache.pekko.actor.ActorRef sender = classic.sender();
     if (!(addressed.message() instanceof ShardRegion.StartEntity)) {
       use.asked();
+    }
+    if (addressed.ask() == null) {
+      followAsk(addressed.message(), sender);
     }
     routes.send(
         new EntityMessage(

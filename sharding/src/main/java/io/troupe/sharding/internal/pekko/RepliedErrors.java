@@ -21,24 +21,38 @@ public final class RepliedErrors {
     return reply;
   }
 
-  /** Does the same with an outcome. Pekko makes a failure of a {@code Status.Failure}. */
+  /** Does the same with an outcome, unless it is the ask's own failure. */
   static <R> Try<R> marked(Try<R> outcome, OpenAsk ask) {
-    if (outcome.isSuccess()) {
-      marked(outcome.get());
-    } else if (!ask.hasFailedWith(outcome.failed().get())) {
-      mark(outcome.failed().get());
+    if (outcome.isSuccess() || !ask.hasFailedWith(outcome.failed().get())) {
+      markReply(outcome);
     }
     return outcome;
   }
 
+  /** Pekko makes a failure of a {@code Status.Failure}. */
+  static void markReply(Try<?> outcome) {
+    marked(outcome.isSuccess() ? outcome.get() : outcome.failed().get());
+  }
+
   private static void mark(Throwable error) {
-    if (error.getClass().getName().startsWith("io.troupe.") && !includes(error)) {
+    if (lacksNote(error)) {
       error.addSuppressed(new Note());
     }
   }
 
   public static boolean includes(Throwable failure) {
-    return Stream.of(failure.getSuppressed()).anyMatch(Note.class::isInstance);
+    if (lacksNote(failure)) {
+      PekkoAsks.markEnded();
+    }
+    return hasNote(failure);
+  }
+
+  private static boolean lacksNote(Throwable error) {
+    return error.getClass().getName().startsWith("io.troupe.") && !hasNote(error);
+  }
+
+  private static boolean hasNote(Throwable error) {
+    return Stream.of(error.getSuppressed()).anyMatch(Note.class::isInstance);
   }
 
   private static final class Note extends Exception {

@@ -22,7 +22,7 @@ public enum StoreContract {
       "AskReplies ClassicSettings EntityLimit ForwardingRef GatedMailbox JavaAndScala LargeMessages"
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
           + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers"
-          + " AskNames FailedRecovery LoggedRecoveries RecoveryListener RecoveryWatch",
+          + " AskNames FailedRecovery LoggedRecoveries PekkoAsks RecoveryListener RecoveryWatch",
       system -> {
         AskNames.check(system);
         PekkoRegions.check();

@@ -24,12 +24,18 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.pattern.AskTimeoutException;
+import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -41,13 +47,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A true repeat gets the first reply, and that reply is the same as without a key. */
 class RepeatsTest {
   private static final EntityTypeKey<Ask> EVENTS = EntityTypeKey.create(Ask.class, "Events");
   private static final EntityTypeKey<Ask> STATE = EntityTypeKey.create(Ask.class, "State");
 
+  private ActorSystem<?> system;
   private ReplicatedSharding sharding;
+  private ActorRef<ShardingEnvelope<Ask>> states;
 
   /** Is answered with the entity's sequence number, unless the content is a reply itself. */
   private record Ask(Object content, ActorRef<Object> replyTo) implements Serializable {}
@@ -76,13 +85,16 @@ class RepeatsTest {
 
   @BeforeEach
   void start(@Shared Rig cluster) {
-    sharding = ReplicatedSharding.get(cluster.system());
+    system = cluster.system();
+    sharding = ReplicatedSharding.get(system);
     sharding.init(
         Entity.of(EVENTS, it -> Behaviors.setup(context -> new Events(it.getEntityId(), context))),
         DurableEffects.none(EVENTS));
-    sharding.init(
-        Entity.of(STATE, it -> Behaviors.setup(context -> new State(it.getEntityId(), context))),
-        DurableEffects.none(STATE));
+    states =
+        sharding.init(
+            Entity.of(
+                STATE, it -> Behaviors.setup(context -> new State(it.getEntityId(), context))),
+            DurableEffects.none(STATE));
   }
 
   private static CompletionStage<Object> ask(EntityRef<Ask> entity, Object content) {
@@ -166,6 +178,37 @@ class RepeatsTest {
 
     assertThat(failure).isInstanceOf(AskRefusedException.class);
     assertThat(AskFailure.of(failure))
+        .isEqualTo(new AskFailure(AskFailure.Effect.UNKNOWN, AskFailure.Repeat.NEVER));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"entity", "region", "classic"})
+  void a_failure_that_an_entity_passes_on_is_known_as_such_also_if_pekko_has_made_the_ask(
+      String way) {
+    Object content = StatusReply.error(new AskRefusedException("overloaded"));
+    Function<ActorRef<StatusReply<Object>>, Ask> command =
+        replyTo -> new Ask(content, replyTo.unsafeUpcast());
+    CompletionStage<Object> reply =
+        switch (way) {
+          case "entity" ->
+              AskPattern.askWithStatus(
+                  sharding.entityRefFor(STATE, way), command, PATIENCE, system.scheduler());
+          case "region" ->
+              AskPattern.<ShardingEnvelope<Ask>, Object>askWithStatus(
+                  states,
+                  replyTo -> new ShardingEnvelope<>(way, command.apply(replyTo)),
+                  PATIENCE,
+                  system.scheduler());
+          default ->
+              Patterns.askWithReplyTo(
+                      Adapter.toClassic(states),
+                      replyTo ->
+                          new ShardingEnvelope<>(way, command.apply(Adapter.toTyped(replyTo))),
+                      PATIENCE)
+                  .thenApply(status -> ((StatusReply<?>) status).getValue());
+        };
+
+    assertThat(AskFailure.of(failureOf(reply)))
         .isEqualTo(new AskFailure(AskFailure.Effect.UNKNOWN, AskFailure.Repeat.NEVER));
   }
 

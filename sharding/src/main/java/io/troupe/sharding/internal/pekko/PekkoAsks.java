@@ -1,0 +1,116 @@
+package io.troupe.sharding.internal.pekko;
+
+import io.troupe.sharding.AskInterruptedException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.regex.Pattern;
+import org.apache.pekko.actor.typed.internal.adapter.ActorRefAdapter;
+import org.apache.pekko.pattern.PromiseActorRef;
+import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContext;
+import scala.concurrent.Future;
+import scala.runtime.BoxedUnit;
+import scala.util.Try;
+
+/**
+ * Follows the asks that Pekko makes to entities, as in {@code AskPattern}, until they end. Troupe
+ * never fails such an ask, so any exception of Troupe in its outcome is the entity's reply.
+ * Thread-safe.
+ */
+public final class PekkoAsks {
+  /** Enough for an envelope, a command, and an object of the command that has the reference. */
+  private static final int MAX_DEPTH = 3;
+
+  private static final Pattern LIBRARY =
+      Pattern.compile("(java|scala|org[.]apache[.]pekko|io[.]troupe[.]sharding[.]internal)[.].*");
+
+  /** Weak, as an ask never ends if its ActorSystem terminates. */
+  private static final Set<Future<Object>> OPEN =
+      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+
+  private static final ClassValue<List<Field>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+          try {
+            return fieldsOf(type);
+          } catch (LinkageError missingClass) { // of a field; the message can be sent all the same
+            return List.of();
+          }
+        }
+      };
+
+  private PekkoAsks() {}
+
+  /** Follows the ask whose {@code replyTo} this is, or is in this message, if there is one. */
+  public static void follow(Object message) {
+    search(message, 0);
+  }
+
+  private static void search(@Nullable Object value, int depth) {
+    if (value instanceof ActorRefAdapter<?> typed) {
+      search(typed.classicRef(), depth);
+    } else if (value instanceof PromiseActorRef ask) {
+      markAtEnd(ask.result().future());
+    } else if (value != null && depth < MAX_DEPTH) {
+      for (Field field : FIELDS.get(value.getClass())) {
+        try {
+          search(field.get(value), depth + 1);
+        } catch (IllegalAccessException e) {
+          throw new AssertionError("a field cannot be read, although it is accessible", e);
+        }
+      }
+    }
+  }
+
+  static void markAtEnd(Future<Object> ask) {
+    if (OPEN.add(ask)) {
+      ask.onComplete(
+          outcome -> {
+            mark(outcome);
+            OPEN.remove(ask);
+            return BoxedUnit.UNIT;
+          },
+          ExecutionContext.parasitic$.MODULE$);
+    }
+  }
+
+  /** Marks the asks that have ended. An asker may learn of that before the callback above runs. */
+  static void markEnded() {
+    OPEN.forEach(
+        ask -> {
+          if (ask.isCompleted()) {
+            mark(ask.value().get());
+          }
+        });
+  }
+
+  /** A message may also have the {@code replyTo} of Troupe's own ask, which can be interrupted. */
+  private static void mark(Try<Object> outcome) {
+    if (outcome.isSuccess() || !(outcome.failed().get() instanceof AskInterruptedException)) {
+      RepliedErrors.markReply(outcome);
+    }
+  }
+
+  private static List<Field> fieldsOf(Class<?> type) {
+    List<Field> fields = new ArrayList<>();
+    for (Class<?> each = type;
+        each != null && !LIBRARY.matcher(each.getName()).matches();
+        each = each.getSuperclass()) {
+      for (Field field : each.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())
+            && !field.getType().isPrimitive()
+            && field.getType() != String.class
+            && field.trySetAccessible()) {
+          fields.add(field);
+        }
+      }
+    }
+    return List.copyOf(fields);
+  }
+}
