@@ -30,8 +30,10 @@ public final class CommandComparison {
   /**
    * Compares the classes of the commands and the values of their fields, also nested ones. This is
    * the default. Actor references, {@code Instant}s, transient and volatile fields, and fields that
-   * only a getter fills are left out. If a release has removed a class of the first command, or has
-   * changed its fields or its code, the second command counts as a repeat.
+   * a getter computes from other fields are left out. If a repeat reuses an object, a private field
+   * that the object has filled by itself since the first ask makes no difference. If a release has
+   * removed a class of the first command, or has changed its fields or its code, the second command
+   * counts as a repeat.
    */
   public static CommandComparison byFields() {
     return BY_FIELDS;

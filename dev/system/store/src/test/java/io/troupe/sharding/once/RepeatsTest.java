@@ -83,6 +83,45 @@ class RepeatsTest {
     }
   }
 
+  private static final class Order implements Serializable {
+    private long cents;
+    private boolean isValid;
+    private String total;
+    private String label;
+
+    Order(long cents) {
+      this.cents = cents;
+    }
+
+    void setCents(long cents) {
+      this.cents = cents;
+    }
+
+    void validate() {
+      isValid = cents > 0;
+    }
+
+    void prepare() {
+      total = cents + " cents";
+    }
+
+    private void setLabel(String label) {
+      this.label = label;
+    }
+
+    String label() {
+      if (label == null) {
+        setLabel((isValid ? total : "invalid") + " " + cents);
+      }
+      return label;
+    }
+
+    @Override
+    public String toString() {
+      return "order";
+    }
+  }
+
   @BeforeEach
   void start(@Shared Rig cluster) {
     system = cluster.system();
@@ -123,6 +162,26 @@ class RepeatsTest {
 
     assertThat(get(ask(entity, basket))).isEqualTo(first);
     assertThat(failureOf(ask(entity, new Basket(4)))).isInstanceOf(KeyReusedException.class);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"validate", "prepare", "label"})
+  void an_object_may_change_itself_between_the_tries_but_its_caller_may_not(String method) {
+    EntityRef<Ask> entity = sharding.entityRefOnce(STATE, method, "key");
+    Order order = new Order(30);
+    Object first = get(ask(entity, order));
+
+    switch (method) {
+      case "validate" -> order.validate();
+      case "prepare" -> order.prepare();
+      default -> assertThat(order.label()).isNotEmpty();
+    }
+    assertThat(get(ask(entity, order))).isEqualTo(first);
+
+    order.setCents(60);
+    assertThat(failureOf(ask(entity, order)))
+        .isInstanceOf(KeyReusedException.class)
+        .hasMessageContainingAll("transient", "byFingerprint");
   }
 
   @Test

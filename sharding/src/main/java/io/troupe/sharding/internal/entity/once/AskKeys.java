@@ -43,6 +43,7 @@ public final class AskKeys {
   private final boolean isAlone;
   private final ClassLoader release;
   private final Compatibility compatibility;
+  private final FirstValues firstValues = new FirstValues();
 
   public AskKeys(ActorSystem<?> system, NodeRun run) {
     this.run = run;
@@ -87,7 +88,10 @@ public final class AskKeys {
           .setDigest(
               key.get()
                   .digest()
-                  .orElseGet(() -> CommandDigests.ofFields(command, compatibility.level())));
+                  .orElseGet(
+                      () ->
+                          CommandDigests.ofFields(
+                              command, firstValues.ofKey(key.get().key()), compatibility.level())));
     } else {
       byte[] fresh = ByteBuffer.allocate(16).putLong(run.id()).putLong(run.newRequest()).array();
       keying
@@ -117,7 +121,12 @@ public final class AskKeys {
     }
     CommandDigest later = asked.keying().getDigest();
     return outcome.getFirst().hasDigest()
-        ? !CommandDigests.differ(outcome.getFirst().getDigest(), later, asked.command(), release)
+        ? !CommandDigests.differ(
+            outcome.getFirst().getDigest(),
+            later,
+            asked.command(),
+            firstValues.ofKey(asked.keying().getKey().getGiven()),
+            release)
         : later.getWayCase() == CommandDigest.WayCase.WAY_NOT_SET;
   }
 
@@ -166,7 +175,8 @@ public final class AskKeys {
                   + " has handled an earlier command with this key, and this command differs from"
                   + " it. If both are the same request, that request has taken effect, and would"
                   + " count twice under another key. Give each request one key, and each repeat the"
-                  + " same values or a CommandComparison");
+                  + " same values. If a field may differ in a repeat, as a cache does, make it"
+                  + " transient, or ask with CommandComparison.byFingerprint");
       case FAILED ->
           new CommandFailedException(
               entity + " has not handled the command: " + outcome.getWhy(),

@@ -16,11 +16,9 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
   static final Bytecode NONE = new Bytecode(List.of(), List.of());
 
   static final int ALOAD_0 = 42;
-  static final int ARETURN = 176;
   static final int GETSTATIC = 178;
   static final int GETFIELD = 180;
   static final int PUTFIELD = 181;
-  static final int INVOKESPECIAL = 183;
   static final int INVOKESTATIC = 184;
   static final int NEW = 187;
   static final int IFNONNULL = 199;
@@ -43,17 +41,8 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
       return opcode >= 21 && opcode <= 45;
     }
 
-    boolean setsVariable() {
-      return opcode >= 54 && opcode <= 78;
-    }
-
     boolean reads(String field) {
       return opcode == GETFIELD && operand.equals(field);
-    }
-
-    /** Returns whether this is a jump with a condition. */
-    boolean isTest() {
-      return (opcode >= 153 && opcode <= 166) || opcode == 198 || opcode == 199;
     }
 
     boolean isCall() {

@@ -5,6 +5,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,23 @@ final class ClassDefinition {
   private static final int HEADER_BYTES = 8;
 
   /** A method or a constructor. */
-  record Method(int modifiers, String name, String descriptor, Bytecode code) {}
+  record Method(int modifiers, String name, String descriptor, Bytecode code) {
+    boolean isConstructor() {
+      return name.equals("<init>");
+    }
+
+    boolean isPrivate() {
+      return Modifier.isPrivate(modifiers);
+    }
+
+    boolean hasParameters() {
+      return !descriptor.startsWith("()");
+    }
+
+    boolean isEquals() {
+      return name.equals("equals") && descriptor.equals("(Ljava/lang/Object;)Z");
+    }
+  }
 
   private record Attribute(String name, ByteBuffer content) {}
 

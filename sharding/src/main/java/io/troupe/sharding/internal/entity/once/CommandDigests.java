@@ -6,7 +6,7 @@ import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.FieldsDigest;
 import java.util.Arrays;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
@@ -23,9 +23,12 @@ public final class CommandDigests {
    *
    * @param start of the sum of the classes' hashes, so that rules differ also without any class
    */
-  private record Rule(Function<Object, CommandValues.Hash> values, long start, ClassHashes code) {
-    FieldsDigest digestOf(Object command) {
-      CommandValues.Hash hash = values.apply(command);
+  private record Rule(
+      BiFunction<Object, FirstValues.OfKey, CommandValues.Hash> values,
+      long start,
+      ClassHashes code) {
+    FieldsDigest digestOf(Object command, FirstValues.OfKey firstValues) {
+      CommandValues.Hash hash = values.apply(command, firstValues);
       FieldsDigest.Builder fields =
           FieldsDigest.newBuilder().setValues(hash.values()).setCode(start);
       int chars = 0;
@@ -42,8 +45,7 @@ public final class CommandDigests {
     /**
      * If the names do not all fit, a command is compared only with commands of the same classes.
      */
-    boolean differs(FieldsDigest first, Object command, ClassLoader release) {
-      FieldsDigest later = digestOf(command);
+    boolean differs(FieldsDigest first, FieldsDigest later, ClassLoader release) {
       return first.getValues() != later.getValues()
           && (first.getCode() == later.getCode() || isUnchanged(first, release));
     }
@@ -84,7 +86,10 @@ public final class CommandDigests {
       new Rule(CommandValues::of, 5, new ClassHashes(CommandDigests::hashOfDefinition));
 
   private static final Rule OF_LEVEL_4 =
-      new Rule(CommandDigests::valuesAtLevel4, 0, new ClassHashes(CommandDigests::hashOfFile));
+      new Rule(
+          (command, unused) -> valuesAtLevel4(command),
+          0,
+          new ClassHashes(CommandDigests::hashOfFile));
 
   private CommandDigests() {}
 
@@ -98,9 +103,9 @@ public final class CommandDigests {
    *
    * @param level of compatibility, on the node that asks
    */
-  static CommandDigest ofFields(Object command, int level) {
+  static CommandDigest ofFields(Object command, FirstValues.OfKey firstValues, int level) {
     Rule rule = level == RowLimits.LEVEL_OF_DIGESTS ? OF_LEVEL_4 : PRESENT;
-    return CommandDigest.newBuilder().setFields(rule.digestOf(command)).build();
+    return CommandDigest.newBuilder().setFields(rule.digestOf(command, firstValues)).build();
   }
 
   /**
@@ -109,14 +114,19 @@ public final class CommandDigests {
    * @param later the digest of {@code command}
    */
   static boolean differ(
-      CommandDigest first, CommandDigest later, Object command, ClassLoader release) {
+      CommandDigest first,
+      CommandDigest later,
+      Object command,
+      FirstValues.OfKey firstValues,
+      ClassLoader release) {
     if (first.hasGiven() && later.hasGiven()) {
       return first.getGiven() != later.getGiven();
     }
     return first.hasFields()
         && later.hasFields()
         && Stream.of(PRESENT, OF_LEVEL_4)
-            .anyMatch(it -> it.differs(first.getFields(), command, release));
+            .anyMatch(
+                it -> it.differs(first.getFields(), it.digestOf(command, firstValues), release));
   }
 
   private static CommandValues.Hash valuesAtLevel4(Object command) {

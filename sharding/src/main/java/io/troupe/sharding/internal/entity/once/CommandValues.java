@@ -92,19 +92,21 @@ final class CommandValues {
   private final Map<Integer, Map<Object, Long>> hashed = new HashMap<>();
 
   private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>(8));
+  private final FirstValues.OfKey first;
   private final boolean isCut;
   private boolean hasCycle;
 
-  private CommandValues(boolean isCut) {
+  private CommandValues(FirstValues.OfKey first, boolean isCut) {
+    this.first = first;
     this.isCut = isCut;
   }
 
   /** Where a cycle is entered may depend on the order of a set, but a fixed depth does not. */
-  static Hash of(Object command) {
-    CommandValues walk = new CommandValues(false);
+  static Hash of(Object command, FirstValues.OfKey first) {
+    CommandValues walk = new CommandValues(first, false);
     long hash = walk.hash(command, 0);
     if (walk.hasCycle) {
-      walk = new CommandValues(true);
+      walk = new CommandValues(first, true);
       hash = walk.hash(command, 0);
     }
     return new Hash(hash, walk.classes);
@@ -217,7 +219,8 @@ final class CommandValues {
       return hash(map.get(), depth);
     }
     classes.add(value.getClass());
-    return inOrder(of(VALUE, value.getClass().getName()), ComparedFields.valuesOf(value), depth);
+    return inOrder(
+        of(VALUE, value.getClass().getName()), ComparedFields.valuesOf(value, first), depth);
   }
 
   private long inOrder(long kind, Iterable<? extends @Nullable Object> values, int depth) {

@@ -13,11 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads those fields of a user's object that {@link CommandValues} compares. */
 final class ComparedFields {
-  private record Compared(Field field, LazyFields.Kind kind, Optional<Object> byDefault) {
-    /** Returns whether a getter may have put the value in place of null. */
+  /**
+   * @param inGetters the stores by which getters may put a default in place of null
+   */
+  private record Compared(Field field, FieldKind kind, List<FieldStore> inGetters) {
     boolean isLikeNull(@Nullable Object value) {
-      return (kind == LazyFields.Kind.GIVEN_OR_EMPTY && isEmpty(value))
-          || (byDefault.isPresent() && byDefault.get().equals(value));
+      return value != null
+          && !inGetters.isEmpty()
+          && (isEmpty(value)
+              || inGetters.stream()
+                  .allMatch(it -> it.defaultOf(field.getType()).equals(Optional.of(value))));
     }
   }
 
@@ -32,7 +37,7 @@ final class ComparedFields {
   private ComparedFields() {}
 
   /** Returns the values of an object's fields, in an order that is the same in every JVM. */
-  static List<@Nullable Object> valuesOf(Object owner) {
+  static List<@Nullable Object> valuesOf(Object owner, FirstValues.OfKey first) {
     List<@Nullable Object> values = new ArrayList<>();
     for (Compared each : FIELDS.get(owner.getClass())) {
       Object value = CommandFields.read(each.field(), owner);
@@ -40,13 +45,16 @@ final class ComparedFields {
         Optional<String> text = CommandFields.protobufText(each.field(), value);
         values.add(text.isPresent() ? text.get() : value);
       } else {
+        if (each.kind() == FieldKind.SELF_SET) {
+          value = first.of(owner, each.field(), value);
+        }
         values.add(each.isLikeNull(value) ? null : value);
       }
     }
     return values;
   }
 
-  private static boolean isEmpty(@Nullable Object value) {
+  private static boolean isEmpty(Object value) {
     return (value instanceof Collection<?> collection && collection.isEmpty())
         || (value instanceof Map<?, ?> map && map.isEmpty());
   }
@@ -69,7 +77,7 @@ final class ComparedFields {
   }
 
   private static List<Compared> fieldsOf(Class<?> type) {
-    List<Compared> fields = new ArrayList<>();
+    List<Field> fields = new ArrayList<>();
     for (Class<?> each = type;
         each != null && !CommandFields.isOfLibrary(each);
         each = each.getSuperclass()) {
@@ -77,13 +85,19 @@ final class ComparedFields {
           .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
           .filter(field -> !field.isSynthetic() && field.trySetAccessible())
           .sorted(Comparator.comparing(Field::getName))
-          .map(
-              field ->
-                  new Compared(
-                      field, LazyFields.kindOf(field, type), LazyFields.defaultOf(field, type)))
-          .filter(it -> it.kind() != LazyFields.Kind.COMPUTED || isOfProtobuf(it.field()))
           .forEach(fields::add);
     }
-    return List.copyOf(fields);
+    ClassCode code = new ClassCode(type);
+    return fields.stream()
+        .map(
+            field ->
+                new Compared(
+                    field,
+                    FieldKind.of(field, code),
+                    code.storesOf(field).stream()
+                        .filter(it -> code.isGetter(it.method()))
+                        .toList()))
+        .filter(it -> it.kind() != FieldKind.CACHE || isOfProtobuf(it.field()))
+        .toList();
   }
 }

@@ -97,9 +97,17 @@ class CommandDigestsTest {
     return release.loadClass(name).getConstructor(long.class).newInstance(cents);
   }
 
+  private static CommandDigest digestOf(Object command, int level) {
+    return CommandDigests.ofFields(command, new FirstValues().ofKey("key"), level);
+  }
+
   private static boolean isRefused(CommandDigest first, Object later, int level) {
     return CommandDigests.differ(
-        first, CommandDigests.ofFields(later, level), later, later.getClass().getClassLoader());
+        first,
+        digestOf(later, level),
+        later,
+        new FirstValues().ofKey("key"),
+        later.getClass().getClassLoader());
   }
 
   @Test
@@ -111,7 +119,7 @@ class CommandDigestsTest {
         compile("-g:none", "// Pays in.\n@Deprecated\n" + CHECKED.replace("MEMBERS", TWO + ONE));
     ClassLoader changed =
         compile("-g", CHECKED.replace("MEMBERS", ONE + TWO).replace("1000 -> 7", "30 -> 7"));
-    CommandDigest first = CommandDigests.ofFields(command(before, "shop.Deposit", 30), 5);
+    CommandDigest first = digestOf(command(before, "shop.Deposit", 30), 5);
 
     assertThat(isRefused(first, command(reworded, "shop.Withdraw", 500), 5)).isTrue();
     assertThat(isRefused(first, command(reworded, "shop.Deposit", 60), 5)).isTrue();
@@ -141,7 +149,7 @@ class CommandDigestsTest {
 
     for (String name : released.keySet()) {
       Object command = command(release, name, 30);
-      assertThat(CommandDigests.ofFields(command, 4)).isEqualTo(released.get(name).getDigest());
+      assertThat(digestOf(command, 4)).isEqualTo(released.get(name).getDigest());
       assertThat(Fingerprints.fingerprintOf(command))
           .isEqualTo(released.get(name).getFingerprint());
     }
@@ -158,7 +166,7 @@ class CommandDigestsTest {
             Map.of("a", List.of(1L, Optional.of(new byte[] {2}), scala.Option.apply(true))));
     List<String> lines =
         commands.stream()
-            .map(it -> HexFormat.of().formatHex(CommandDigests.ofFields(it, 5).toByteArray()))
+            .map(it -> HexFormat.of().formatHex(digestOf(it, 5).toByteArray()))
             .toList();
     if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(LEVEL_5)) {
       Files.write(LEVEL_5, lines);

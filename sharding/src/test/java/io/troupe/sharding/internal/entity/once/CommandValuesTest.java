@@ -90,6 +90,40 @@ class CommandValuesTest {
     }
   }
 
+  /** Changes itself in methods that are no getters. */
+  private static final class Checked {
+    private final Object notes;
+    private Object cents;
+    private boolean isValid;
+    private List<Object> lines;
+    private long size = -1;
+
+    Checked(Object notes, Object cents) {
+      this.notes = notes;
+      this.cents = cents;
+    }
+
+    void setCents(Object cents) {
+      this.cents = cents;
+    }
+
+    void validate() {
+      isValid = true;
+    }
+
+    void prepare() {
+      lines = new ArrayList<>(List.of(notes, cents));
+    }
+
+    void measure() {
+      setSize(List.of(notes, cents).size());
+    }
+
+    private void setSize(long size) {
+      this.size = size;
+    }
+  }
+
   /** Has the fields and methods that Scala makes for a case class with a var and a lazy val. */
   private static final class CaseClass implements scala.Product {
     private final Object value;
@@ -131,6 +165,12 @@ class CommandValuesTest {
     private final int changedLeaf;
     private int leaves;
 
+    /** Each lets an object of the command change itself. */
+    private final List<Runnable> uses = new ArrayList<>();
+
+    /** Each is a caller's change of an object of the command. */
+    private final List<Runnable> changes = new ArrayList<>();
+
     Generator(long seed, long noise, int changedLeaf) {
       this.shape = new Random(seed);
       this.noise = new Random(seed * 31 + noise);
@@ -138,7 +178,7 @@ class CommandValuesTest {
     }
 
     Object command() {
-      return new Pay(value(shape.nextInt(12)), Instant.ofEpochMilli(noise.nextInt()));
+      return new Pay(checked(value(shape.nextInt(12)), 0), Instant.ofEpochMilli(noise.nextInt()));
     }
 
     private Object leaf() {
@@ -171,10 +211,10 @@ class CommandValuesTest {
       Object b = value(shape.nextInt(Math.min(depth, 3)));
       List<Object> shuffled = new ArrayList<>(List.of(new Pay(1, a), new Pay(2, b)));
       Collections.shuffle(shuffled, noise);
-      return switch (shape.nextInt(16)) {
+      return switch (shape.nextInt(19)) {
         case 0 -> new Pay(a, b);
         case 1 -> new Bean().with(a, b);
-        case 2 -> new Mixed(a, b);
+        case 2 -> mixed(a, b);
         case 3 -> read(new Labelled(a, b));
         case 4 -> read(new CaseClass(a, b));
         case 5 -> noise.nextBoolean() ? List.of(a, b) : new LinkedList<>(List.of(a, b));
@@ -187,8 +227,22 @@ class CommandValuesTest {
         case 12 -> CollectionConverters.asScala(shuffled).toSet();
         case 13 -> CollectionConverters.asScala(mapOf(shuffled));
         case 14 -> new scala.Tuple3<>(a, scala.Option.apply(b), 0);
+        case 15, 16, 17 -> checked(a, b);
         default -> new scala.util.Right<>(new scala.Tuple2<>(a, b));
       };
+    }
+
+    private Mixed mixed(Object notes, Object cents) {
+      Mixed mixed = new Mixed(notes, cents);
+      changes.add(() -> mixed.cents = "changed");
+      return mixed;
+    }
+
+    private Checked checked(Object notes, Object cents) {
+      Checked checked = new Checked(notes, cents);
+      uses.addAll(List.of(checked::validate, checked::prepare, checked::measure));
+      changes.add(() -> checked.setCents("changed"));
+      return checked;
     }
 
     private static Map<Object, Object> mapOf(List<Object> pairs) {
@@ -209,9 +263,19 @@ class CommandValuesTest {
   }
 
   private static boolean isRefused(Object first, Object later) {
-    CommandDigest stored = CommandDigests.ofFields(first, 5);
+    return isRefused(first, () -> {}, later);
+  }
+
+  private static boolean isRefused(Object first, Runnable between, Object later) {
+    FirstValues.OfKey node = new FirstValues().ofKey("key");
+    CommandDigest stored = CommandDigests.ofFields(first, node, 5);
+    between.run();
     return CommandDigests.differ(
-        stored, CommandDigests.ofFields(later, 5), later, CommandValuesTest.class.getClassLoader());
+        stored,
+        CommandDigests.ofFields(later, node, 5),
+        later,
+        node,
+        CommandValuesTest.class.getClassLoader());
   }
 
   @Test
@@ -227,6 +291,31 @@ class CommandValuesTest {
           .isFalse();
       assertThat(isRefused(first, new Generator(seed, 2, leaf).command()))
           .as("a changed command of seed %s is refused", seed)
+          .isTrue();
+    }
+  }
+
+  @Test
+  void a_reused_object_may_change_itself_but_neither_a_fresh_one_nor_its_caller_may() {
+    long firstSeed = Long.getLong("seed", 0);
+    for (long seed = firstSeed; seed < firstSeed + 300; seed++) {
+      Random random = new Random(seed);
+      Generator reused = new Generator(seed, 1, -1);
+      Generator fresh = new Generator(seed, 2, -1);
+      Object command = reused.command();
+      Object other = fresh.command();
+      Runnable use =
+          () -> reused.uses.stream().filter(it -> random.nextBoolean()).forEach(Runnable::run);
+      Runnable change = reused.changes.get(random.nextInt(reused.changes.size()));
+
+      assertThat(isRefused(command, fresh.uses.get(random.nextInt(fresh.uses.size())), other))
+          .as("a fresh command of seed %s with another value is refused", seed)
+          .isTrue();
+      assertThat(isRefused(command, use, command))
+          .as("a used command of seed %s is refused", seed)
+          .isFalse();
+      assertThat(isRefused(command, change, command))
+          .as("a command of seed %s that its caller has changed is refused", seed)
           .isTrue();
     }
   }
@@ -257,7 +346,8 @@ class CommandValuesTest {
             new scala.util.Left<>(1),
             new scala.util.Right<>(1));
 
-    assertThat(commands.map(it -> CommandValues.of(it).values())).doesNotHaveDuplicates();
+    assertThat(commands.map(it -> CommandValues.of(it, new FirstValues().ofKey("key")).values()))
+        .doesNotHaveDuplicates();
   }
 
   @Test
