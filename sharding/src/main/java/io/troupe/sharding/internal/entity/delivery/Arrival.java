@@ -1,51 +1,63 @@
 package io.troupe.sharding.internal.entity.delivery;
 
+import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 import java.time.Duration;
+import java.util.Comparator;
 
 /**
- * When a receiver that had nothing waiting got a delivery. If the node cannot keep up, recent
- * arrivals stay in memory and have room for their attempts, so that they pass all backlogs.
- * Arrivals are ordered from the oldest to the newest.
+ * The claim of a receiver to pass the backlogs of others. If the node cannot keep up, the first
+ * arrivals stay in memory and have room for their attempts. The lowest rank comes first, and within
+ * a rank the latest delivery. Waiting does not weaken a claim.
  *
- * @param nanos by the monotonic clock
- * @param number the delivery's
+ * @param rank the doublings of the deliveries that wait for the receiver, or of the sends that were
+ *     written together: 0 for one, 1 for two, 2 for up to four
+ * @param place the delivery's
+ * @param brandNewUntilNanos by the monotonic clock
  */
-record Arrival(long nanos, long number) implements Comparable<Arrival> {
-  /** A delivery that waits for longer is part of a backlog. */
-  private static final long RECENT_NANOS = Duration.ofSeconds(3).toNanos();
+record Arrival(int rank, DuePlace place, long brandNewUntilNanos) implements Comparable<Arrival> {
+  /** The number of ranks that count as few deliveries, and not as a backlog. */
+  static final int RANKS_OF_FEW = 3;
 
-  private static final long STEP_NANOS = Duration.ofMillis(250).toNanos();
+  /** In place of a number of deliveries that is large or unknown. */
+  static final int MANY = Integer.MAX_VALUE;
 
-  /**
-   * The sends of one write count as a step older for each doubling of their number. So a write with
-   * one send passes the writes with a thousand, also those that come just after it.
-   *
-   * @param earlier the arrivals that the same write has made before
-   */
-  static Arrival of(long nowNanos, long number, int earlier) {
-    int doublings = Integer.SIZE - Integer.numberOfLeadingZeros(earlier);
-    return new Arrival(nowNanos - doublings * STEP_NANOS, number);
+  private static final long BRAND_NEW_NANOS = Duration.ofMillis(250).toNanos();
+
+  private static final Comparator<Arrival> ORDER =
+      Comparator.comparingInt(Arrival::rank)
+          .thenComparingLong(it -> -it.place().time())
+          .thenComparingLong(it -> it.place().number())
+          .thenComparingLong(Arrival::brandNewUntilNanos);
+
+  static Arrival fresh(int deliveries, DuePlace place, long nowNanos) {
+    return new Arrival(rankOf(deliveries), place, nowNanos + BRAND_NEW_NANOS);
   }
 
-  /** For a delivery that has waited on disk, or has failed repeatedly. */
-  static Arrival late(long nowNanos, long number) {
-    return new Arrival(nowNanos - RECENT_NANOS, number);
+  /** For a delivery that has waited on disk. */
+  static Arrival late(int deliveries, DuePlace place, long nowNanos) {
+    return new Arrival(rankOf(deliveries), place, nowNanos);
   }
 
-  /** Only the first send of a write can be brand-new. */
+  private static int rankOf(int deliveries) {
+    return Integer.SIZE - Integer.numberOfLeadingZeros(Math.max(1, deliveries) - 1);
+  }
+
+  /** Returns the claim of a receiver for which at least so many deliveries wait. */
+  Arrival among(int deliveries) {
+    return new Arrival(Math.max(rank, rankOf(deliveries)), place, brandNewUntilNanos);
+  }
+
+  boolean isOfFew() {
+    return rank < RANKS_OF_FEW;
+  }
+
+  /** Only a single delivery, or the first send of a write, can be brand-new. */
   boolean isBrandNew(long nowNanos) {
-    return nowNanos - nanos < STEP_NANOS;
+    return rank == 0 && nowNanos - brandNewUntilNanos < 0;
   }
 
-  boolean isRecent(long nowNanos) {
-    return nowNanos - nanos < RECENT_NANOS;
-  }
-
-  /** Of the sends of one write, the earlier counts as the newer. */
   @Override
   public int compareTo(Arrival other) {
-    return nanos != other.nanos
-        ? Long.signum(nanos - other.nanos)
-        : Long.compare(other.number, number);
+    return ORDER.compare(this, other);
   }
 }

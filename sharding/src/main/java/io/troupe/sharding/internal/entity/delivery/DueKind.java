@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.delivery;
 import io.troupe.sharding.internal.entity.once.Tickets;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueOrder;
+import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 
 /** A receiver has a queue for each kind, so that no kind of delivery waits behind another. */
 enum DueKind {
@@ -23,6 +24,11 @@ enum DueKind {
 
   DueOrder index() {
     return index;
+  }
+
+  /** The first attempt of a send is due whatever clocks say. */
+  long dueAt(DuePlace place) {
+    return this == NEW_SENDS && !place.equals(DuePlace.AFTER_ALL) ? 0 : place.time();
   }
 
   static DueKind of(Delivery delivery) {

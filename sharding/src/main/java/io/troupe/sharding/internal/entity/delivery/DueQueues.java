@@ -16,15 +16,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sorts a shard's due deliveries of one kind into a {@link ReceiverQueue} for each receiver. The
  * index has them by time. This class reads past a receiver's backlog once, and comes back for the
  * backlog when that receiver needs more. So a backlog hides no other delivery, and takes no heap.
  *
- * <p>Reading never stops for lack of room. If there are too many queues, those with the oldest
- * {@link Arrival} go to the {@link Overflow}. They come back in the order of the index, and have
- * room of their own for that, so that they neither starve nor keep a new arrival out.
+ * <p>Reading never stops for lack of room. If there are too many queues, those with the last {@link
+ * Arrival} go to the {@link Overflow}. They come back in the order of the index, and have room of
+ * their own for that, so that they neither starve nor keep a new arrival out. {@link Stragglers}
+ * come back sooner.
  */
 final class DueQueues {
   /** The most deliveries in memory for one receiver. It falls as more queues are in use. */
@@ -36,7 +38,8 @@ final class DueQueues {
   private enum Read {
     UNREAD,
     BACKLOG,
-    OVERFLOW
+    OVERFLOW,
+    STRAGGLERS
   }
 
   private final DueKind kind;
@@ -56,13 +59,20 @@ final class DueQueues {
 
   private final SkippedReceivers skipped = new SkippedReceivers();
   private final Overflow overflow = new Overflow();
-  private final Deque<Read> reads = new ArrayDeque<>(List.of(Read.values()));
+
+  /** Null until a receiver with few deliveries has to go to the overflow, and after its end. */
+  private @Nullable Stragglers stragglers;
+
+  /** The count of the stragglers has two turns, so that it catches up and shares its ranges. */
+  private final Deque<Read> reads =
+      new ArrayDeque<>(
+          List.of(Read.UNREAD, Read.STRAGGLERS, Read.BACKLOG, Read.STRAGGLERS, Read.OVERFLOW));
 
   /** Each delivery before this place belongs to a queue, the overflow or a skipped receiver. */
   private DuePlace unread = DuePlace.BEFORE_ALL;
 
-  private Delivery lastArrived = Delivery.getDefaultInstance();
-  private int earlierOfWrite;
+  private Delivery lastSorted = Delivery.getDefaultInstance();
+  private int sortedOfWrite;
 
   /**
    * @param maxQueues bounds the queues that have arrived, and also those that have returned
@@ -81,6 +91,7 @@ final class DueQueues {
     List.copyOf(queues.values()).forEach(queue -> change(queue, queue::clear));
     skipped.clear();
     overflow.clear();
+    stragglers = null;
     unread = DuePlace.BEFORE_ALL;
   }
 
@@ -94,19 +105,17 @@ final class DueQueues {
     return Math.max(LEAST_ROOM, Math.min(ROOM, share));
   }
 
-  /** The first attempt of a send is due whatever clocks say. */
-  private long dueAt(DuePlace place) {
-    return kind == DueKind.NEW_SENDS && !place.equals(DuePlace.AFTER_ALL) ? 0 : place.time();
-  }
-
   /**
-   * Takes a delivery that has entered the index. It does no harm to give it twice. A new send need
-   * not wait until the index is read up to its place, as only the first of each pair is there.
+   * Takes a delivery that has entered the index. A new send need not wait until the index is read
+   * up to its place, as only the first of each pair is there.
    */
   void add(Delivery delivery, boolean isUntried, long nowMillis) {
+    if (stragglers != null) {
+      stragglers.entered(delivery);
+    }
     if (kind == DueKind.NEW_SENDS || isRead(delivery)) {
       sort(delivery, isUntried, nowMillis);
-      makeRoom();
+      makeRoom(nowMillis);
     }
   }
 
@@ -123,65 +132,100 @@ final class DueQueues {
     ReceiverQueue known = queues.get(receiver);
     if (known == null && skipped.mayHave(receiver)) {
       skipped.passOver(place);
-    } else if (dueAt(place) > nowMillis) {
+    } else if (kind.dueAt(place) > nowMillis) {
       unread = unread.min(place);
-    } else if (!overflow.mayHave(receiver)) {
-      arrive(delivery, isUntried);
-    } else if (known != null && (known.reaches(place) || place.isBefore(overflow.first()))) {
-      change(known, () -> known.add(delivery, isUntried, room()));
-    } else if (place.isBefore(overflow.first()) && returned.size() < maxQueues) {
-      ReceiverQueue queue = queueOf(delivery);
-      returned.add(queue);
-      change(queue, () -> queue.add(delivery, isUntried, room()));
+    } else if (overflow.mayHave(receiver)) {
+      sortOverflowing(delivery, known, isUntried, nowMillis);
     } else {
-      overflow.add(receiver, place, place);
+      arrive(delivery, Arrival.fresh(weigh(delivery), place, clock.getAsLong()), isUntried);
     }
   }
 
-  private ReceiverQueue queueOf(Delivery delivery) {
-    return queues.computeIfAbsent(
-        Attempts.receiverOf(delivery.getId()),
-        receiver ->
-            new ReceiverQueue(
-                new ReceiverQueue.Name(kind, receiver),
-                Arrival.late(clock.getAsLong(), delivery.getId().getNumber())));
+  /** Sorts a delivery whose receiver may have earlier ones in the overflow. */
+  private void sortOverflowing(
+      Delivery delivery, @Nullable ReceiverQueue known, boolean isUntried, long nowMillis) {
+    DuePlace place = DuePlace.of(delivery);
+    int count = stragglers == null ? Arrival.MANY : stragglers.countOf(delivery);
+    Arrival arrival = Arrival.late(Math.max(weigh(delivery), count), place, clock.getAsLong());
+    boolean isOfFew = mayLeaveOverflow(arrival.rank());
+    boolean hasTurn = place.isBefore(overflow.first());
+    if (known != null && (known.reaches(place) || hasTurn)) {
+      change(known, () -> known.add(delivery, arrival, isUntried, room()));
+    } else if (hasTurn && returned.size() < maxQueues) {
+      ReceiverQueue queue = queueOf(delivery, arrival);
+      returned.add(queue);
+      change(queue, () -> queue.add(delivery, arrival, isUntried, room()));
+    } else if (isOfFew && stragglers != null && stragglers.hasCounted(delivery)) {
+      arrive(delivery, arrival, isUntried);
+    } else {
+      overflow.add(Attempts.receiverOf(delivery.getId()), place, place);
+      if (isOfFew && stragglers != null) {
+        stragglers.add(arrival.rank(), place, place, nowMillis);
+      }
+    }
   }
 
-  /** A receiver that keeps up arrives anew with each delivery. */
-  private void arrive(Delivery delivery, boolean isUntried) {
-    ReceiverQueue queue = queueOf(delivery);
-    DuePlace place = DuePlace.of(delivery);
+  /** A timer must be the only one of its entity, or it might overtake another. */
+  private boolean mayLeaveOverflow(int rank) {
+    return rank < (kind == DueKind.TIMERS ? 1 : Arrival.RANKS_OF_FEW);
+  }
+
+  /**
+   * Returns for how many deliveries this one counts. The sends of one write follow each other and
+   * have one time, and the hundredth counts for a hundred. A delivery that keeps failing counts for
+   * two at least, so that it comes after all single ones that do not.
+   */
+  private int weigh(Delivery delivery) {
+    boolean isOfSameWrite =
+        delivery.getDue() == lastSorted.getDue()
+            && delivery.getId().getNumber() > lastSorted.getId().getNumber()
+            && delivery.getId().getPersistenceId().equals(lastSorted.getId().getPersistenceId());
+    sortedOfWrite = isOfSameWrite ? sortedOfWrite + 1 : 1;
+    lastSorted = delivery;
+    return Math.max(sortedOfWrite, delivery.getFailures() > 1 ? 2 : 1);
+  }
+
+  private ReceiverQueue queueOf(Delivery delivery, Arrival arrival) {
+    return queues.computeIfAbsent(
+        Attempts.receiverOf(delivery.getId()),
+        receiver -> new ReceiverQueue(new ReceiverQueue.Name(kind, receiver), arrival));
+  }
+
+  private void arrive(Delivery delivery, Arrival arrival, boolean isUntried) {
+    ReceiverQueue queue = queueOf(delivery, arrival);
     change(
         queue,
         () -> {
-          if (!queue.reaches(place)) {
+          if (!queue.reaches(arrival.place())) {
             returned.remove(queue);
           }
-          if (queue.keepsUp() && queue.find(place).isEmpty() && delivery.getFailures() <= 1) {
-            queue.arrive(arrivalOf(delivery));
-          }
-          queue.add(delivery, isUntried, room());
+          queue.add(delivery, arrival, isUntried, room());
         });
   }
 
-  /** The sends of one write follow each other, and have one time. */
-  private Arrival arrivalOf(Delivery delivery) {
-    boolean isOfSameWrite =
-        delivery.getDue() == lastArrived.getDue()
-            && delivery.getId().getPersistenceId().equals(lastArrived.getId().getPersistenceId());
-    earlierOfWrite = isOfSameWrite ? earlierOfWrite + 1 : 0;
-    lastArrived = delivery;
-    return Arrival.of(clock.getAsLong(), delivery.getId().getNumber(), earlierOfWrite);
-  }
-
-  private void makeRoom() {
+  private void makeRoom(long nowMillis) {
     while (arrived.size() > maxQueues) {
-      ReceiverQueue oldest = arrived.firstEntry().getValue();
-      change(oldest, () -> overflow.add(oldest.name().receiver(), oldest.clear(), oldest.last()));
+      ReceiverQueue last = arrived.lastEntry().getValue();
+      change(last, () -> giveUp(last, nowMillis));
     }
   }
 
+  private void giveUp(ReceiverQueue queue, long nowMillis) {
+    DuePlace from = queue.clear();
+    overflow.add(queue.name().receiver(), from, queue.last());
+    if (mayLeaveOverflow(queue.arrival().rank())) {
+      if (stragglers == null) {
+        stragglers = new Stragglers(kind);
+      }
+      stragglers.add(queue.arrival().rank(), from, queue.last(), nowMillis);
+    }
+  }
+
+  /** Takes a delivery that has left the index. */
   void remove(Delivery delivery) {
+    if (stragglers != null) {
+      stragglers.left(delivery);
+    }
     ReceiverQueue queue = queues.get(Attempts.receiverOf(delivery.getId()));
     if (queue != null) {
       change(queue, () -> queue.remove(DuePlace.of(delivery)));
@@ -213,6 +257,9 @@ final class DueQueues {
     if (servesOverflow) {
       overflow.readUntil(range.until());
     }
+    if (stragglers != null) {
+      stragglers.read(range);
+    }
     for (Delivery delivery : range.deliveries()) {
       if (DueKind.of(delivery) == kind && isRead(delivery)) {
         sort(delivery, false, nowMillis);
@@ -222,7 +269,10 @@ final class DueQueues {
     if (servesOverflow) {
       overflow.forgetRead();
     }
-    makeRoom(); // only now, as a queue that is half served does not know its first place
+    makeRoom(nowMillis); // only now, as a queue that is half served does not know its first place
+    if (overflow.isEmpty()) {
+      stragglers = null;
+    }
   }
 
   /** Makes a change to a queue, and notes what follows from it. */
@@ -259,11 +309,20 @@ final class DueQueues {
   /** A read of the overflow is worth several new queues. */
   private long millisOf(Read read) {
     return switch (read) {
-      case UNREAD -> Math.min(dueAt(unread), endOfSkipMillis());
+      case UNREAD -> Math.min(kind.dueAt(unread), endOfSkipMillis());
       case BACKLOG -> toRefill.isEmpty() ? Long.MAX_VALUE : 0;
       case OVERFLOW ->
           overflow.isEmpty() || returned.size() > maxQueues * 3 / 4 ? Long.MAX_VALUE : 0;
+      case STRAGGLERS -> firstStraggler().isEmpty() ? Long.MAX_VALUE : 0;
     };
+  }
+
+  /** Stragglers are read if there is room for several, or if they would displace other queues. */
+  private Optional<DuePlace> firstStraggler() {
+    return stragglers == null
+        ? Optional.empty()
+        : stragglers.nextRead(
+            arrived.size() > maxQueues / 2 ? arrived.lastKey().rank() : Integer.MAX_VALUE);
   }
 
   /**
@@ -286,6 +345,7 @@ final class DueQueues {
               case UNREAD -> firstUnread(nowMillis);
               case BACKLOG -> firstToRefill();
               case OVERFLOW -> overflow.first();
+              case STRAGGLERS -> firstStraggler().orElseThrow();
             });
       }
     }

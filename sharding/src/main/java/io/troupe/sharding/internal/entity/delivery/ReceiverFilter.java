@@ -8,7 +8,7 @@ import java.util.BitSet;
  */
 final class ReceiverFilter {
   private static final int BITS_OF_HASH = 21;
-  private static final int HASHES = 7;
+  static final int HASHES = 7;
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
   private final BitSet bits = new BitSet();
@@ -32,9 +32,9 @@ final class ReceiverFilter {
   }
 
   void add(String receiver) {
-    long hash = hashOf(receiver);
+    long hash = hashOf(receiver, salt);
     for (int i = 0; i < HASHES; i++) {
-      bits.set(bitOf(hash, i));
+      bits.set(cellOf(hash, i, BITS_OF_HASH));
     }
   }
 
@@ -42,16 +42,16 @@ final class ReceiverFilter {
     if (bits.isEmpty()) {
       return false;
     }
-    long hash = hashOf(receiver);
+    long hash = hashOf(receiver, salt);
     for (int i = 0; i < HASHES; i++) {
-      if (!bits.get(bitOf(hash, i))) {
+      if (!bits.get(cellOf(hash, i, BITS_OF_HASH))) {
         return false;
       }
     }
     return true;
   }
 
-  private long hashOf(String receiver) {
+  static long hashOf(String receiver, long salt) {
     long hash = salt;
     for (int i = 0; i < receiver.length(); i++) {
       hash = (Long.rotateLeft(hash, 29) ^ receiver.charAt(i)) * MULTIPLIER;
@@ -60,10 +60,10 @@ final class ReceiverFilter {
   }
 
   /** The finalizer of SplitMix64, without which the bits of a receiver depend on each other. */
-  private static int bitOf(long hash, int which) {
+  static int cellOf(long hash, int which, int bitsOfCell) {
     long mixed = hash + which * MULTIPLIER;
     mixed = (mixed ^ (mixed >>> 30)) * 0xBF58476D1CE4E5B9L;
     mixed = (mixed ^ (mixed >>> 27)) * 0x94D049BB133111EBL;
-    return (int) (mixed >>> (Long.SIZE - BITS_OF_HASH));
+    return (int) (mixed >>> (Long.SIZE - bitsOfCell));
   }
 }

@@ -72,15 +72,6 @@ final class ReceiverQueue {
     return arrival;
   }
 
-  void arrive(Arrival anew) {
-    arrival = anew;
-  }
-
-  /** Returns whether no delivery waits for its attempt to begin. */
-  boolean keepsUp() {
-    return waiting.isEmpty() && !hasBacklog();
-  }
-
   boolean hasBegun() {
     return !begun.isEmpty();
   }
@@ -102,16 +93,23 @@ final class ReceiverQueue {
     return !last.isBefore(place);
   }
 
-  /** Takes a delivery, unless the queue has it. At most {@code room} wait in memory. */
-  void add(Delivery delivery, boolean isUntried, int room) {
+  /**
+   * Takes a delivery, unless the queue has it. At most {@code room} wait in memory. A receiver that
+   * keeps up arrives anew with each delivery.
+   */
+  void add(Delivery delivery, Arrival anew, boolean isUntried, int room) {
     DuePlace place = DuePlace.of(delivery);
     last = last.max(place);
     if (place.isBefore(backlog) && find(place).isEmpty()) {
+      if (waiting.isEmpty()) {
+        arrival = anew;
+      }
       waiting.put(place, new Item(delivery, isUntried));
       if (waiting.size() > room) {
         leaveOnDisk(waiting.pollLastEntry().getKey());
       }
     }
+    arrival = arrival.among(hasBacklog() ? Arrival.MANY : waiting.size());
   }
 
   /** The deliveries of the backlog that come before a place are about to be added. */

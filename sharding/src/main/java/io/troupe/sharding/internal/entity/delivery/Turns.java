@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which attempt of a node begins next. Receivers take turns, and so do the shards that have
  * something for one receiver. A node has only a few hundred attempts under way, so that a flood of
- * timers leaves room for other commands. If idle receivers must wait in line, a recent {@link
- * Arrival} passes them. Belongs to the {@link LeaderWork}.
+ * timers leaves room for other commands. If receivers must wait in line, the first {@link Arrival}
+ * passes them. Belongs to the {@link LeaderWork}.
  */
 final class Turns {
   /** The attempts that a node has under way for one receiver and one {@link DueKind}. */
@@ -30,8 +30,11 @@ final class Turns {
   /** With its slow attempts, a window has at most so many times its size under way. */
   private static final int SLOW_FACTOR = 8;
 
-  /** Arrivals that are not brand-new pass only while fewer do, so that no flood takes all room. */
-  private static final int PASSING_LATER = 48;
+  /** An arrival of many deliveries passes only while fewer do, so that no flood takes all room. */
+  private static final int PASSING_OF_MANY = 48;
+
+  /** The same bound for one of few deliveries. The remaining room is for brand-new arrivals. */
+  private static final int PASSING_OF_FEW = 80;
 
   /** The shard of a queue. */
   interface Sender {
@@ -103,14 +106,14 @@ final class Turns {
   }
 
   // A receiver that is busy, stashes or fails takes no room from one that is idle.
-  private final Window idle = new Window(192);
+  private final Window idle = new Window(96);
   private final Window busy = new Window(128);
   private final Window stashing = new Window(512);
   private final Window stashingForLong = new Window(512);
   private final Window failing = new Window(128);
   private final List<Window> windows = List.of(idle, busy, stashing, stashingForLong, failing);
 
-  /** Room for those in the line of {@link #idle} that have arrived recently, the newest first. */
+  /** Room for receivers that wait in line without any attempt, in the order of their arrivals. */
   private final Window passing = new Window(128);
 
   private final NavigableMap<Arrival, Receiver> arrivals = new TreeMap<>();
@@ -158,9 +161,14 @@ final class Turns {
       arrivals.remove(receiver.arrival, receiver);
       receiver.arrival = null;
     }
-    if (idle.equals(receiver.waitsFor)) {
-      receiver.arrival = receiver.ready.keySet().iterator().next().arrival();
-      arrivals.put(receiver.arrival, receiver);
+    boolean isIdle = idle.equals(receiver.waitsFor);
+    if (isIdle || (failing.equals(receiver.waitsFor) && receiver.underWay == 0)) {
+      Arrival arrival =
+          receiver.ready.keySet().iterator().next().arrival().among(receiver.ready.size());
+      if (isIdle || arrival.isOfFew()) { // a failover also fails the attempts of sound receivers
+        receiver.arrival = arrival;
+        arrivals.put(arrival, receiver);
+      }
     }
   }
 
@@ -188,20 +196,21 @@ final class Turns {
           scheduler.accept(SLOW.dividedBy(4), this::onAlarm);
         }
       }
-    } while (hasBegun || letNewestPass());
+    } while (hasBegun || letFirstPass());
   }
 
   /** Returns whether an attempt has begun. */
-  private boolean letNewestPass() {
+  private boolean letFirstPass() {
     long now = clock.getAsLong();
     if (arrivals.isEmpty() || !passing.hasRoom(now)) {
       return false;
     }
-    Arrival newest = arrivals.lastKey();
+    Arrival first = arrivals.firstKey();
     boolean passes =
-        passing.underWay < PASSING_LATER ? newest.isRecent(now) : newest.isBrandNew(now);
+        first.isBrandNew(now)
+            || passing.underWay < (first.isOfFew() ? PASSING_OF_FEW : PASSING_OF_MANY);
     if (passes) {
-      beginIn(passing, arrivals.lastEntry().getValue());
+      beginIn(passing, arrivals.firstEntry().getValue());
     }
     return passes;
   }

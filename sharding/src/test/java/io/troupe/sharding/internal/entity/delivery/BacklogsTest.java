@@ -13,12 +13,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Queue;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The queues and the turns of one shard of 31, in virtual time. The node ends one attempt in each
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Test;
 class BacklogsTest {
   private static final int MAX_QUEUES = 16_384 / 31;
   private static final int READ_MILLIS = 20;
+  private static final int RANGE = 256;
 
   /** The attempts that are under way take about a third of this time. */
   private static final int PROMPT_MILLIS = 1_000;
@@ -35,12 +39,23 @@ class BacklogsTest {
   private final Queue<Runnable> underWay = new ArrayDeque<>();
   private final Set<ReceiverQueue> inMemory = new HashSet<>();
   private final Turns turns = new Turns(this::nanos, (delay, alarm) -> {});
+  private final Random random;
   private DueKind kind;
   private DueQueues queues;
   private long now = 1_000_000;
   private long numbers;
   private int reads;
   private int mostQueues;
+  private int underWayAtMost;
+
+  /** While set, no attempt ends. */
+  private boolean isStalled;
+
+  BacklogsTest() {
+    long seed = Long.getLong("seed", System.nanoTime());
+    System.out.println("BacklogsTest: -Dseed=" + seed);
+    random = new Random(seed);
+  }
 
   @Test
   void sends_pass_the_backlog_of_500_receivers_which_then_drains() {
@@ -81,6 +96,46 @@ class BacklogsTest {
     assertDrains();
   }
 
+  /** The shard has only one send for each receiver of the large writes, as for the others. */
+  @ParameterizedTest
+  @EnumSource(names = {"NEW_SENDS", "FAILED"})
+  void single_sends_amid_large_writes_outlast_a_stall_and_a_change_of_leader(DueKind chosen) {
+    begin(chosen);
+    isStalled = true;
+    List<Delivery> unrelated = new ArrayList<>();
+    for (int i = 0; i < 50_000; i += 1_000) {
+      send("sender", "busy", i, 1_000);
+      unrelated.addAll(send("anna", "idle" + i + "-", 0, 1 + random.nextInt(3)));
+      pass(100);
+    }
+
+    assertServedAfterStall(unrelated, 1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NEW_SENDS", "FAILED", "TIMERS"})
+  void receivers_with_few_deliveries_are_found_anywhere_in_a_backlog_of_single_ones(
+      DueKind chosen) {
+    stallAmidSingles(chosen, 5_000, 8);
+    assertDrains();
+  }
+
+  @Test
+  @Tag("ci")
+  void receivers_with_few_sends_are_found_among_50_000_with_a_backlog() {
+    stallAmidSingles(DueKind.NEW_SENDS, 50_000, 6);
+  }
+
+  @Test
+  void the_newest_send_comes_first_after_a_change_of_leader_if_all_look_alike() {
+    begin(DueKind.NEW_SENDS);
+    isStalled = true;
+    IntStream.range(0, 30_000).forEach(i -> send("sender" + i, "busy", i, 1));
+    pass(100);
+
+    assertServedAfterStall(send("anna", "idle", 0, 1), 1);
+  }
+
   @Test
   void a_flood_leaves_room_for_a_single_send_also_if_no_attempt_ends() {
     begin(DueKind.NEW_SENDS);
@@ -107,6 +162,21 @@ class BacklogsTest {
         .isBetween(50_000L, 50_003L);
   }
 
+  @Test
+  void a_count_is_never_too_low_and_seldom_too_high_among_50_000_others() {
+    ReceiverCounts counts = new ReceiverCounts();
+    for (int i = 0; i < 50_000; i++) {
+      String receiver = "Account|" + i;
+      IntStream.range(0, i % 20 + 2).forEach(any -> counts.add(receiver));
+      counts.remove(receiver);
+    }
+
+    assertThat(IntStream.range(0, 50_000).filter(i -> counts.of("Account|" + i) <= i % 20))
+        .isEmpty();
+    assertThat(IntStream.range(50_000, 110_000).filter(i -> counts.of("Account|" + i) > 0))
+        .hasSizeLessThan(25);
+  }
+
   private void floodAndProbe(int senders, int receivers) {
     begin(DueKind.NEW_SENDS);
     List<Delivery> amidFlood = new ArrayList<>();
@@ -120,6 +190,49 @@ class BacklogsTest {
     assertPrompt(send("sender0", "idle", 0, 1));
     assertPrompt(send("anna", "several", 0, 100));
     assertThat(mostQueues).isLessThan(3 * MAX_QUEUES);
+  }
+
+  private void stallAmidSingles(DueKind chosen, int receivers, int each) {
+    begin(chosen);
+    isStalled = true;
+    List<Delivery> unrelated = new ArrayList<>();
+    for (int i = 0; i < receivers * each; i++) {
+      single("busy" + i % receivers);
+      if (random.nextInt(receivers * each / 100) == 0) {
+        for (int few = kind == DueKind.TIMERS ? 1 : 1 + random.nextInt(4); few > 0; few--) {
+          unrelated.add(single("idle" + i));
+        }
+      }
+      pass(i % 10 == 0 ? 1 : 0);
+    }
+
+    assertServedAfterStall(unrelated, 2);
+
+    String served = Attempts.receiverOf(unrelated.get(0).getId());
+    assertPrompt(List.of(single(served)));
+  }
+
+  private Delivery single(String receiver) {
+    return kind == DueKind.TIMERS
+        ? set(receiver, now)
+        : store(
+            DeliveryId.newBuilder().setPersistenceId("sender" + numbers).setReceiver(receiver),
+            now);
+  }
+
+  /** The stall goes on for a while, with or without a new leader. */
+  private void assertServedAfterStall(List<Delivery> unrelated, int scans) {
+    if (random.nextBoolean()) {
+      queues.clear();
+    }
+    pass(random.nextInt(5_000));
+    isStalled = false;
+    int backlog = index.size();
+    pass(scans * backlog / RANGE * READ_MILLIS);
+
+    assertPrompt(unrelated);
+    assertThat(index.size()).isGreaterThan(backlog / 2);
+    assertThat(mostQueues).isLessThan(3 * MAX_QUEUES + underWayAtMost);
   }
 
   private void assertPrompt(List<Delivery> unrelated) {
@@ -159,8 +272,9 @@ class BacklogsTest {
     queues.change(queue, () -> queue.begin(item));
     underWay.add(
         () -> {
-          index.remove(item.place());
-          queues.remove(item.delivery);
+          if (index.remove(item.place()) != null) {
+            queues.remove(item.delivery);
+          }
           turn.end(true);
         });
   }
@@ -182,6 +296,8 @@ class BacklogsTest {
             .setId(id.setNumber(++numbers))
             .setCommand(object("command"))
             .setDue(due)
+            .setFailures(kind == DueKind.FAILED ? 3 : 0)
+            .setNextAttempt(kind == DueKind.FAILED ? due : 0)
             .build();
     index.put(DuePlace.of(delivery), delivery);
     queues.add(delivery, true, now);
@@ -193,11 +309,12 @@ class BacklogsTest {
       if (++now % READ_MILLIS == 0) {
         queues.nextRead(now).ifPresent(this::read);
       }
-      if (!underWay.isEmpty()) {
+      if (!isStalled && !underWay.isEmpty()) {
         underWay.remove().run();
       }
       turns.begin();
       mostQueues = Math.max(mostQueues, inMemory.size());
+      underWayAtMost = Math.max(underWayAtMost, underWay.size());
     }
   }
 
@@ -206,7 +323,7 @@ class BacklogsTest {
     List<Delivery> entries = new ArrayList<>();
     DuePlace until = DuePlace.AFTER_ALL;
     for (Delivery delivery : index.tailMap(from).values()) {
-      if (entries.size() == 256 || delivery.getDue() > now) {
+      if (entries.size() == RANGE || delivery.getDue() > now) {
         until = DuePlace.of(delivery);
         break;
       }

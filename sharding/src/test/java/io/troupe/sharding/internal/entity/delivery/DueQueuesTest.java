@@ -83,6 +83,30 @@ class DueQueuesTest {
   }
 
   @Test
+  void reading_ends_while_single_timers_fill_all_queues() {
+    IntStream.range(0, 2 * MAX_QUEUES + 1).forEach(i -> set("T|" + i, 1, () -> 1));
+
+    readAll();
+
+    assertThat(ready).hasSize(2 * MAX_QUEUES);
+    fireAll();
+  }
+
+  @Test
+  void a_second_timer_does_not_overtake_the_first_that_waits_on_disk() {
+    IntStream.range(0, 40).forEach(i -> set("T|" + i, 1, () -> 1));
+    readAll();
+    List.copyOf(ready).forEach(this::fire);
+
+    for (int i = 0; i < 40; i++) {
+      set("T|" + i, 1, () -> 2);
+      List.copyOf(ready).forEach(this::fire);
+    }
+
+    fireAll();
+  }
+
+  @Test
   void each_timer_comes_once_and_in_order_whatever_is_in_memory() {
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("DueQueuesTest: -Dseed=" + seed);
