@@ -56,8 +56,12 @@ final class ManyBacklogs {
     this.allTaken = wallets.takes();
   }
 
-  /** Each backlog drains before the next is made. The last is left waiting. */
-  void compare(List<Load> loads, double seconds) {
+  /**
+   * Each backlog drains before the next is made. The last is left waiting.
+   *
+   * @param handsOver whether all shards change their leaders after a quarter of the seconds
+   */
+  void compare(List<Load> loads, double seconds, boolean handsOver) {
     for (int i = 0; i < loads.size(); i++) {
       Waiting.until(
           "the backlog has drained",
@@ -69,8 +73,15 @@ final class ManyBacklogs {
       CompletableFuture<Void> written = CompletableFuture.runAsync(() -> write(load, name));
       probe(load, "are written", written::isDone);
       written.join();
+      CompletableFuture<Void> handedOver =
+          handsOver
+              ? CompletableFuture.runAsync(
+                  wallets::handOver,
+                  CompletableFuture.delayedExecutor((long) (seconds * 250), TimeUnit.MILLISECONDS))
+              : CompletableFuture.completedFuture(null);
       long end = System.nanoTime() + (long) (seconds * 1e9);
       probe(load, "wait", () -> System.nanoTime() - end >= 0 || wallets.takes() >= allTaken);
+      handedOver.join();
     }
     System.out.println();
   }

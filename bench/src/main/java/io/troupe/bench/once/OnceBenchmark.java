@@ -82,6 +82,11 @@ public final class OnceBenchmark extends Benchmark {
   @Option(names = "--probing", description = "Seconds of SPREAD after a case's sends are written.")
   private double probing = 20;
 
+  @Option(
+      names = "--hand-over",
+      description = "In SPREAD, all shards change their leaders after a quarter of --probing.")
+  private boolean handsOver;
+
   @Option(names = "--idle", description = "Seconds for which the idle CPU is measured.")
   private int idle = 10;
 
@@ -122,7 +127,10 @@ public final class OnceBenchmark extends Benchmark {
       }
       if (phases.contains(Phase.SPREAD)) {
         new ManyBacklogs(wallets)
-            .compare(spreads.stream().flatMap(it -> Load.parse(it).stream()).toList(), probing);
+            .compare(
+                spreads.stream().flatMap(it -> Load.parse(it).stream()).toList(),
+                probing,
+                handsOver);
       }
       wallets.requireAllEvents();
     }

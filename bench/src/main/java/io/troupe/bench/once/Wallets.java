@@ -5,9 +5,12 @@ import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.bench.driver.ResourceUse;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -102,6 +105,15 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
     request(Kind.PLAIN, 0).toCompletableFuture().join();
     forEach(callers, caller -> request(Kind.PLAIN, caller));
     forEach(callers, caller -> request(Kind.PLAIN_WITH_EFFECTS, caller));
+  }
+
+  /** Asks the leaders of all shards to hand over. The store later moves each shard back. */
+  void handOver() {
+    for (ActorSystem<?> system : nodes.systems()) {
+      for (Shard shard : StoreNode.get(system).shards().open().toCompletableFuture().join().all()) {
+        shard.group().transferLeadership(Optional.empty());
+      }
+    }
   }
 
   int callers() {
