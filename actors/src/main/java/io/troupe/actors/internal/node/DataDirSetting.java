@@ -79,18 +79,18 @@ record DataDirSetting(Path path, Optional<String> doubt) {
 
   /** With {@code Troupe.data-dir}, the default stays in force. */
   private static Optional<String> miswrittenSection(Config system) {
-    return system.root().entrySet().stream()
+    ConfigObject root = system.root(); // its entrySet would hash the whole configuration
+    return root.keySet().stream()
+        .filter(key -> key.equalsIgnoreCase("troupe") && !key.equals("troupe"))
         .filter(
-            entry -> entry.getKey().equalsIgnoreCase("troupe") && !entry.getKey().equals("troupe"))
-        .filter(
-            entry ->
-                entry.getValue() instanceof ConfigObject section
+            key ->
+                root.get(key) instanceof ConfigObject section
                     && section.keySet().stream().anyMatch(system.getObject("troupe")::containsKey))
         .findFirst()
         .map(
-            entry ->
+            key ->
                 "the section %s (%s) has no effect; write troupe, in lower case"
-                    .formatted(entry.getKey(), entry.getValue().origin().description()));
+                    .formatted(key, system.getValue(key).origin().description()));
   }
 
   private static String reason(String text, InvalidPathException wrong) {
