@@ -201,6 +201,7 @@ public final class PowerLoss {
       return random.nextBoolean() ? old : Arrays.copyOf(old, end);
     }
 
+    /** Leaves {@code content} as it is. */
     private static byte[] after(byte[] content, List<DiskOp> changes) {
       byte[] bytes = content;
       for (DiskOp change : changes) {
@@ -208,7 +209,9 @@ public final class PowerLoss {
           bytes = Arrays.copyOf(bytes, (int) resize.length());
         } else if (change instanceof DiskOp.Write write) {
           int end = (int) write.at() + write.bytes().length;
-          bytes = end > bytes.length ? Arrays.copyOf(bytes, end) : bytes.clone();
+          if (bytes == content || end > bytes.length) {
+            bytes = Arrays.copyOf(bytes, Math.max(end, bytes.length));
+          }
           System.arraycopy(write.bytes(), 0, bytes, (int) write.at(), write.bytes().length);
         }
       }
