@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.rig.Rig;
+import io.troupe.rig.Shared;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -31,6 +32,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.query.EventEnvelope;
@@ -87,9 +89,12 @@ class ErasureTest {
     }
   }
 
+  private static Entity<Write, ?> diaries() {
+    return Entity.of(TYPE, it -> new Diary(PersistenceId.of(TYPE.name(), it.getEntityId())));
+  }
+
   private static void init(ActorSystem<?> system) {
-    ReplicatedSharding.get(system)
-        .init(Entity.of(TYPE, it -> new Diary(PersistenceId.of(TYPE.name(), it.getEntityId()))));
+    ReplicatedSharding.get(system).init(diaries());
   }
 
   private static String write(ActorSystem<?> system, String id, String text) {
@@ -236,40 +241,42 @@ class ErasureTest {
   }
 
   @Test
-  void an_id_under_which_nothing_is_stored_is_refused_and_so_are_children_without_their_entity() {
-    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
-      init(cluster.system("node-1"));
-      write(cluster.system("node-1"), "a", "a");
-      ShardingAdmin admin = ShardingAdmin.get(cluster.system("node-1"));
+  void an_id_under_which_nothing_is_stored_is_refused_and_so_are_children_without_their_entity(
+      @Shared Rig cluster) {
+    ActorSystem<?> system = cluster.system();
+    ClusterShardingSettings remembered =
+        ClusterShardingSettings.create(system).withRememberEntities(true);
+    ReplicatedSharding.get(system).init(diaries().withSettings(remembered));
+    write(system, "a", "a");
+    ShardingAdmin admin = ShardingAdmin.get(system);
 
-      assertThat(get(admin.erase("diary", "a", progress -> {})).toString())
-          .startsWith("Refused")
-          .contains("nothing is stored");
-      assertThat(get(admin.erase("Diary", "", progress -> {})))
-          .isInstanceOf(AdminResult.Refused.class);
-      assertThat(get(admin.erase("Diary", "\ud800", progress -> {})))
-          .isInstanceOf(AdminResult.Refused.class);
-      EntityTypeKey<Write> letter = EntityTypeKey.create(Write.class, "Letter");
-      ReplicatedSharding.get(cluster.system("node-1"))
-          .init(
-              Entity.of(
-                  letter, it -> new Diary(PersistenceId.of("Letter", it.getEntityId(), "-"))));
-      write(cluster.system("node-1"), letter, "a", "a");
-      assertThat(get(admin.erase("Letter", "a", progress -> {})))
-          .as("it is remembered, but its events are under another persistence id")
-          .isInstanceOf(AdminResult.Refused.class);
+    assertThat(get(admin.erase("diary", "a", progress -> {})).toString())
+        .startsWith("Refused")
+        .contains("nothing is stored");
+    assertThat(get(admin.erase("Diary", "", progress -> {})))
+        .isInstanceOf(AdminResult.Refused.class);
+    assertThat(get(admin.erase("Diary", "\ud800", progress -> {})))
+        .isInstanceOf(AdminResult.Refused.class);
+    EntityTypeKey<Write> letter = EntityTypeKey.create(Write.class, "Letter");
+    ReplicatedSharding.get(system)
+        .init(
+            Entity.of(letter, it -> new Diary(PersistenceId.of("Letter", it.getEntityId(), "-")))
+                .withSettings(remembered));
+    write(system, letter, "a", "a");
+    assertThat(get(admin.erase("Letter", "a", progress -> {})))
+        .as("it is remembered, but its events are under another persistence id")
+        .isInstanceOf(AdminResult.Refused.class);
 
-      write(cluster.system("node-1"), "child", "child");
-      get(states(cluster.system("node-1")).upsertObject("Diary|b", 1, "b", ""));
-      for (String parent : List.of("a", "b")) {
-        assertThat(get(admin.erase("Diary", parent, List.of("Diary|child"), progress -> {})))
-            .isInstanceOf(AdminResult.Refused.class)
-            .asString()
-            .contains("TYPE|ID");
-      }
-      assertThat(write(cluster.system("node-1"), "a", "")).isEqualTo("a");
-      assertThat(write(cluster.system("node-1"), "child", "more")).isEqualTo("childmore");
+    write(system, "child", "child");
+    get(states(system).upsertObject("Diary|b", 1, "b", ""));
+    for (String parent : List.of("a", "b")) {
+      assertThat(get(admin.erase("Diary", parent, List.of("Diary|child"), progress -> {})))
+          .isInstanceOf(AdminResult.Refused.class)
+          .asString()
+          .contains("TYPE|ID");
     }
+    assertThat(write(system, "a", "")).isEqualTo("a");
+    assertThat(write(system, "child", "more")).isEqualTo("childmore");
   }
 
   @Test
