@@ -1,6 +1,7 @@
 package io.troupe.cli;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.samples.EventScript;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ReplicatedSharding;
@@ -27,13 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /**
  * A process with accounts, in a good or a bad release. It carries out the orders that a test leaves
@@ -61,40 +60,21 @@ final class ReleaseMain {
   }
 
   /** The bad release counts a bonus twice, and stores an event that no other release accepts. */
-  private static final class BonusAccount extends EventSourcedBehavior<Book, String, Balance> {
-    private final boolean isBad;
-
-    private BonusAccount(String id, boolean isBad) {
-      super(PersistenceId.of(TYPE.name(), id));
-      this.isBad = isBad;
-    }
-
-    @Override
-    public Balance emptyState() {
-      return new Balance(0);
-    }
-
-    @Override
-    public CommandHandler<Book, String, Balance> commandHandler() {
-      return (balance, book) ->
-          Effect().persist(book.events()).thenReply(book.replyTo(), Balance::cents);
-    }
-
-    @Override
-    public EventHandler<Balance, String> eventHandler() {
-      return (balance, event) -> {
-        if (event.equals("doubloons") && !isBad) {
-          throw new IllegalStateException("unknown currency");
-        }
-        return new Balance(
-            balance.cents() + (event.equals("bonus") && isBad ? 2 * DEPOSIT : DEPOSIT));
-      };
-    }
-
-    @Override
-    public boolean shouldSnapshot(Balance balance, String event, long sequenceNr) {
-      return !event.equals("doubloons") && sequenceNr % 2 == 0;
-    }
+  private static Behavior<Book> bonusAccount(String id, boolean isBad) {
+    return EventScript.<Book, String, Balance>from(new Balance(0))
+        .onCommand(
+            (effect, balance, book) ->
+                effect.persist(book.events()).thenReply(book.replyTo(), Balance::cents))
+        .onEvent(
+            (balance, event) -> {
+              if (event.equals("doubloons") && !isBad) {
+                throw new IllegalStateException("unknown currency");
+              }
+              return new Balance(
+                  balance.cents() + (event.equals("bonus") && isBad ? 2 * DEPOSIT : DEPOSIT));
+            })
+        .snapshotWhen((event, sequenceNr) -> !event.equals("doubloons") && sequenceNr % 2 == 0)
+        .storedAs(PersistenceId.of(TYPE.name(), id));
   }
 
   static String idOf(int account) {
@@ -119,7 +99,7 @@ final class ReleaseMain {
             ConfigFactory.load(ConfigFactory.parseFile(directory.resolve("node.conf").toFile())));
     ReplicatedSharding.get(system)
         .init(
-            Entity.of(TYPE, it -> new BonusAccount(it.getEntityId(), arguments[1].equals("bad"))),
+            Entity.of(TYPE, it -> bonusAccount(it.getEntityId(), arguments[1].equals("bad"))),
             DurableEffects.none(TYPE));
     ReleaseMain node = new ReleaseMain(system, directory);
     Path order = directory.resolve("order");

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
 import io.troupe.rig.Rig;
+import io.troupe.rig.samples.EventScript;
+import io.troupe.rig.samples.StateScript;
 import io.troupe.sharding.internal.entity.hosting.Hosts;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.EntityReader;
@@ -47,12 +49,6 @@ import org.apache.pekko.persistence.RecoveryCompleted;
 import org.apache.pekko.persistence.SnapshotOffer;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -100,22 +96,18 @@ class FailingEntitiesTest {
   void start(@TempDir Path directory) {
     cluster = Rig.of(1, directory).settings(SETTINGS).start();
     system = cluster.system("node-1");
-    typed("Stopping", id -> new Events(id));
-    typed("Restarting", id -> new Events(id, BACKOFF));
-    typed("Supervised", id -> Behaviors.supervise(new Events(id)).onFailure(BACKOFF));
-    typed(
-        "Waiting",
-        id ->
-            new Events(
-                id,
-                SupervisorStrategy.restartWithBackoff(
-                    Duration.ofHours(1), Duration.ofHours(1), 0)));
-    typed("State", id -> new State(id));
-    typed("RestartingState", id -> new State(id, BACKOFF));
+    Duration hour = Duration.ofHours(1);
+    BackoffSupervisorStrategy late = SupervisorStrategy.restartWithBackoff(hour, hour, 0);
+    typed("Stopping", id -> events(id).storedAs(id));
+    typed("Restarting", FailingEntitiesTest::restarting);
+    typed("Supervised", id -> Behaviors.supervise(events(id).storedAs(id)).onFailure(BACKOFF));
+    typed("Waiting", id -> events(id).onPersistFailure(late).storedAs(id));
+    typed("State", id -> state().storedAs(id));
+    typed("RestartingState", id -> state().onPersistFailure(BACKOFF).storedAs(id));
     EntityTypeKey<String> once = EntityTypeKey.create(String.class, "Once");
     ReplicatedSharding sharding = ReplicatedSharding.get(system);
     sharding.init(
-        Entity.of(once, it -> new Events(PersistenceId.of("Once", it.getEntityId()), BACKOFF)),
+        Entity.of(once, it -> restarting(PersistenceId.of("Once", it.getEntityId()))),
         DurableEffects.ofEvents(once, Text.class, Text.class));
     senders.put("Once", (id, command) -> sharding.entityRefFor(once, id).tell(command));
     classic("Classic", Props.create(Classic.class, () -> new Classic("Classic")));
@@ -344,91 +336,40 @@ class FailingEntitiesTest {
     }
   }
 
-  private static final class Events extends EventSourcedBehavior<String, Text, Text> {
-    Events(PersistenceId id) {
-      super(id);
-    }
-
-    Events(PersistenceId id, BackoffSupervisorStrategy onPersistFailure) {
-      super(id, onPersistFailure);
-    }
-
-    @Override
-    public Text emptyState() {
-      return new Text("");
-    }
-
-    @Override
-    public CommandHandler<String, Text, Text> commandHandler() {
-      return (state, command) ->
-          switch (command) {
-            case "look" -> Effect().none();
-            case "stop" -> Effect().stop();
-            case "throw" -> throw new ArithmeticException();
-            default -> Effect().persist(new Text(command));
-          };
-    }
-
-    @Override
-    public EventHandler<Text, Text> eventHandler() {
-      return (state, event) -> passing("handler", event);
-    }
-
-    @Override
-    public SignalHandler<Text> signalHandler() {
-      return newSignalHandlerBuilder()
-          .onSignal(
-              org.apache.pekko.persistence.typed.RecoveryCompleted.instance(),
-              state -> passing("completion", state))
-          .build();
-    }
-
-    @Override
-    public boolean shouldSnapshot(Text state, Text event, long sequenceNr) {
-      return sequenceNr == 2;
-    }
-
-    @Override
-    public SnapshotAdapter<Text> snapshotAdapter() {
-      return new TextAdapter();
-    }
-
-    @Override
-    public String journalPluginId() {
-      return journalOf(persistenceId().id());
-    }
+  private static EventScript<String, Text, Text> events(PersistenceId id) {
+    return EventScript.<String, Text, Text>from(new Text(""))
+        .onCommand(
+            (effect, state, command) ->
+                switch (command) {
+                  case "look" -> effect.none();
+                  case "stop" -> effect.stop();
+                  case "throw" -> throw new ArithmeticException();
+                  default -> effect.persist(new Text(command));
+                })
+        .onEvent((state, event) -> passing("handler", event))
+        .onSignal(
+            org.apache.pekko.persistence.typed.RecoveryCompleted.class,
+            (state, done) -> passing("completion", state))
+        .snapshotWhen((event, sequenceNr) -> sequenceNr == 2)
+        .snapshotAdapter(new TextAdapter())
+        .journal(journalOf(id.id()));
   }
 
-  private static final class State extends DurableStateBehavior<String, Text> {
-    State(PersistenceId id) {
-      super(id);
-    }
+  private static Behavior<String> restarting(PersistenceId id) {
+    return events(id).onPersistFailure(BACKOFF).storedAs(id);
+  }
 
-    State(PersistenceId id, BackoffSupervisorStrategy onPersistFailure) {
-      super(id, onPersistFailure);
-    }
-
-    @Override
-    public Text emptyState() {
-      return new Text("");
-    }
-
-    @Override
-    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, Text>
-        commandHandler() {
-      return (state, command) ->
-          switch (command) {
-            case "look" -> Effect().none();
-            case "stop" -> Effect().stop();
-            case "throw" -> throw new ArithmeticException();
-            default -> Effect().persist(new Text(command));
-          };
-    }
-
-    @Override
-    public SnapshotAdapter<Text> snapshotAdapter() {
-      return new TextAdapter();
-    }
+  private static StateScript<String, Text> state() {
+    return StateScript.<String, Text>from(new Text(""))
+        .onCommand(
+            (effect, state, command) ->
+                switch (command) {
+                  case "look" -> effect.none();
+                  case "stop" -> effect.stop();
+                  case "throw" -> throw new ArithmeticException();
+                  default -> effect.persist(new Text(command));
+                })
+        .snapshotAdapter(new TextAdapter());
   }
 
   private static final class Classic extends AbstractPersistentActor {

@@ -7,15 +7,13 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.app.bank.AccountEvent.Delivered;
 import io.troupe.app.bank.AccountEvent.Deposited;
 import io.troupe.app.bank.AccountEvent.Withdrawn;
+import io.troupe.rig.samples.EventScript;
 import io.troupe.testkit.multijvm.Waiting;
 import java.util.HexFormat;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -83,29 +81,12 @@ class OldAccountsTest {
     TestProbe<AccountEvent> stored = kit.createTestProbe();
     ActorRef<AccountEvent> writer =
         kit.spawn(
-            new EventSourcedBehavior<AccountEvent, AccountEvent, Book>(
-                Account.persistenceId(account)) {
-              @Override
-              public Book emptyState() {
-                return saved;
-              }
-
-              @Override
-              public CommandHandler<AccountEvent, AccountEvent, Book> commandHandler() {
-                return (book, event) ->
-                    Effect().persist(event).thenReply(stored.ref(), it -> event);
-              }
-
-              @Override
-              public EventHandler<Book, AccountEvent> eventHandler() {
-                return (book, event) -> book;
-              }
-
-              @Override
-              public boolean shouldSnapshot(Book book, AccountEvent event, long sequenceNr) {
-                return sequenceNr == 4;
-              }
-            });
+            EventScript.<AccountEvent, AccountEvent, Book>from(saved)
+                .onCommand(
+                    (effect, book, event) ->
+                        effect.persist(event).thenReply(stored.ref(), it -> event))
+                .snapshotWhen((event, sequenceNr) -> sequenceNr == 4)
+                .storedAs(Account.persistenceId(account)));
     List.of(events).forEach(writer::tell);
     stored.receiveSeveralMessages(events.length, PATIENCE);
     kit.stop(writer, PATIENCE);

@@ -1,13 +1,12 @@
 package io.troupe.sharding.conformance;
 
+import io.troupe.rig.samples.ScriptedActor;
 import java.util.List;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.PoisonPill;
-import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.testkit.javadsl.TestKit;
 
 /** Troupe's journal answers a persistent actor as Pekko's own in-memory journal does. */
@@ -15,42 +14,21 @@ class JournalTest extends Cases {
   private static final int HANDLERS_OF_COMMAND = 6;
 
   /** Tells its sender of each handler that runs. */
-  private static final class Writer extends AbstractPersistentActor {
-    private final String id;
-
-    private Writer(String id) {
-      this.id = id;
+  private static void write(ScriptedActor actor, Object command) {
+    if (command.equals("only defer")) {
+      actor.deferAsync("only defer", event -> report(actor, event));
+      return;
     }
+    actor.persistAsync(command + " async", event -> report(actor, event));
+    actor.deferAsync(command + " deferred", event -> report(actor, event));
+    actor.persistAll(
+        List.of(command + " first", command + " second"), event -> report(actor, event));
+    actor.persist(command + " last", event -> report(actor, event));
+    actor.defer(command + " done", event -> report(actor, event));
+  }
 
-    @Override
-    public String persistenceId() {
-      return id;
-    }
-
-    @Override
-    public Receive createReceiveRecover() {
-      return receiveBuilder().build();
-    }
-
-    @Override
-    public Receive createReceive() {
-      return receiveBuilder()
-          .matchEquals("only defer", command -> deferAsync(command, this::report))
-          .match(String.class, this::write)
-          .build();
-    }
-
-    private void write(String command) {
-      persistAsync(command + " async", this::report);
-      deferAsync(command + " deferred", this::report);
-      persistAll(List.of(command + " first", command + " second"), this::report);
-      persist(command + " last", this::report);
-      defer(command + " done", this::report);
-    }
-
-    private void report(String event) {
-      getSender().tell(event + " at " + lastSequenceNr(), getSelf());
-    }
+  private static void report(ScriptedActor actor, String event) {
+    actor.getSender().tell(event + " at " + actor.lastSequenceNr(), actor.getSelf());
   }
 
   @Case
@@ -59,7 +37,8 @@ class JournalTest extends Cases {
     ActorRef writer =
         ((ExtendedActorSystem) system)
             .systemActorOf(
-                Props.create(Writer.class, () -> new Writer(run.typeName())), run.typeName());
+                ScriptedActor.props(run.typeName(), (actor, replayed) -> {}, JournalTest::write),
+                run.typeName());
     List<TestKit> senders = List.of(new TestKit(system), new TestKit(system));
     writer.tell("a", senders.get(0).getRef());
     writer.tell("b", senders.get(1).getRef());

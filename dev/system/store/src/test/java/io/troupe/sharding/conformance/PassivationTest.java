@@ -129,7 +129,7 @@ class PassivationTest extends Cases {
                     actor -> {
                       List.of("b", "c").forEach(actor.getSelf()::tell);
                       context.getShard().tell(new Passivate<>(actor.getSelf()));
-                      return new Recorder(run, seen);
+                      return Recorder.create(run, seen);
                     }),
             type -> type);
     entity.tell("a");

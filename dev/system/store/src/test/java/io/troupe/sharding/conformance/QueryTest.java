@@ -3,11 +3,13 @@ package io.troupe.sharding.conformance;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.EventScript;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.persistence.journal.EventAdapter;
 import org.apache.pekko.persistence.journal.EventSeq;
@@ -18,9 +20,6 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -53,36 +52,16 @@ class QueryTest extends Cases {
   }
 
   /** Notes each event that it handles, and stops when it has persisted its first command. */
-  private static final class Transfers extends EventSourcedBehavior<List<Object>, Object, String> {
-    private final Observations handled;
-
-    private Transfers(Run run, Observations handled) {
-      super(PersistenceId.ofUniqueId(run.typeName()));
-      this.handled = handled;
-    }
-
-    @Override
-    public String journalPluginId() {
-      return "bank.journal";
-    }
-
-    @Override
-    public String emptyState() {
-      return "";
-    }
-
-    @Override
-    public CommandHandler<List<Object>, Object, String> commandHandler() {
-      return (state, events) -> Effect().persist(events).thenStop();
-    }
-
-    @Override
-    public EventHandler<String, Object> eventHandler() {
-      return (state, event) -> {
-        handled.add(event);
-        return state;
-      };
-    }
+  private static Behavior<List<Object>> transfers(Run run, Observations handled) {
+    return EventScript.<List<Object>, Object, String>from("")
+        .onCommand((effect, state, events) -> effect.persist(events).thenStop())
+        .onEvent(
+            (state, event) -> {
+              handled.add(event);
+              return state;
+            })
+        .journal("bank.journal")
+        .storedAs(PersistenceId.ofUniqueId(run.typeName()));
   }
 
   /** Starts the run's account, has it persist the events, and returns all that it has handled. */
@@ -91,7 +70,7 @@ class QueryTest extends Cases {
     ActorRef<List<Object>> account =
         run.system()
             .systemActorOf(
-                new Transfers(run, handled), run.typeName() + "-" + events.size(), Props.empty());
+                transfers(run, handled), run.typeName() + "-" + events.size(), Props.empty());
     account.tell(events);
     run.probe().expectTerminated(account);
     return handled.rest();

@@ -3,6 +3,7 @@ package io.troupe.sharding.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.samples.EventScript;
 import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
@@ -12,13 +13,11 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
@@ -28,28 +27,15 @@ class ReadersTest extends Cases {
   /** Adds to the sum, and is answered with it. Nothing is written for 0. */
   record Add(int amount, ActorRef<Integer> replyTo) implements Serializable {}
 
-  private static final class Sum extends EventSourcedBehavior<Add, Integer, Integer> {
-    private Sum(String id) {
-      super(PersistenceId.ofUniqueId(id));
-    }
-
-    @Override
-    public Integer emptyState() {
-      return 0;
-    }
-
-    @Override
-    public CommandHandler<Add, Integer, Integer> commandHandler() {
-      return (sum, add) ->
-          add.amount() == 0
-              ? Effect().stop().thenReply(add.replyTo(), same -> sum)
-              : Effect().persist(add.amount()).thenReply(add.replyTo(), after -> after);
-    }
-
-    @Override
-    public EventHandler<Integer, Integer> eventHandler() {
-      return Integer::sum;
-    }
+  private static Behavior<Add> sum(String id) {
+    return EventScript.<Add, Integer, Integer>from(0)
+        .onCommand(
+            (effect, sum, add) ->
+                add.amount() == 0
+                    ? effect.stop().thenReply(add.replyTo(), same -> sum)
+                    : effect.persist(add.amount()).thenReply(add.replyTo(), after -> after))
+        .onEvent(Integer::sum)
+        .storedAs(PersistenceId.ofUniqueId(id));
   }
 
   /** On one node, a reader shares the entity's ActorSystem, which no claim shuts out. */
@@ -77,13 +63,13 @@ class ReadersTest extends Cases {
     String id = name + separator + "anna";
     EntityTypeKey<Add> type = EntityTypeKey.create(Add.class, name);
     EntityTypeKey<Add> other = EntityTypeKey.create(Add.class, name + "Reader");
-    run.init(Entity.of(type, entity -> new Sum(id)));
-    run.init(Entity.of(other, entity -> new Sum(id)));
+    run.init(Entity.of(type, entity -> sum(id)));
+    run.init(Entity.of(other, entity -> sum(id)));
     List<Integer> sums = new ArrayList<>(List.of(ask(run, type, "anna", 1)));
     List<Integer> reads = new ArrayList<>();
     for (ActorSystem<?> node : run.systems()) {
       TestProbe<Integer> answer = TestProbe.create(node);
-      node.systemActorOf(new Sum(id), name, Props.empty()).tell(new Add(0, answer.ref()));
+      node.systemActorOf(sum(id), name, Props.empty()).tell(new Add(0, answer.ref()));
       reads.add(answer.receiveMessage(Run.TIMEOUT));
       sums.add(ask(run, type, "anna", 1));
     }

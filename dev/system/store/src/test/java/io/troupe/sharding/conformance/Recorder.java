@@ -1,41 +1,31 @@
 package io.troupe.sharding.conformance;
 
+import io.troupe.rig.samples.EventScript;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
 /** Persists each command, and then notes it with the number of its events. Notes "stopped", too. */
-class Recorder extends EventSourcedBehavior<Object, String, Integer> {
-  private final Observations seen;
+final class Recorder {
 
-  Recorder(Run run, Observations seen) {
-    super(PersistenceId.of(run.typeName(), "a"));
-    this.seen = seen;
+  private Recorder() {}
+
+  static Behavior<Object> create(Run run, Observations seen) {
+    return script(seen).storedAs(idIn(run));
   }
 
-  @Override
-  public Integer emptyState() {
-    return 0;
+  static EventScript<Object, String, Integer> script(Observations seen) {
+    return EventScript.<Object, String, Integer>from(0)
+        .onCommand(
+            (effect, count, command) ->
+                effect
+                    .persist(command.toString())
+                    .thenRun(after -> seen.add(command + " " + after)))
+        .onEvent((count, event) -> count + 1)
+        .onSignal(PostStop.class, (count, stop) -> seen.add("stopped"));
   }
 
-  @Override
-  public CommandHandler<Object, String, Integer> commandHandler() {
-    return (count, command) ->
-        Effect().persist(command.toString()).thenRun(after -> seen.add(command + " " + after));
-  }
-
-  @Override
-  public EventHandler<Integer, String> eventHandler() {
-    return (count, event) -> count + 1;
-  }
-
-  @Override
-  public SignalHandler<Integer> signalHandler() {
-    return newSignalHandlerBuilder()
-        .onSignal(PostStop.instance(), count -> seen.add("stopped"))
-        .build();
+  static PersistenceId idIn(Run run) {
+    return PersistenceId.of(run.typeName(), "a");
   }
 }

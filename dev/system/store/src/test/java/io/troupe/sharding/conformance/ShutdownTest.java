@@ -2,6 +2,7 @@ package io.troupe.sharding.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.samples.ScriptedActor;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,6 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy$;
-import org.apache.pekko.persistence.AbstractPersistentActor;
 
 /** Typed entities whose node ends by its coordinated shutdown. */
 class ShutdownTest extends Cases {
@@ -92,62 +92,36 @@ class ShutdownTest extends Cases {
   }
 
   /** Persists three seconds after its stop message. */
-  private static final class LastWriter extends AbstractPersistentActor {
-    private final Observations seen;
-
-    private LastWriter(Observations seen) {
-      this.seen = seen;
-    }
-
-    @Override
-    public String persistenceId() {
-      return "Last|1";
-    }
-
-    @Override
-    public Receive createReceiveRecover() {
-      return receiveBuilder().build();
-    }
-
-    @Override
-    public Receive createReceive() {
-      return receiveBuilder()
-          .matchEquals(
-              "bye",
-              bye ->
-                  getContext()
-                      .getSystem()
-                      .scheduler()
-                      .scheduleOnce(
-                          Duration.ofSeconds(3),
-                          getSelf(),
-                          "write",
-                          getContext().getDispatcher(),
-                          getSelf()))
-          .matchEquals(
-              "write",
-              write ->
-                  persist(
-                      1,
-                      event -> {
-                        seen.add("stored");
-                        getContext().stop(getSelf());
-                      }))
-          .matchAny(start -> seen.add("started"))
-          .build();
-    }
-
-    @Override
-    public void postStop() throws Exception {
-      seen.add("stopped");
-      super.postStop();
-    }
+  private static Props lastWriter(Observations seen) {
+    return ScriptedActor.props(
+        "Last|1",
+        (actor, replayed) -> {},
+        (actor, command) -> {
+          var context = actor.getContext();
+          ActorRef self = actor.getSelf();
+          if (command.equals("bye")) {
+            context
+                .getSystem()
+                .scheduler()
+                .scheduleOnce(Duration.ofSeconds(3), self, "write", context.getDispatcher(), self);
+          } else if (command.equals("write")) {
+            actor.persist(
+                1,
+                event -> {
+                  seen.add("stored");
+                  context.stop(self);
+                });
+          } else {
+            seen.add("started");
+          }
+        },
+        () -> seen.add("stopped"));
   }
 
   @Case(soak = true)
   Object an_entity_persists_on_its_stop_message_when_all_nodes_end_together(Run shared) {
     Observations seen = new Observations();
-    Props props = Props.create(LastWriter.class, () -> new LastWriter(seen));
+    Props props = lastWriter(seen);
     shared.onOwnNodes(
         3,
         node -> "",

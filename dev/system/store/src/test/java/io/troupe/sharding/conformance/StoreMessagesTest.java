@@ -38,7 +38,7 @@ class StoreMessagesTest extends Cases {
               run,
               entity ->
                   Behaviors.intercept(
-                      () -> new Stalling(entity, stallsAfter), new Recorder(run, seen)),
+                      () -> new Stalling(entity, stallsAfter), Recorder.create(run, seen)),
               type ->
                   type.withEntityProps(
                       MailboxSelector.bounded(CAPACITY)

@@ -3,9 +3,9 @@ package io.troupe.sharding.conformance;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
+import io.troupe.rig.samples.EventScript;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
@@ -21,8 +21,6 @@ import org.apache.pekko.persistence.AtomicWrite;
 import org.apache.pekko.persistence.journal.inmem.InmemJournal;
 import org.apache.pekko.persistence.typed.JournalPersistFailed;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import scala.collection.immutable.Seq;
 import scala.concurrent.Future;
 import scala.concurrent.Future$;
@@ -125,12 +123,7 @@ class SupervisionTest extends Cases {
         Behaviors.setup(
             context -> {
               List.of("a", "b", "c").forEach(context.getSelf()::tell);
-              return new Recorder(run, seen) {
-                @Override
-                public Optional<Integer> stashCapacity() {
-                  return Optional.of(2);
-                }
-              };
+              return Recorder.script(seen).stashCapacity(2).storedAs(Recorder.idIn(run));
             });
     Entities.start(run, flooded).tell("a");
     letters.until("Dropped IncomingCommand(c)");
@@ -153,33 +146,19 @@ class SupervisionTest extends Cases {
   }
 
   /** Notes each failure of its journal by whether it is that journal's own exception. */
-  private static class Reporting extends Recorder {
-    private final Run run;
-    private final Observations seen;
+  private static EventScript<Object, String, Integer> reporting(Run run, Observations seen) {
+    return Recorder.script(seen)
+        .journal(run.isTroupe() ? "" : "unique-journal")
+        .onSignal(
+            JournalPersistFailed.class,
+            (count, failed) -> seen.add(noteOf("write", failed.failure())))
+        .onSignal(
+            RecoveryFailed.class,
+            (count, failed) -> seen.add(noteOf("recovery", failed.failure())));
+  }
 
-    private Reporting(Run run, Observations seen) {
-      super(run, seen);
-      this.run = run;
-      this.seen = seen;
-    }
-
-    @Override
-    public String journalPluginId() {
-      return run.isTroupe() ? "" : "unique-journal";
-    }
-
-    @Override
-    public SignalHandler<Integer> signalHandler() {
-      return newSignalHandlerBuilder()
-          .onSignal(JournalPersistFailed.class, (count, failed) -> note("write", failed.failure()))
-          .onSignal(RecoveryFailed.class, (count, failed) -> note("recovery", failed.failure()))
-          .onSignal(PostStop.instance(), count -> seen.add("stopped"))
-          .build();
-    }
-
-    private void note(String what, Throwable failure) {
-      seen.add(what + (failure instanceof CompletionException ? " is wrapped" : " failed"));
-    }
+  private static String noteOf(String what, Throwable failure) {
+    return what + (failure instanceof CompletionException ? " is wrapped" : " failed");
   }
 
   /** Starts an entity that writes once, and then a rival on its node that writes, too. */
@@ -192,12 +171,16 @@ class SupervisionTest extends Cases {
             Behaviors.setup(
                 context -> {
                   systems.add(context.getSystem());
-                  return supervision.apply(Behaviors.setup(own -> new Reporting(run, seen)));
+                  return supervision.apply(
+                      Behaviors.setup(own -> reporting(run, seen).storedAs(Recorder.idIn(run))));
                 }));
     entity.tell("a");
     seen.until("a 1");
     ActorSystem<?> node = systems.next(ActorSystem.class);
-    node.systemActorOf(new Reporting(run, seen), "rival-" + run.typeName(), Props.empty())
+    node.systemActorOf(
+            reporting(run, seen).storedAs(Recorder.idIn(run)),
+            "rival-" + run.typeName(),
+            Props.empty())
         .tell("rival");
     seen.until("rival 2");
     return entity;
@@ -222,17 +205,15 @@ class SupervisionTest extends Cases {
             run,
             Behaviors.setup(
                 context ->
-                    new Reporting(run, seen) {
-                      @Override
-                      public EventHandler<Integer, String> eventHandler() {
-                        return (count, event) -> {
-                          if (events.incrementAndGet() > 1) {
-                            throw new IllegalStateException("expected");
-                          }
-                          return count + 1;
-                        };
-                      }
-                    }));
+                    reporting(run, seen)
+                        .onEvent(
+                            (count, event) -> {
+                              if (events.incrementAndGet() > 1) {
+                                throw new IllegalStateException("expected");
+                              }
+                              return count + 1;
+                            })
+                        .storedAs(Recorder.idIn(run))));
     Entities.tell(entity, "a", "b");
     seen.until("stopped");
     return firstNoteOfNextIncarnation(run, entity, seen);

@@ -6,9 +6,11 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.troupe.rig.samples.EventScript;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.AllDeadLetters;
 import org.apache.pekko.actor.Dropped;
@@ -32,9 +34,6 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.cluster.sharding.typed.javadsl.StartEntity;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import scala.jdk.javaapi.FutureConverters;
 
 /** The methods of the typed {@code ClusterSharding} and {@code Entity}. */
@@ -134,33 +133,21 @@ class TypedShardingTest extends Cases {
   }
 
   /** Replies with the number of its events, and of those that it has persisted since its start. */
-  private static final class Mailbox extends EventSourcedBehavior<Content, String, Integer> {
-    private int sinceStart;
-
-    private Mailbox(String type, String id) {
-      super(PersistenceId.of(type, id));
-    }
-
-    @Override
-    public Integer emptyState() {
-      return 0;
-    }
-
-    @Override
-    public CommandHandler<Content, String, Integer> commandHandler() {
-      return (count, content) ->
-          Effect().persist("got").thenReply(content.replyTo(), all -> all + "/" + ++sinceStart);
-    }
-
-    @Override
-    public EventHandler<Integer, String> eventHandler() {
-      return (count, event) -> count + 1;
-    }
+  private static Behavior<Content> mailbox(String type, String id) {
+    AtomicInteger sinceStart = new AtomicInteger();
+    return EventScript.<Content, String, Integer>from(0)
+        .onCommand(
+            (effect, count, content) ->
+                effect
+                    .persist("got")
+                    .thenReply(content.replyTo(), all -> all + "/" + sinceStart.incrementAndGet()))
+        .onEvent((count, event) -> count + 1)
+        .storedAs(PersistenceId.of(type, id));
   }
 
   private static ActorRef<Letter> startMailboxes(Run run) {
     return run.init(
-        Entity.of(run.typeKey(Content.class), one -> new Mailbox(run.typeName(), one.getEntityId()))
+        Entity.of(run.typeKey(Content.class), one -> mailbox(run.typeName(), one.getEntityId()))
             .withMessageExtractor(new Letters()));
   }
 

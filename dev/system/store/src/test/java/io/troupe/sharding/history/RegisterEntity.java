@@ -1,5 +1,6 @@
 package io.troupe.sharding.history;
 
+import io.troupe.rig.samples.EventScript;
 import io.troupe.sharding.history.Message.Answer;
 import io.troupe.sharding.history.Message.Cas;
 import io.troupe.sharding.history.Message.Changed;
@@ -18,10 +19,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.EffectFactories;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SnapshotCountRetentionCriteria;
 
@@ -29,7 +28,7 @@ import org.apache.pekko.persistence.typed.javadsl.SnapshotCountRetentionCriteria
  * One value: a plain event-sourced entity, which answers from memory what changes nothing. Before
  * it stops it does all that it was asked to: also what it should not, as another has taken over.
  */
-final class RegisterEntity extends EventSourcedBehavior<Command, Changed, Held> {
+final class RegisterEntity {
   static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Register");
   private static final int EVENTS_PER_SNAPSHOT = 10;
 
@@ -38,8 +37,7 @@ final class RegisterEntity extends EventSourcedBehavior<Command, Changed, Held> 
   private final String node;
   private final Runnable beginsTurn;
 
-  private RegisterEntity(PersistenceId id, String node, Runnable beginsTurn) {
-    super(id);
+  private RegisterEntity(String node, Runnable beginsTurn) {
     this.node = node;
     this.beginsTurn = beginsTurn;
   }
@@ -55,8 +53,13 @@ final class RegisterEntity extends EventSourcedBehavior<Command, Changed, Held> 
     return Behaviors.withTimers(
         timers -> {
           timers.startTimerWithFixedDelay(new Turn(), BETWEEN_TURNS);
-          PersistenceId id = PersistenceId.of(TYPE.name(), entity);
-          return new RegisterEntity(id, node, () -> turns.begins(entity, actor));
+          RegisterEntity register = new RegisterEntity(node, () -> turns.begins(entity, actor));
+          return EventScript.<Command, Changed, Held>from(new Held(Optional.empty(), 0))
+              .onCommand(register::onCommand)
+              .onEvent(
+                  (held, changed) -> new Held(Optional.of(changed.value()), held.version() + 1))
+              .retention(retentionOf(entity))
+              .storedAs(PersistenceId.of(TYPE.name(), entity));
         });
   }
 
@@ -65,54 +68,34 @@ final class RegisterEntity extends EventSourcedBehavior<Command, Changed, Held> 
     return entity.endsWith("0") || entity.endsWith("5");
   }
 
-  @Override
-  public Held emptyState() {
-    return new Held(Optional.empty(), 0);
-  }
-
-  @Override
-  public CommandHandler<Command, Changed, Held> commandHandler() {
-    return newCommandHandlerBuilder()
-        .forAnyState()
-        .onCommand(Get.class, (held, get) -> answer(get.replyTo(), true))
-        .onCommand(Put.class, (held, put) -> change(put.value(), put.replyTo()))
-        .onCommand(Turn.class, (held, turn) -> Effect().none().thenRun(beginsTurn::run))
-        .onCommand(Stop.class, (held, stop) -> Effect().stop())
-        .onCommand(
-            Cas.class,
-            (held, cas) ->
-                held.value().equals(Optional.of(cas.expected()))
-                    ? change(cas.update(), cas.replyTo())
-                    : answer(cas.replyTo(), false))
-        .build();
-  }
-
-  private Effect<Changed, Held> answer(ActorRef<Answer> replyTo, boolean isDone) {
-    return Effect().none().thenReply(replyTo, held -> new Answer(held, isDone, node));
-  }
-
-  private Effect<Changed, Held> change(String value, ActorRef<Answer> replyTo) {
-    return Effect()
-        .persist(new Changed(value))
-        .thenReply(replyTo, held -> new Answer(held, true, node));
-  }
-
-  @Override
-  public EventHandler<Held, Changed> eventHandler() {
-    return newEventHandlerBuilder()
-        .forAnyState()
-        .onEvent(
-            Changed.class,
-            (held, changed) -> new Held(Optional.of(changed.value()), held.version() + 1))
-        .build();
-  }
-
-  @Override
-  public RetentionCriteria retentionCriteria() {
+  private static RetentionCriteria retentionOf(String entity) {
     SnapshotCountRetentionCriteria snapshots =
         RetentionCriteria.snapshotEvery(EVENTS_PER_SNAPSHOT, 2);
-    return keepsEvents(persistenceId().entityId())
-        ? snapshots
-        : snapshots.withDeleteEventsOnSnapshot();
+    return keepsEvents(entity) ? snapshots : snapshots.withDeleteEventsOnSnapshot();
+  }
+
+  private Effect<Changed, Held> onCommand(
+      EffectFactories<Changed, Held> effect, Held held, Command command) {
+    if (command instanceof Get get) {
+      return effect.reply(get.replyTo(), new Answer(held, true, node));
+    } else if (command instanceof Put put) {
+      return change(effect, put.value(), put.replyTo());
+    } else if (command instanceof Cas cas) {
+      return held.value().equals(Optional.of(cas.expected()))
+          ? change(effect, cas.update(), cas.replyTo())
+          : effect.reply(cas.replyTo(), new Answer(held, false, node));
+    } else if (command instanceof Turn) {
+      return effect.none().thenRun(beginsTurn::run);
+    } else if (command instanceof Stop) {
+      return effect.stop();
+    }
+    throw new IllegalArgumentException("no command of a register: " + command);
+  }
+
+  private Effect<Changed, Held> change(
+      EffectFactories<Changed, Held> effect, String value, ActorRef<Answer> replyTo) {
+    return effect
+        .persist(new Changed(value))
+        .thenReply(replyTo, held -> new Answer(held, true, node));
   }
 }

@@ -13,6 +13,7 @@ import io.troupe.rig.samples.Purse;
 import io.troupe.rig.samples.Purse.Command;
 import io.troupe.rig.samples.Purse.How;
 import io.troupe.rig.samples.Purse.Step;
+import io.troupe.rig.samples.StateScript;
 import io.troupe.sharding.AlreadyHandledException;
 import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.CommandFailedException;
@@ -46,9 +47,6 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.apache.pekko.persistence.typed.state.javadsl.EffectBuilder;
 import org.apache.pekko.persistence.typed.state.scaladsl.Effect$;
 import org.junit.jupiter.api.AfterAll;
@@ -247,7 +245,7 @@ class OnceTest {
             "PersistenceId.of",
             start("Misnamed", id -> new Purse(PersistenceId.ofUniqueId("other"))),
             "ofState",
-            start("Mistaken", Latest::new));
+            start("Mistaken", OnceTest::latest));
 
     types.forEach(
         (fix, type) ->
@@ -446,7 +444,7 @@ class OnceTest {
     EntityTypeKey<Command> type = EntityTypeKey.create(Command.class, "Latest");
     on("node-1")
         .init(
-            Entity.of(type, it -> new Latest(PersistenceId.of("Latest", it.getEntityId()))),
+            Entity.of(type, it -> latest(PersistenceId.of("Latest", it.getEntityId()))),
             DurableEffects.ofState(type, String.class)
                 .on(
                     Command.class,
@@ -480,31 +478,22 @@ class OnceTest {
   }
 
   /** Keeps the text of its last command. */
-  private static final class Latest extends DurableStateBehavior<Command, String> {
-    Latest(PersistenceId id) {
-      super(id);
-    }
+  private static Behavior<Command> latest(PersistenceId id) {
+    return StateScript.<Command, String>from("empty")
+        .onCommand(
+            (effect, state, command) ->
+                (switch (command.text()) {
+                      case "delete" -> deletion();
+                      case "read" -> effect.none();
+                      default -> effect.persist(command.text());
+                    })
+                    .thenReply(command.replyTo(), now -> List.of(now)))
+        .storedAs(id);
+  }
 
-    /** Only Pekko's Scala API can delete. */
-    @SuppressWarnings("unchecked")
-    private static EffectBuilder<String> deletion() {
-      return (EffectBuilder<String>) Effect$.MODULE$.<String>delete();
-    }
-
-    @Override
-    public String emptyState() {
-      return "empty";
-    }
-
-    @Override
-    public CommandHandler<Command, String> commandHandler() {
-      return (state, command) ->
-          (switch (command.text()) {
-                case "delete" -> deletion();
-                case "read" -> Effect().none();
-                default -> Effect().persist(command.text());
-              })
-              .thenReply(command.replyTo(), now -> List.of(now));
-    }
+  /** Only Pekko's Scala API can delete. */
+  @SuppressWarnings("unchecked")
+  private static EffectBuilder<String> deletion() {
+    return (EffectBuilder<String>) Effect$.MODULE$.<String>delete();
   }
 }

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.contract.OnJournal;
 import io.troupe.rig.NodeSettings;
+import io.troupe.rig.samples.EventScript;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,16 +21,12 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.apache.pekko.serialization.JSerializer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,50 +89,20 @@ class AbandonedRecoveryTest extends OnJournal {
   }
 
   /** Answers with the numbers of the events that it has applied. */
-  private static final class Walker
-      extends EventSourcedBehavior<ActorRef<List<Long>>, Step, List<Long>> {
-    private final String snapshotStore;
-    private final Runnable onFailure;
-    private final Consumer<Step> onEvent;
-
-    Walker(String id, String snapshotStore, Runnable onFailure, Consumer<Step> onEvent) {
-      super(
-          PersistenceId.ofUniqueId(id),
-          SupervisorStrategy.restartWithBackoff(Duration.ofMillis(1), Duration.ofMillis(1), 0));
-      this.snapshotStore = snapshotStore;
-      this.onFailure = onFailure;
-      this.onEvent = onEvent;
-    }
-
-    @Override
-    public String snapshotPluginId() {
-      return snapshotStore;
-    }
-
-    @Override
-    public List<Long> emptyState() {
-      return List.of();
-    }
-
-    @Override
-    public CommandHandler<ActorRef<List<Long>>, Step, List<Long>> commandHandler() {
-      return (steps, replyTo) -> Effect().reply(replyTo, List.copyOf(steps));
-    }
-
-    @Override
-    public EventHandler<List<Long>, Step> eventHandler() {
-      return (steps, step) -> {
-        onEvent.accept(step);
-        return Stream.concat(steps.stream(), Stream.of((long) step.number())).toList();
-      };
-    }
-
-    @Override
-    public SignalHandler<List<Long>> signalHandler() {
-      return newSignalHandlerBuilder()
-          .onSignal(RecoveryFailed.class, (steps, failed) -> onFailure.run())
-          .build();
-    }
+  private Behavior<ActorRef<List<Long>>> walker(
+      String snapshotStore, Runnable onFailure, Consumer<Step> onEvent) {
+    Duration soon = Duration.ofMillis(1);
+    return EventScript.<ActorRef<List<Long>>, Step, List<Long>>from(List.of())
+        .onCommand((effect, steps, replyTo) -> effect.reply(replyTo, steps))
+        .onEvent(
+            (steps, step) -> {
+              onEvent.accept(step);
+              return Stream.concat(steps.stream(), Stream.of((long) step.number())).toList();
+            })
+        .onSignal(RecoveryFailed.class, (steps, failed) -> onFailure.run())
+        .onPersistFailure(SupervisorStrategy.restartWithBackoff(soon, soon, 0))
+        .snapshotStore(snapshotStore)
+        .storedAs(PersistenceId.ofUniqueId(id));
   }
 
   @BeforeEach
@@ -152,7 +119,7 @@ class AbandonedRecoveryTest extends OnJournal {
     }
   }
 
-  private List<Long> stateOf(Walker walker) {
+  private List<Long> stateOf(Behavior<ActorRef<List<Long>>> walker) {
     return get(
         AskPattern.<ActorRef<List<Long>>, List<Long>>ask(
             Adapter.spawnAnonymous(journal.system(), walker),
@@ -177,7 +144,7 @@ class AbandonedRecoveryTest extends OnJournal {
             });
     await(isStalled);
 
-    List<Long> state = stateOf(new Walker(id, snapshotStore, failures::countDown, step -> {}));
+    List<Long> state = stateOf(walker(snapshotStore, failures::countDown, step -> {}));
 
     assertThat(failures.getCount()).isZero();
     assertThat(state).isEqualTo(numbers(1, EVENTS));
@@ -191,8 +158,7 @@ class AbandonedRecoveryTest extends OnJournal {
 
     List<Long> state =
         stateOf(
-            new Walker(
-                id,
+            walker(
                 snapshotStore,
                 () -> {},
                 step -> {

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.rig.NodeSettings;
+import io.troupe.rig.samples.EventScript;
+import io.troupe.rig.samples.ScriptedActor;
+import io.troupe.rig.samples.StateScript;
 import io.troupe.sharding.ClassicReplicatedSharding;
 import io.troupe.sharding.ReplicatedSharding;
 import java.nio.file.Path;
@@ -12,10 +15,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -40,17 +43,12 @@ import org.apache.pekko.dispatch.MailboxType;
 import org.apache.pekko.dispatch.MessageQueue;
 import org.apache.pekko.dispatch.UnboundedMailbox;
 import org.apache.pekko.dispatch.UnboundedPriorityMailbox;
-import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.persistence.DeleteMessagesSuccess;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -190,35 +188,21 @@ class StoreMailboxTest {
   }
 
   private Behavior<Object> eventSourced(String journal, Consumer<Integer> onEvent) {
-    return new EventSourcedBehavior<Object, Integer, Long>(PersistenceId.of(name, "a")) {
-      @Override
-      public String journalPluginId() {
-        return journal;
-      }
-
-      @Override
-      public Long emptyState() {
-        return 0L;
-      }
-
-      @Override
-      public CommandHandler<Object, Integer, Long> commandHandler() {
-        return (state, command) -> {
-          if (command instanceof Write write) {
-            return Effect().persist(upTo(write.events())).thenRun(seen.ref()::tell);
-          }
-          return command.equals("stop") ? Effect().stop() : Effect().none();
-        };
-      }
-
-      @Override
-      public EventHandler<Long, Integer> eventHandler() {
-        return (state, event) -> {
-          onEvent.accept(event);
-          return fold(state, event);
-        };
-      }
-    };
+    return EventScript.<Object, Integer, Long>from(0L)
+        .onCommand(
+            (effect, state, command) -> {
+              if (command instanceof Write write) {
+                return effect.persist(upTo(write.events())).thenRun(seen.ref()::tell);
+              }
+              return command.equals("stop") ? effect.stop() : effect.none();
+            })
+        .onEvent(
+            (state, event) -> {
+              onEvent.accept(event);
+              return fold(state, event);
+            })
+        .journal(journal)
+        .storedAs(PersistenceId.of(name, "a"));
   }
 
   private void writeHistory(String journal, int batches) {
@@ -389,27 +373,19 @@ class StoreMailboxTest {
   }
 
   private Behavior<Object> durable() {
-    return new DurableStateBehavior<Object, Long>(PersistenceId.of(name, "a")) {
-      @Override
-      public Long emptyState() {
-        return 0L;
-      }
-
-      @Override
-      public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<Object, Long>
-          commandHandler() {
-        return (state, command) ->
-            command instanceof Write write
-                ? Effect()
-                    .persist(state + write.events())
-                    .thenRun(
-                        (Long now) -> {
-                          stored.complete(now);
-                          seen.ref().tell(now);
-                        })
-                : Effect().none();
-      }
-    };
+    return StateScript.<Object, Long>from(0L)
+        .onCommand(
+            (effect, state, command) ->
+                command instanceof Write write
+                    ? effect
+                        .persist(state + write.events())
+                        .thenRun(
+                            (Long now) -> {
+                              stored.complete(now);
+                              seen.ref().tell(now);
+                            })
+                    : effect.none())
+        .storedAs(PersistenceId.of(name, "a"));
   }
 
   @ParameterizedTest
@@ -438,32 +414,23 @@ class StoreMailboxTest {
         .containsExactly("passivate", "filler", "filler", "filler", "filler", "stop");
   }
 
-  private final class Classic extends AbstractPersistentActor {
-    private long state;
-
-    @Override
-    public String persistenceId() {
-      return name + "|a";
-    }
-
-    @Override
-    public AbstractActor.Receive createReceiveRecover() {
-      return receiveBuilder().match(Integer.class, event -> state = fold(state, event)).build();
-    }
-
-    @Override
-    public AbstractActor.Receive createReceive() {
-      return receiveBuilder()
-          .match(
-              Write.class,
-              write -> {
-                seen.ref().tell(state);
-                state = 0;
-                persistAll(upTo(write.events()), event -> state = fold(state, event));
-                defer("done", done -> seen.ref().tell(state));
-              })
-          .build();
-    }
+  /** Tells its state, begins anew with the events of a write, and tells the state again. */
+  private Props classic() {
+    AtomicLong state = new AtomicLong();
+    return ScriptedActor.props(
+        name + "|a",
+        (actor, replayed) -> {
+          if (replayed instanceof Integer event) {
+            state.set(fold(state.get(), event));
+          }
+        },
+        (actor, command) -> {
+          if (command instanceof Write write) {
+            seen.ref().tell(state.getAndSet(0));
+            actor.persistAll(upTo(write.events()), event -> state.set(fold(state.get(), event)));
+            actor.defer("done", done -> seen.ref().tell(state.get()));
+          }
+        });
   }
 
   @Test
@@ -473,7 +440,7 @@ class StoreMailboxTest {
     ClassicReplicatedSharding.get(Adapter.toClassic(kit.system()))
         .start(
             name,
-            Props.create(Classic.class, Classic::new).withMailbox("deque"),
+            classic().withMailbox("deque"),
             ClusterShardingSettings.create(Adapter.toClassic(kit.system())),
             new ShardRegion.HashCodeMessageExtractor(3) {
               @Override

@@ -4,23 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.samples.EventScript;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.View;
 import java.time.Duration;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.serialization.JSerializer;
 
 /** An entity whose state lists its events. Its classes are stored by their names. */
-class Diary extends EventSourcedBehavior<Diary.Command, Diary.Text, Diary.Page> {
+final class Diary {
   static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Diary");
-  static final Entity<Command, ?> ENTITY = Entity.of(TYPE, it -> new Diary(it.getEntityId()));
+  static final Entity<Command, ?> ENTITY = Entity.of(TYPE, it -> create(it.getEntityId()));
   static final View<Page> PAGES = View.of("pages", Page.class);
   static final int SERIALIZER = 7_801;
 
@@ -86,9 +85,7 @@ class Diary extends EventSourcedBehavior<Diary.Command, Diary.Text, Diary.Page> 
     }
   }
 
-  Diary(String id) {
-    super(PersistenceId.of(TYPE.name(), id));
-  }
+  private Diary() {}
 
   static Config config(String more) {
     return ConfigFactory.parseString(
@@ -102,22 +99,19 @@ class Diary extends EventSourcedBehavior<Diary.Command, Diary.Text, Diary.Page> 
         .withFallback(ConfigFactory.load());
   }
 
-  @Override
-  public Page emptyState() {
-    return new Page("");
+  static Behavior<Command> create(String id) {
+    return create(id, (page, event) -> new Page(page.text() + event.text()));
   }
 
   /** Sends are not handled, so they keep waiting. */
-  @Override
-  public CommandHandler<Command, Text, Page> commandHandler() {
-    return (page, command) ->
-        command instanceof Write write
-            ? Effect().persist(write.event()).thenReply(write.replyTo(), it -> new Thanks(""))
-            : Effect().unhandled();
-  }
-
-  @Override
-  public EventHandler<Page, Text> eventHandler() {
-    return (page, event) -> new Page(page.text() + event.text());
+  static Behavior<Command> create(String id, EventHandler<Page, Text> handler) {
+    return EventScript.<Command, Text, Page>from(new Page(""))
+        .onCommand(
+            (effect, page, command) ->
+                command instanceof Write write
+                    ? effect.persist(write.event()).thenReply(write.replyTo(), it -> new Thanks(""))
+                    : effect.unhandled())
+        .onEvent(handler)
+        .storedAs(PersistenceId.of(TYPE.name(), id));
   }
 }

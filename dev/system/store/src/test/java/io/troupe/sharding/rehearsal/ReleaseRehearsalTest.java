@@ -216,7 +216,7 @@ class ReleaseRehearsalTest {
   @Test
   void a_type_that_the_release_lacks_fails_and_its_sends_and_timers_even_if_it_is_left_out()
       throws IOException {
-    ReleaseRehearsal renamed = rehearsal("").withPrefix("Journal|", Diary::new);
+    ReleaseRehearsal renamed = rehearsal("").withPrefix("Journal|", Diary::create);
 
     assertThat(renamed.run(step -> {}).findings())
         .extracting(Finding::kind, Finding::type, Finding::count)
@@ -257,7 +257,7 @@ class ReleaseRehearsalTest {
                       sharding
                           .entityRefOnce(Diary.TYPE, "carl")
                           .ask(to -> new Invite("now"), TIMEOUT);
-                      return new Diary(it.getEntityId());
+                      return Diary.create(it.getEntityId());
                     }));
     try (ServerSocketChannel seed = ServerSocketChannel.open()) {
       seed.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);

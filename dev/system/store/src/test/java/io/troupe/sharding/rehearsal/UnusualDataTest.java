@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import com.typesafe.config.Config;
+import io.troupe.rig.samples.StateScript;
 import io.troupe.sharding.Backups;
 import io.troupe.sharding.ReleaseRehearsal;
 import io.troupe.sharding.ReleaseRehearsal.Finding;
@@ -32,13 +33,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
-import org.apache.pekko.persistence.typed.state.javadsl.CommandHandler;
-import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -115,20 +114,9 @@ class UnusualDataTest {
     assertThat(result.toString()).contains("cannot have DurableEffects", "use a shorter one");
   }
 
-  private static final class Motto extends DurableStateBehavior<Command, Page> {
-    Motto(String id) {
-      super(PersistenceId.ofUniqueId("motto-" + id));
-    }
-
-    @Override
-    public Page emptyState() {
-      return new Page("");
-    }
-
-    @Override
-    public CommandHandler<Command, Page> commandHandler() {
-      return (page, command) -> Effect().none();
-    }
+  private static Behavior<Command> motto(String id) {
+    return StateScript.<Command, Page>from(new Page(""))
+        .storedAs(PersistenceId.ofUniqueId("motto-" + id));
   }
 
   @Test
@@ -150,7 +138,7 @@ class UnusualDataTest {
     Result result =
         rehearsal("")
             .withEntity(Diary.ENTITY, Diary.EFFECTS)
-            .withPrefix("motto-", Motto::new)
+            .withPrefix("motto-", UnusualDataTest::motto)
             .run(step -> {});
 
     Map<String, String> expected =
@@ -168,15 +156,6 @@ class UnusualDataTest {
         .allSatisfy((id, cause) -> assertThat(cause).contains(expected.get(id)));
   }
 
-  private static Diary withHandler(String id, EventHandler<Page, Text> handler) {
-    return new Diary(id) {
-      @Override
-      public EventHandler<Page, Text> eventHandler() {
-        return handler;
-      }
-    };
-  }
-
   @Test
   void the_report_is_bounded_and_a_frequent_failure_hides_no_rare_one() throws IOException {
     for (int id = 0; id < 300; id++) {
@@ -190,7 +169,7 @@ class UnusualDataTest {
         };
 
     Result result =
-        rehearsal("").withPrefix("Diary|", id -> withHandler(id, failing)).run(step -> {});
+        rehearsal("").withPrefix("Diary|", id -> Diary.create(id, failing)).run(step -> {});
 
     assertThat(result.findings())
         .filteredOn(it -> it.kind() == Kind.RECOVERY)
@@ -247,7 +226,7 @@ class UnusualDataTest {
             .formatted(Counting.class.getName(), Noted.class.getName());
 
     Result result =
-        rehearsal(adapter).withPrefix("Diary|", id -> withHandler(id, checking)).run(step -> {});
+        rehearsal(adapter).withPrefix("Diary|", id -> Diary.create(id, checking)).run(step -> {});
 
     assertThat(result.findings()).isEmpty();
     assertThat(handled).hasValue(20_000);

@@ -1,15 +1,15 @@
 package io.troupe.sharding.size;
 
+import io.troupe.rig.samples.ScriptedActor;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.ExtendedActorSystem;
-import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.persistence.AbstractPersistentActor;
+import org.apache.pekko.persistence.RecoveryCompleted;
 
 /** Persists events one after the other, as long as the writers together have written too little. */
-final class EventWriter extends AbstractPersistentActor {
+final class EventWriter {
   static final int EVENT_BYTES = 32 << 10;
 
   /** What all writers share: bytes that may be written, bytes that were, and the longest wait. */
@@ -19,12 +19,10 @@ final class EventWriter extends AbstractPersistentActor {
     NEXT
   }
 
-  private final String id;
   private final Budget budget;
   private final AtomicLong acknowledged;
 
-  private EventWriter(String id, Budget budget, AtomicLong acknowledged) {
-    this.id = id;
+  private EventWriter(Budget budget, AtomicLong acknowledged) {
     this.budget = budget;
     this.acknowledged = acknowledged;
   }
@@ -32,48 +30,43 @@ final class EventWriter extends AbstractPersistentActor {
   /** Starts a writer; {@code acknowledged} counts its events, also those of earlier lives. */
   static void start(ActorSystem<?> system, String id, Budget budget, AtomicLong acknowledged) {
     ExtendedActorSystem classic = (ExtendedActorSystem) Adapter.toClassic(system);
+    EventWriter writer = new EventWriter(budget, acknowledged);
     classic.systemActorOf(
-        Props.create(EventWriter.class, () -> new EventWriter(id, budget, acknowledged)), id);
+        ScriptedActor.props(id, writer::onRecovery, (actor, next) -> writer.writeIfAllowed(actor)),
+        id);
   }
 
-  @Override
-  public String persistenceId() {
-    return id;
+  private void onRecovery(ScriptedActor actor, Object replayed) {
+    if (replayed instanceof String) {
+      acknowledged.incrementAndGet();
+    } else if (replayed instanceof RecoveryCompleted) {
+      actor.getSelf().tell(Next.NEXT, actor.getSelf());
+    }
   }
 
-  @Override
-  public Receive createReceiveRecover() {
-    return receiveBuilder().match(String.class, event -> acknowledged.incrementAndGet()).build();
-  }
-
-  @Override
-  public void preStart() {
-    getSelf().tell(Next.NEXT, getSelf());
-  }
-
-  @Override
-  public Receive createReceive() {
-    return receiveBuilder().match(Next.class, next -> writeIfAllowed()).build();
-  }
-
-  private void writeIfAllowed() {
+  private void writeIfAllowed(ScriptedActor actor) {
     if (budget.written().addAndGet(EVENT_BYTES) > budget.allowed().get()) {
       budget.written().addAndGet(-EVENT_BYTES);
-      getContext()
+      actor
+          .getContext()
           .getSystem()
           .scheduler()
           .scheduleOnce(
-              Duration.ofMillis(10), getSelf(), Next.NEXT, getContext().getDispatcher(), getSelf());
+              Duration.ofMillis(10),
+              actor.getSelf(),
+              Next.NEXT,
+              actor.getContext().getDispatcher(),
+              actor.getSelf());
       return;
     }
     long asked = System.nanoTime();
     String event = String.valueOf((char) ('a' + acknowledged.get() % 26)).repeat(EVENT_BYTES);
-    persist(
+    actor.persist(
         event,
         written -> {
           budget.longestNanos().accumulateAndGet(System.nanoTime() - asked, Math::max);
           acknowledged.incrementAndGet();
-          getSelf().tell(Next.NEXT, getSelf());
+          actor.getSelf().tell(Next.NEXT, actor.getSelf());
         });
   }
 }
