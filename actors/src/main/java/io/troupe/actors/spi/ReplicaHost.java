@@ -93,6 +93,9 @@ public interface ReplicaHost {
   /** Returns whether {@code peer} and this node hear each other, or it is this node. */
   boolean isReachable(NodeId peer);
 
+  /** Sets which nodes this one turns away. Call it before the node runs. */
+  void filterPeers(PeerFilter filter);
+
   /** Greets an address, as if it were a contact point, until a node answers there. */
   void lookFor(Address address);
 

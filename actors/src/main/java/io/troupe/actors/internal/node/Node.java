@@ -16,6 +16,7 @@ import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
@@ -75,6 +76,7 @@ public final class Node implements ReplicaHost, Extension {
   /** Thousands of groups may have the same voters. */
   private final AtomicBoolean hasWarnedOfVoters = new AtomicBoolean();
 
+  private volatile PeerFilter filter = PeerFilter.NONE;
   private volatile @Nullable RunningNode running;
 
   private Node(ActorSystem<?> system) {
@@ -144,7 +146,7 @@ public final class Node implements ReplicaHost, Extension {
       throw new IllegalStateException("this node is already running, as " + running.self());
     }
     NodeStart start = new NodeStart(system, surroundings, settings, direct, met);
-    running = start.run(self, dataDir, isGuest, requests, pending::register);
+    running = start.run(self, dataDir, isGuest, filter, requests, pending::register);
     pending.watch(system);
     CoordinatedShutdown.get(system)
         .addTask(
@@ -192,6 +194,11 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public void onDirectFrame(Consumer<byte[]> receiver) {
     running().direct().ifPresent(port -> port.receiveFrames(receiver));
+  }
+
+  @Override
+  public void filterPeers(PeerFilter filter) {
+    this.filter = filter;
   }
 
   @Override

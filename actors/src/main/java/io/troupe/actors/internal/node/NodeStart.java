@@ -14,6 +14,7 @@ import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.transport.direct.TlsCheck;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
@@ -72,6 +73,7 @@ final class NodeStart {
       NodeId self,
       Path dataDir,
       boolean isGuest,
+      PeerFilter filter,
       ByteBudget requests,
       Consumer<Callers<?, ?>> careFor) {
     SerializationCheck.exemptTroupe(system);
@@ -124,6 +126,7 @@ final class NodeStart {
                 support,
                 met,
                 level,
+                filter,
                 onDuplicate);
     ActorRef<NodeCommand> actor =
         system.systemActorOf(NodeActor.create(gateway), "troupe", TroupeDispatcher.SELECTOR);

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTable;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
  * @param support between this node and others
  * @param met the other nodes; the gateway writes it, others read it
  * @param level this node's compatibility level
+ * @param filter turns other nodes away
  * @param onDuplicate gets the address of an older node that has this node's id
  */
 public record GatewaySetup(
@@ -26,6 +28,7 @@ public record GatewaySetup(
     SupportTable support,
     Map<NodeId, MetNode> met,
     NodeLevel level,
+    PeerFilter filter,
     Consumer<String> onDuplicate) {
   /** Returns this node's id. */
   public NodeId self() {

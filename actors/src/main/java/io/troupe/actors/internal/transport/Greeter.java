@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import io.troupe.actors.internal.pekko.ActorUid;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.internal.wire.Levels;
+import java.util.Optional;
 import org.apache.pekko.actor.ActorPath;
 
 /**
@@ -14,6 +16,9 @@ import org.apache.pekko.actor.ActorPath;
  * it was used before the other gateway started. That gateway's own hello then tells the uid.
  */
 final class Greeter {
+  /** A release that knows no refusals lacks this level, and so ignores the sender and logs that. */
+  static final Levels OF_REFUSALS = new Levels(5, 5);
+
   private final GatewaySetup setup;
   private final ActorPath gateway;
   private final boolean maySelect;
@@ -45,6 +50,28 @@ final class Greeter {
     send(hello.address(), hello.uid(), false);
   }
 
+  /** Turns the sender of a hello away. It gets no access to this node's port. */
+  void refuse(Hello other, String why, boolean wantsReply) {
+    Identity self = setup.identity();
+    deliver(
+        other.address(),
+        other.uid(),
+        new Hello(
+            self.cluster(),
+            self.node(),
+            self.directory(),
+            self.incarnation(),
+            setup.address(),
+            wantsReply,
+            self.isGuest(),
+            ActorUid.of(gateway),
+            Optional.empty(),
+            OF_REFUSALS,
+            setup.settings().timing(),
+            why,
+            true));
+  }
+
   private void send(String address, int uid, boolean wantsReply) {
     Identity self = setup.identity();
     Hello hello =
@@ -59,7 +86,13 @@ final class Greeter {
             ActorUid.of(gateway),
             setup.direct().map(DirectPort::access),
             setup.level().levels(),
-            setup.settings().timing());
+            setup.settings().timing(),
+            setup.filter().introduction(),
+            false);
+    deliver(address, uid, hello);
+  }
+
+  private void deliver(String address, int uid, Hello hello) {
     if (maySelect) {
       setup.surroundings().actorAt(address, gateway.toStringWithoutAddress()).accept(hello);
     } else {

@@ -2,8 +2,10 @@ package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.OtherVersion;
+import io.troupe.actors.spi.PeerFilter;
 import io.troupe.protocols.NodeId;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -44,8 +46,11 @@ final class Handshake {
     }
   }
 
-  /** Greets the addresses that have not answered yet. */
+  /**
+   * Greets the addresses that have not answered yet, and drops peers that have become unwelcome.
+   */
   void retry() {
+    List.copyOf(peers.all()).forEach(peer -> turnAway(peer.hello()));
     unanswered.forEach(address -> greeter.greet(address, true));
   }
 
@@ -54,6 +59,9 @@ final class Handshake {
       if (isFirstReport(hello.address())) {
         LOG.warn("ignoring {}: it belongs to cluster {}", hello.address(), hello.system());
       }
+      return;
+    }
+    if (turnAway(hello)) {
       return;
     }
     Optional<String> mismatch = setup.level().mismatch(hello.levels());
@@ -72,6 +80,48 @@ final class Handshake {
       greeter.reply(hello);
     }
     accept(hello);
+  }
+
+  /**
+   * Returns whether one of the two nodes turns the other away. Each then tells the other once. A
+   * peer that is dropped is greeted on, as the reason may pass.
+   */
+  private boolean turnAway(Hello hello) {
+    int understood = hello.levels().understood();
+    Optional<String> refusal =
+        setup
+            .filter()
+            .refusal(
+                new PeerFilter.Visitor(
+                    hello.node(),
+                    hello.address(),
+                    hello.incarnation(),
+                    hello.says(),
+                    hello.refuses(),
+                    understood < Greeter.OF_REFUSALS.inUse(),
+                    understood < setup.level().level()));
+    if (refusal.isEmpty() && !hello.refuses()) {
+      return false;
+    }
+    peers
+        .get(hello.node())
+        .filter(peer -> peer.incarnation() == hello.incarnation() && peer.hasDirectoryOf(hello))
+        .ifPresent(
+            peer -> {
+              peers.remove(peer);
+              unanswered.add(peer.address());
+            });
+    if (hello.says().isEmpty()) {
+      // It would take a greeting for a welcome.
+      unanswered.remove(hello.address());
+    }
+    if (!hello.refuses() || hello.wantsReply()) {
+      refusal.ifPresent(
+          why ->
+              greeter.refuse(
+                  hello, why, /* wantsReply= */ !hello.refuses() && !hello.says().isEmpty()));
+    }
+    return true;
   }
 
   private void accept(Hello hello) {

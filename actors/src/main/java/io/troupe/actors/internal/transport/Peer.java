@@ -57,6 +57,11 @@ final class Peer {
     heard();
   }
 
+  /** Returns the hello by which the node was met. */
+  Hello hello() {
+    return hello;
+  }
+
   NodeId node() {
     return hello.node();
   }

@@ -23,6 +23,8 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * @param direct how to reach the sender without Artery, if it can be
  * @param levels what the sender understands and uses
  * @param timing the beat and the lease that the sender wants
+ * @param says the text of the sender's {@code PeerFilter}; may be empty
+ * @param refuses whether the sender turns the receiver away
  */
 public record Hello(
     String system,
@@ -35,11 +37,42 @@ public record Hello(
     int uid,
     Optional<DirectAccess> direct,
     Levels levels,
-    SupportTiming timing)
+    SupportTiming timing,
+    String says,
+    boolean refuses)
     implements DeadLetterSuppression {
   public Hello {
     if (incarnation < 0) {
       throw new IllegalArgumentException("incarnation must not be negative: " + incarnation);
     }
+  }
+
+  /** Makes the hello of a node that has no filter. */
+  public Hello(
+      String system,
+      NodeId node,
+      UUID directory,
+      long incarnation,
+      String address,
+      boolean wantsReply,
+      boolean isGuest,
+      int uid,
+      Optional<DirectAccess> direct,
+      Levels levels,
+      SupportTiming timing) {
+    this(
+        system,
+        node,
+        directory,
+        incarnation,
+        address,
+        wantsReply,
+        isGuest,
+        uid,
+        direct,
+        levels,
+        timing,
+        "",
+        false);
   }
 }

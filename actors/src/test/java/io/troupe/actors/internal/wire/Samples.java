@@ -102,6 +102,22 @@ public final class Samples {
             new Levels(3, 3),
             new SupportTiming(500, 3_000)));
     all.put(
+        "Hello-refusal",
+        new Hello(
+            "bank",
+            NODE,
+            new UUID(1, 2),
+            4,
+            "pekko://bank@10.0.0.2:2551",
+            true,
+            false,
+            7,
+            Optional.empty(),
+            new Levels(5, 5),
+            SupportTiming.DEFAULT,
+            "1800000000000 true",
+            true));
+    all.put(
         "Envelope-with-round",
         new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 3, new SharedRound(12, 34, 56)));
     all.put(

@@ -57,6 +57,8 @@ final class GatewayCodec {
         .setUid(hello.uid())
         .setUnderstood(encodeLevel(hello.levels().understood()))
         .setLevel(encodeLevel(hello.levels().inUse()))
+        .setSays(hello.says())
+        .setRefuses(hello.refuses())
         .build();
   }
 
@@ -80,7 +82,9 @@ final class GatewayCodec {
             ? Optional.empty()
             : Optional.of(new DirectAccess(hello.getDirectPort(), hello.getDirectToken())),
         new Levels(understood(hello), decodeLevel(hello.getLevel())),
-        timing(hello));
+        timing(hello),
+        hello.getSays(),
+        hello.getRefuses());
   }
 
   private static SupportTiming timing(GatewayProto.Hello hello) {
