@@ -9,6 +9,7 @@ import io.troupe.persistence.internal.settings.Section;
 import io.troupe.persistence.plugin.WritePlugin;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.ring.OtherStores;
+import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.LeaseTimes;
@@ -103,6 +104,7 @@ public final class StoreModule implements NodeModule {
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
     OtherStores.markIfStored(system);
+    Restores.attach(system.classicSystem(), host);
     StoreContract.check(system.classicSystem());
     LocalStore.get(Adapter.toClassic(system)).setHost(host, () -> StoreNode.get(system));
   }

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.cluster.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.cluster.placement.PlacementActor;
 import io.troupe.sharding.internal.cluster.placement.TypeWatch;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
+import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
 import io.troupe.sharding.internal.common.EntitySettings;
@@ -113,6 +114,7 @@ public final class StoreNode implements Extension {
                 engineChange::progress,
                 restoreGate::problems));
     health.problems().add("the restore", restoreGate::problems);
+    health.problems().add("other stores", Restores.strangers(system.classicSystem())::problems);
     health.problems().add("the database", database::problems);
     health.problems().add("the engine", engineChange::problems);
     health.problems().add("erasure", maintenance::problems);
@@ -211,7 +213,12 @@ public final class StoreNode implements Extension {
   }
 
   private void startRing(LocalNode.Joined joined) {
-    RingClient client = new RingClient(system, joined, health.notes());
+    RingClient client =
+        new RingClient(
+            system,
+            joined,
+            health.notes(),
+            number -> shards.placedNow().map(placed -> placed.all().get(number).loadStatus()));
     health.problems().add("the founder", client::problems);
     health.watch(client.replica().group());
     LocalStore local = LocalStore.get(Adapter.toClassic(system));

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.pekko.Singletons;
 import io.troupe.sharding.internal.pekko.UnreachableMembers;
@@ -174,6 +175,10 @@ public final class DowningActor extends AbstractActorWithTimers {
   }
 
   private void onReport(byte[] bytes) {
+    if (Restores.strangers(getContext().getSystem())
+        .isAt(getSender().path().address().toString())) {
+      return;
+    }
     try {
       SilenceReport report = SilenceReport.parseFrom(bytes);
       otherCluster.onReport(new NodeId(report.getNode()), report.getLowestMember());

@@ -5,7 +5,9 @@ import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
+import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
+import io.troupe.sharding.internal.cluster.ring.Strangers;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.pekko.MemberProbe;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +41,8 @@ import scala.jdk.javaapi.CollectionConverters;
  * Has a node join the Pekko Cluster of its peers, whether they are seed nodes or not. It takes the
  * decision to form a cluster over from Pekko's first seed node and from Cluster Bootstrap, and
  * leaves it to {@link Forming}. With seed nodes, the first start of a store is left to Pekko.
+ *
+ * <p>The cluster of a node that is {@linkplain Strangers turned away} counts as none.
  */
 final class JoinActor extends AbstractActorWithTimers {
   private static final Logger LOG = LoggerFactory.getLogger(JoinActor.class);
@@ -51,6 +56,9 @@ final class JoinActor extends AbstractActorWithTimers {
   private static final int LEVEL_OF_LEADERS = 3;
 
   private static final int LEVEL_OF_INTRODUCTIONS = 3;
+
+  /** Ends a question that asks a member for the mark of a possible stranger. */
+  private static final String FOR_MARK = " mark";
 
   private record Round() {}
 
@@ -70,6 +78,10 @@ final class JoinActor extends AbstractActorWithTimers {
   private final Forming forming = new Forming(roundsToWait);
   private List<String> joining = List.of();
   private boolean hasStartedStore;
+  private boolean hasHandedBack;
+
+  /** Members that may be strangers. They are not joined, and keep this node from forming. */
+  private final Set<String> doubtful = new HashSet<>();
 
   private JoinActor(LocalStore store) {
     this.store = store;
@@ -78,6 +90,24 @@ final class JoinActor extends AbstractActorWithTimers {
   static Props props(LocalStore store) {
     return Props.create(JoinActor.class, () -> new JoinActor(store))
         .withDispatcher("troupe.io-dispatcher");
+  }
+
+  /** Returns whether Pekko must not join the seed nodes by itself. Reads no file. */
+  static boolean decidesFor(Config config, Address self) {
+    try {
+      return RingFile.in(LocalNode.directory(config, self)).exists()
+          || hasLostDisk(config, LocalNode.name(config, self))
+          || !Restores.founders(config, self).isEmpty();
+    } catch (TroupeConfigurationException
+        | IllegalArgumentException
+        | ConfigException reportedByTheStart) {
+      return false;
+    }
+  }
+
+  private static boolean hasLostDisk(Config config, NodeId self) {
+    return LocalNode.namedFounders(config).contains(self)
+        && !LocalNode.mayFound(config, Instant.now());
   }
 
   /** A silent node may be a member that is cut off. It ends its singletons after down-after. */
@@ -90,6 +120,8 @@ final class JoinActor extends AbstractActorWithTimers {
 
   @Override
   public void preStart() {
+    // A restored store must show its mark before this node is a member.
+    Restores.strangers(getContext().getSystem());
     // When the answer comes, Pekko has begun with its seed nodes, and a new list replaces them.
     cluster.sendCurrentClusterState(getSelf());
   }
@@ -122,8 +154,23 @@ final class JoinActor extends AbstractActorWithTimers {
     if (cluster.isTerminated() || !cluster.selfMember().status().equals(MemberStatus.removed())) {
       finish();
     } else {
-      knownNodes().ifPresent(this::joinOrForm);
+      knownNodes().ifPresentOrElse(this::joinOrForm, this::handBack);
     }
+  }
+
+  /** The store cannot be read. Its start says why, and may wait for this node to be a member. */
+  private void handBack() {
+    if (store.holdsSeedNodes() && !hasHandedBack) {
+      hasHandedBack = true;
+      join(seeds);
+    }
+  }
+
+  /** In untrusted mode, a question that has come too early may never reach its actor again. */
+  private List<String> seedsForPekko() {
+    return store.holdsSeedNodes() && !RemoteActors.isUntrusted(getContext().getSystem())
+        ? List.of()
+        : otherSeeds;
   }
 
   /** Answers may still be on their way, and would be dead letters if the actor stopped. */
@@ -134,7 +181,7 @@ final class JoinActor extends AbstractActorWithTimers {
 
   private void joinOrForm(Forming.Nodes known) {
     long round = forming.nextRound();
-    if (round == 1 && isFirstSeed) {
+    if (round == 1 && (isFirstSeed || store.holdsSeedNodes()) && !seedsForPekko().isEmpty()) {
       join(otherSeeds);
     }
     Stream.concat(known.listed().addresses().stream(), known.peers().values().stream())
@@ -142,7 +189,8 @@ final class JoinActor extends AbstractActorWithTimers {
         .forEach(address -> tell(address + MemberProbe.PATH, new Identify(round + " " + address)));
     introduce(known);
     boolean leads = leads(known);
-    List<String> members = forming.members();
+    doubtful.retainAll(forming.members());
+    List<String> members = forming.members().stream().filter(it -> !doubtful.contains(it)).toList();
     if (forming.decide(known, seeds.isEmpty() ? leads : isFirstSeed, leads)) {
       LOG.info("No node that answers is in a Pekko Cluster: node {} forms it", known.self());
       cluster.join(cluster.selfAddress());
@@ -151,17 +199,59 @@ final class JoinActor extends AbstractActorWithTimers {
       keepWaiting(known, round);
     } else if (!members.equals(joining)) {
       joining = members;
-      join(Stream.concat(members.stream(), otherSeeds.stream()).distinct().toList());
+      join(Stream.concat(members.stream(), seedsForPekko().stream()).distinct().toList());
     }
   }
 
   private void onAnswer(ActorIdentity identity) {
     if (identity.correlationId() instanceof String question) {
-      int space = question.indexOf(' ');
-      forming.onAnswer(
-          question.substring(space + 1),
-          Long.parseLong(question.substring(0, space)),
-          identity.getActorRef().isPresent());
+      String[] words = question.split(" ", -1);
+      long round = Long.parseLong(words[0]);
+      String address = words[1];
+      boolean isFound = identity.getActorRef().isPresent();
+      if (question.endsWith(FOR_MARK)) {
+        onMember(address, round, /* mayBeStranger= */ isFound);
+        if (isFound) {
+          meet(address);
+        }
+      } else if (isFound) {
+        Restores.markOfStrangers(getContext().getSystem())
+            .ifPresentOrElse(
+                mark -> tell(address + mark, new Identify(question + FOR_MARK)),
+                () -> onMember(address, round, /* mayBeStranger= */ false));
+        // Until the mark is known, the member must keep this node from forming a cluster.
+        if (!forming.members().contains(address)) {
+          onMember(address, round, /* mayBeStranger= */ true);
+        }
+      } else {
+        forming.onAnswer(address, round, false);
+      }
+    }
+  }
+
+  private void onMember(String address, long round, boolean mayBeStranger) {
+    boolean isPeer = store.peers().containsValue(address);
+    boolean isStranger = !isPeer && Restores.strangers(getContext().getSystem()).isAt(address);
+    forming.onAnswer(address, round, !isStranger);
+    if (mayBeStranger && !isPeer) {
+      doubtful.add(address);
+    } else {
+      doubtful.remove(address);
+    }
+  }
+
+  /** Only the gateway can tell a stranger. Without a node-id, it starts with the store. */
+  private void meet(String address) {
+    if (store.hasHost() && config.getString("troupe.node-id").isEmpty()) {
+      startStore();
+    }
+    store.lookFor(AddressFromURIString.parse(address));
+  }
+
+  private void startStore() {
+    if (!hasStartedStore) {
+      hasStartedStore = true;
+      store.start();
     }
   }
 
@@ -195,9 +285,8 @@ final class JoinActor extends AbstractActorWithTimers {
       return;
     }
     boolean needsLeader = round > roundsToWait || (seeds.isEmpty() && forming.areAllOutside(known));
-    if (needsLeader && !hasStartedStore) {
-      hasStartedStore = true;
-      store.start();
+    if (needsLeader) {
+      startStore();
     }
     if (round == 3 * roundsToWait) {
       LOG.warn(
@@ -267,9 +356,13 @@ final class JoinActor extends AbstractActorWithTimers {
         return Optional.of(
             new Forming.Nodes(self, nodes, stored.get().ringVoters(), peers, listed));
       }
+      List<NodeId> restoring = Restores.founders(config, cluster.selfAddress());
+      if (!restoring.isEmpty() && !seeds.isEmpty()) {
+        // Seed nodes of the lost store may be silent for good.
+        return Optional.of(new Forming.Nodes(self, restoring, restoring, peers, listed));
+      }
       List<NodeId> founders = LocalNode.namedFounders(config);
-      boolean hasLostDisk = founders.contains(self) && !LocalNode.mayFound(config, Instant.now());
-      return contactPoints.isPresent() || hasLostDisk
+      return contactPoints.isPresent() || hasLostDisk(config, self)
           ? Optional.of(new Forming.Nodes(self, founders, List.of(), peers, listed))
           : Optional.empty();
     } catch (TroupeConfigurationException

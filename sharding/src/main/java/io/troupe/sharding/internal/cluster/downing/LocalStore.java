@@ -39,6 +39,7 @@ public final class LocalStore implements Extension {
   private volatile Supplier<Set<NodeId>> notCounting = Set::of;
   private volatile Runnable start = () -> {};
   private volatile boolean leadsRing;
+  private volatile boolean holdsSeedNodes;
   private volatile Forming.@Nullable Listed contactPoints;
 
   private LocalStore() {}
@@ -96,6 +97,20 @@ public final class LocalStore implements Extension {
   /** Returns empty unless Cluster Bootstrap leaves joining to Troupe. */
   Optional<Forming.Listed> contactPoints() {
     return Optional.ofNullable(contactPoints);
+  }
+
+  /** Called if Pekko's own attempt to join the seed nodes does nothing. */
+  void holdSeedNodes() {
+    holdsSeedNodes = true;
+  }
+
+  boolean holdsSeedNodes() {
+    return holdsSeedNodes;
+  }
+
+  /** Returns whether Troupe has started, though its node may not run yet. */
+  boolean hasHost() {
+    return host != null;
   }
 
   /** Returns whether the store has nodes that this node does not hear. */

@@ -32,7 +32,7 @@ import org.apache.pekko.cluster.MemberStatus;
  * itself answers, so members without Troupe do, too.
  */
 public final class OtherStores {
-  private static final String MARK = "troupe-founded";
+  static final String MARK = "troupe-founded";
   private static final String CONTACT_POINTS = "troupe.gateway.contact-points";
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
   private static final List<MemberStatus> GONE =
@@ -80,27 +80,28 @@ public final class OtherStores {
     ReplicaHost host = ReplicaHost.get(system);
     List<String> addresses =
         founders.stream().flatMap(node -> host.addressOf(node).stream()).toList();
-    Predicate<Address> isStranger =
+    Predicate<Address> isOther =
         node -> !node.equals(system.address()) && !addresses.contains(node.toString());
+    // The store that a restore replaces is no objection.
+    Strangers turnedAway = Restores.strangers(system.classicSystem());
+    Predicate<Address> isToAsk =
+        isOther.and(node -> !turnedAway.awaitsRestore() || !turnedAway.isAt(node.toString()));
     List<Address> seeds = configured(system, RingSettings.SEED_NODES);
     List<Address> members = hasCluster ? members(system) : List.of();
-    if (hasCluster
-        && members.isEmpty()
-        && (seeds.isEmpty() || seeds.stream().anyMatch(isStranger))) {
+    if (hasCluster && members.isEmpty() && (seeds.isEmpty() || seeds.stream().anyMatch(isOther))) {
       return CompletableFuture.completedStage(
           Optional.of("this node has not joined a Pekko Cluster. See pekko.cluster.seed-nodes"));
     }
     // A peer may be about to join.
     Stream<Address> peers =
         host.reachablePeers().values().stream().map(AddressFromURIString::parse);
-    List<Address> met =
-        Stream.concat(members.stream(), peers).distinct().filter(isStranger).toList();
-    for (Address stranger : met) {
-      found = found.thenCombine(ask(system, stranger), (first, next) -> first.or(() -> next));
+    List<Address> met = Stream.concat(members.stream(), peers).distinct().filter(isToAsk).toList();
+    for (Address other : met) {
+      found = found.thenCombine(ask(system, other), (first, next) -> first.or(() -> next));
     }
     List<Address> unheard =
         Stream.concat(seeds.stream(), configured(system, CONTACT_POINTS).stream())
-            .filter(isStranger.and(seed -> !met.contains(seed)))
+            .filter(isToAsk.and(seed -> !met.contains(seed)))
             .distinct()
             .toList();
     return needsAllSeeds && !unheard.isEmpty()

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.ring.Erased;
 import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Refill;
@@ -24,9 +25,11 @@ import io.troupe.sharding.ring.Placement;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -42,6 +45,8 @@ public final class RingClient {
   private final RingFile file;
   private final Notes notes;
   private final SecondStore secondStore;
+  private final Strangers strangers;
+  private final Origin origin;
   private final LocalReplica<RingCommand, RingQuery, RingState> replica;
 
   /** The state machine may report a state before the coordinator, which needs the group, exists. */
@@ -52,14 +57,21 @@ public final class RingClient {
   /**
    * Starts this node's replica of the ring group, or calls the group. Call {@link #watch} next.
    *
+   * @param statusOfShard asks a shard whether it was restored; empty before the shards are placed
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    */
-  public RingClient(ActorSystem<?> system, LocalNode.Joined self, Notes notes) {
+  public RingClient(
+      ActorSystem<?> system,
+      LocalNode.Joined self,
+      Notes notes,
+      IntFunction<Optional<CompletionStage<LoadStatus>>> statusOfShard) {
     this.system = system;
     this.host = ReplicaHost.get(system);
     this.self = self;
     this.notes = notes;
     this.secondStore = new SecondStore(host);
+    this.strangers = Restores.strangers(system.classicSystem());
+    this.origin = new Origin(strangers, statusOfShard);
     this.settings =
         RingSettings.read(system.settings().config(), self, LocalNode.hasNetwork(system));
     if (self.holds()) {
@@ -98,6 +110,7 @@ public final class RingClient {
   public void watch(Consumer<Placement> onPlacement) {
     BiConsumer<RingState, Boolean> onState =
         (state, isCurrent) -> {
+          strangers.onState(state);
           file.write(state);
           newest = state;
           onPlacement.accept(RingRecords.placement(state, isCurrent));
@@ -114,6 +127,8 @@ public final class RingClient {
                     settings,
                     notes,
                     secondStore,
+                    strangers,
+                    origin,
                     onState)),
             "troupe-ring",
             ShardingDispatcher.SELECTOR);
@@ -125,6 +140,11 @@ public final class RingClient {
   public List<String> problems() {
     Instant now = Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
     return Founder.problems(self.node(), settings, newest, now);
+  }
+
+  /** Records that the store is being filled from an export or a copy. It counts as restored. */
+  public void noteRestored() {
+    strangers.noteRestored();
   }
 
   /** Returns whether this node ends because it has founded a second store. */

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -38,6 +39,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** The pause between two polls of a node that knows no table yet. */
   private static final Duration FIRST_POLLS = Duration.ofMillis(200);
 
+  private static final int LEVEL_OF_RESTORED = 5;
+
   private static final String QUESTION = "troupe-which-store";
   private static final String ANSWER = "troupe-known-store";
 
@@ -61,6 +64,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private record ToldOfStore(NodeId peer, KnownStore store) implements Event {}
 
+  /** A store has turned this node away, and told what it knows of it. */
+  private record TurnedAway(NodeId by, KnownStore store) implements Event {}
+
   private record Poll() implements Event {}
 
   private record Answered(Optional<RingState> state) implements Event {}
@@ -83,6 +89,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
       RingSettings settings,
       Notes notes,
       SecondStore secondStore,
+      Strangers strangers,
+      Origin origin,
       BiConsumer<RingState, Boolean> onState) {}
 
   /** All that a plan depends on. */
@@ -128,6 +136,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
             ANSWER,
             (peer, text) ->
                 KnownStore.parse(text).ifPresent(it -> actor.tell(new ToldOfStore(peer, it))));
+    setup.strangers().onEvidence((by, store) -> actor.tell(new TurnedAway(by, store)));
     timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
     poll();
   }
@@ -149,6 +158,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .onMessage(Poll.class, poll -> poll())
         .onMessage(AskedForStore.class, asked -> tellStore(asked.founder()))
         .onMessage(ToldOfStore.class, this::onToldOfStore)
+        .onMessage(TurnedAway.class, turned -> endIfSecondStore(turned.by(), turned.store()))
         .onMessage(Polled.class, this::onPolled)
         .onMessage(Answered.class, answered -> answered.state().map(this::onAnswer).orElse(this))
         .build();
@@ -216,7 +226,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onOtherStore(RingState other) {
-    return identity.mustStop(state, other, isCurrent) ? endNode() : this;
+    boolean isConfirmed = isCurrent || setup.strangers().isRestored();
+    return identity.mustStop(state, other, isConfirmed) ? endNode() : this;
   }
 
   private Behavior<Event> tellStore(NodeId peer) {
@@ -227,10 +238,28 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onToldOfStore(ToldOfStore told) {
-    if (!identity.isSecondStore(setup.self().node(), state, told.peer(), told.store())) {
+    if (told.store().foundedMillis() != state.getFoundedMillis()) {
+      setup
+          .host()
+          .linkTo(told.peer())
+          .ifPresent(
+              link ->
+                  setup
+                      .strangers()
+                      .onAnswer(told.peer(), link.address(), link.incarnation(), told.store()));
+    }
+    return endIfSecondStore(told.peer(), told.store());
+  }
+
+  /** The evidence comes again and again, so it can wait for the store's origin to be known. */
+  private Behavior<Event> endIfSecondStore(NodeId witness, KnownStore other) {
+    if (!identity.isSecondStore(setup.self().node(), state, witness, other)) {
+      return this;
+    } else if (!setup.origin().hasBegunEmpty()) {
+      setup.origin().ask(state.getFounding().getShards());
       return this;
     }
-    setup.secondStore().found(state.getFoundedMillis(), told.store());
+    setup.secondStore().found(state.getFoundedMillis(), other);
     return endNode();
   }
 
@@ -280,12 +309,33 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     if (state.hasTable()) {
       join();
       absentNodes.tick(state, leadership).forEach(this::write);
-      identity
-          .toAsk(setup.self().node(), state, setup.host().reachablePeers().keySet())
-          .forEach(peer -> setup.notes().send(peer, QUESTION, ""));
+      askForStores();
+      recordOrigin();
     }
     plan();
     return this;
+  }
+
+  /** Strangers get no note, but their evidence counts as long as they run. */
+  private void askForStores() {
+    Set<NodeId> heard = new HashSet<>(setup.host().reachablePeers().keySet());
+    heard.addAll(setup.strangers().nodes());
+    identity
+        .toAsk(setup.self().node(), state, heard, setup.strangers().isRestored())
+        .forEach(peer -> setup.notes().send(peer, QUESTION, ""));
+  }
+
+  /** With the record in the ring file, a node knows of the restore before it meets a peer. */
+  private void recordOrigin() {
+    if (!isCurrent || state.getIsRestored()) {
+      return;
+    } else if (setup.strangers().wasRestored()) {
+      if (setup.host().compatibility().level() >= LEVEL_OF_RESTORED) {
+        write(RingCommand.newBuilder().setRestored(true).build());
+      }
+    } else if (LocalNode.hasNetwork(getContext().getSystem())) {
+      setup.origin().ask(state.getFounding().getShards());
+    }
   }
 
   private Behavior<Event> propose(Optional<String> objection) {

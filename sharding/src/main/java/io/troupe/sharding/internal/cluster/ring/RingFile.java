@@ -47,7 +47,8 @@ public final class RingFile {
     return placement().filter(Placement::isReplicated).isPresent();
   }
 
-  boolean exists() {
+  /** Returns whether the node knows a store, without reading the file. */
+  public boolean exists() {
     return Files.exists(file);
   }
 

@@ -60,6 +60,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
                   .build();
           case REFILL -> refill(command.getRefill());
           case SET_REPLICAS -> setReplicas(command.getSetReplicas());
+          case RESTORED -> state.toBuilder().setIsRestored(true).build();
           case ERASED -> ErasureRecords.erased(state, command.getErased());
           case SCRUBBED -> ErasureRecords.scrubbed(state, command.getScrubbed());
           case BEGIN_BACKUP -> BackupTurns.begin(state, command.getBeginBackup());

@@ -30,15 +30,17 @@ final class StoreIdentity {
   /**
    * Returns the peers to ask now. A peer in the same store is asked once while it stays reachable,
    * and one in another store again and again.
+   *
+   * @param asksAll as in a restored store, where an old node may have the name of a member
    */
-  List<NodeId> toAsk(NodeId self, RingState own, Set<NodeId> peers) {
+  List<NodeId> toAsk(NodeId self, RingState own, Set<NodeId> peers, boolean asksAll) {
     ofPeers.keySet().retainAll(peers);
-    if (!RingRecords.nodes(own.getFounding()).contains(self)) {
+    if (!asksAll && !RingRecords.nodes(own.getFounding()).contains(self)) {
       return List.of();
     }
     List<NodeId> members = RingRecords.nodes(own.getMembersList());
     return peers.stream()
-        .filter(peer -> !members.contains(peer))
+        .filter(peer -> asksAll || !members.contains(peer))
         .filter(peer -> answerOf(peer, own.getFoundedMillis()).isEmpty())
         .sorted()
         .toList();
@@ -93,7 +95,8 @@ final class StoreIdentity {
    * that it knows belong to the other store. Otherwise the node that answered may have the wrong
    * directory.
    *
-   * @param isConfirmed whether the ring group has confirmed {@code own} since this node started
+   * @param isConfirmed whether {@code own} is beyond doubt: the ring group has confirmed it since
+   *     this node started, or the store was restored
    */
   boolean mustStop(RingState own, RingState other, boolean isConfirmed) {
     boolean stops =

@@ -113,6 +113,7 @@ public final class Copies {
       rows.requireLevel();
       copy.check();
       job.beginChanges();
+      store.ring().client().noteRestored();
       projections.hold();
       Copied copied = rows.run(() -> copy.write(projections), job::report);
       return withWarnings(copied, projections.release(copied.events() + copied.states() > 0));
@@ -142,6 +143,9 @@ public final class Copies {
               .filter(id -> tables.events(Tables.Use.READING).isEmpty())
               .map(id -> OtherPlugins.journalToRead(system, id))
               .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
+      if (!source.isOnlyChanges() && source.ids().isEmpty()) {
+        store.ring().client().noteRestored();
+      }
       Copied copied = copyFrom(source, index, tables, events, shards, job);
       copied = withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
       TypeFilter types = new TypeFilter(source);

@@ -97,13 +97,13 @@ class StoreIdentityTest {
   void a_guest_is_asked_until_it_answers_and_again_after_it_was_away() {
     RingState own = store(20, "a", "ab");
     Set<NodeId> peers = Set.copyOf(ids("bg"));
-    assertThat(identity.toAsk(A, own, peers)).isEqualTo(ids("g"));
+    assertThat(identity.toAsk(A, own, peers, false)).isEqualTo(ids("g"));
 
     identity.isSecondStore(A, own, new NodeId("g"), KnownStore.of(own, A));
-    assertThat(identity.toAsk(A, own, peers)).isEmpty();
+    assertThat(identity.toAsk(A, own, peers, false)).isEmpty();
 
-    identity.toAsk(A, own, Set.of());
-    assertThat(identity.toAsk(A, own, peers)).isEqualTo(ids("g"));
+    identity.toAsk(A, own, Set.of(), false);
+    assertThat(identity.toAsk(A, own, peers, false)).isEqualTo(ids("g"));
   }
 
   @Test

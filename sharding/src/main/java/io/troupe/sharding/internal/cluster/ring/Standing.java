@@ -1,0 +1,40 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import java.util.Optional;
+
+/**
+ * The store of a node, as its hellos tell it.
+ *
+ * @param foundedMillis 0 if the node knows no store
+ * @param isRestored whether that store was restored, or the node waits for a restore
+ * @param evidence only in a refusal: what the store knows of the node that is turned away
+ */
+record Standing(long foundedMillis, boolean isRestored, Optional<KnownStore> evidence) {
+  Standing(long foundedMillis, boolean isRestored) {
+    this(foundedMillis, isRestored, Optional.empty());
+  }
+
+  boolean hasStore() {
+    return foundedMillis != 0;
+  }
+
+  String toText() {
+    return foundedMillis + " " + isRestored + evidence.map(it -> " " + it.toText()).orElse("");
+  }
+
+  /** Returns empty for a text that is empty or malformed. */
+  static Optional<Standing> parse(String text) {
+    String[] parts = text.split(" ", 3);
+    try {
+      return parts.length < 2
+          ? Optional.empty()
+          : Optional.of(
+              new Standing(
+                  Long.parseLong(parts[0]),
+                  Boolean.parseBoolean(parts[1]),
+                  parts.length < 3 ? Optional.empty() : KnownStore.parse(parts[2])));
+    } catch (NumberFormatException malformed) {
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,177 @@
+package io.troupe.sharding.internal.cluster.ring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.PeerFilter.Visitor;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.ring.Member;
+import io.troupe.sharding.internal.proto.ring.RingCommand;
+import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.proto.ring.Table;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** This is node a, and it hears node c. The founders are a, b and c. */
+class StrangersTest {
+  private static final List<NodeId> FOUNDERS = Stream.of("a", "b", "c").map(NodeId::new).toList();
+
+  private long nowNanos;
+
+  private Strangers node(long founded, boolean isRestored) {
+    return in(new Strangers(false, List.of(), () -> {}), founded, isRestored);
+  }
+
+  private Strangers founderOfRestore() {
+    return new Strangers(true, FOUNDERS, () -> {});
+  }
+
+  private Strangers in(Strangers node, long founded, boolean isRestored) {
+    node.connect(peer -> List.of("a", "c").contains(peer.value()), () -> nowNanos);
+    RingState.Builder state =
+        RingState.newBuilder()
+            .setFoundedMillis(founded)
+            .setTable(Table.getDefaultInstance())
+            .setIsRestored(isRestored);
+    FOUNDERS.forEach(
+        it -> state.addKeepers(it.value()).addMembers(Member.newBuilder().setNode(it.value())));
+    node.onState(state.build());
+    return node;
+  }
+
+  private static Visitor hello(String node, String says) {
+    return new Visitor(new NodeId(node), "at-" + node, 1, says, false, false, false);
+  }
+
+  private static Visitor ofEarlierRelease(String node, boolean isTooOld) {
+    return new Visitor(new NodeId(node), "at-" + node, 1, "", false, true, isTooOld);
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      textBlock =
+          """
+          # case, this store of time 20 is restored, the other's introduction, this node's message
+          the same store,          true,  20 false,
+          an empty disk,           true,  0 false,
+          no filter,               true,  '',
+          neither was restored,    false, 10 false,
+          an old node,             true,  10 false, is turned away
+          a clock that was ahead,  true,  30 false, is turned away
+          an earlier restore,      true,  10 true,  is turned away
+          a later restore,         true,  30 true,  cannot join
+          this is the old node,    false, 30 true,  cannot join
+          """)
+  void only_a_restore_keeps_two_stores_apart(
+      String name, boolean isRestored, String says, String message) {
+    Strangers node = node(20, isRestored);
+
+    assertThat(node.refusal(hello("a", says)).isPresent()).as(name).isEqualTo(message != null);
+    assertThat(node.problems())
+        .hasSize(message == null ? 0 : 1)
+        .allMatch(it -> it.contains(message));
+  }
+
+  @Test
+  void a_founder_that_waits_for_a_restore_accepts_only_the_store_of_a_fellow_founder() {
+    Strangers node = founderOfRestore();
+    assertThat(node.refusal(hello("e", "0 true"))).isEmpty();
+    assertThat(node.refusal(hello("d", "10 true"))).isPresent();
+
+    assertThat(node.refusal(hello("b", "10 true"))).isEmpty();
+    assertThat(node.refusal(hello("d", "10 true"))).isEmpty();
+    assertThat(node.problems()).isEmpty();
+  }
+
+  @Test
+  void an_earlier_release_is_turned_away_from_the_founding_on_or_by_its_level() {
+    Strangers node = founderOfRestore();
+    assertThat(node.refusal(ofEarlierRelease("b", false))).isEmpty();
+    assertThat(node.refusal(ofEarlierRelease("d", false))).isPresent();
+
+    in(node, 20, true);
+    assertThat(node.refusal(ofEarlierRelease("d", false))).isPresent();
+    assertThat(node.refusal(ofEarlierRelease("e", true))).isPresent();
+    assertThat(node.problems()).hasSize(2).allMatch(it -> it.contains("an earlier release"));
+    assertThat(node(20, false).refusal(ofEarlierRelease("e", true))).isEmpty();
+  }
+
+  @Test
+  void a_peer_that_has_not_told_its_store_is_dropped_when_it_names_an_older_one() {
+    Strangers node = node(20, true);
+    node.onAnswer(new NodeId("d"), "at-d", 1, new KnownStore(10, true, FOUNDERS));
+    node.onAnswer(new NodeId("e"), "at-e", 1, new KnownStore(30, true, FOUNDERS));
+
+    assertThat(node.refusal(ofEarlierRelease("d", false))).isPresent();
+    assertThat(node.refusal(ofEarlierRelease("e", false))).isEmpty();
+  }
+
+  @Test
+  void a_refusal_is_evidence_of_a_second_store_unless_the_member_of_that_name_runs() {
+    List<KnownStore> evidence = new ArrayList<>();
+    Strangers second = node(30, false);
+    second.onEvidence((witness, store) -> evidence.add(store));
+
+    for (String name : List.of("b", "c")) {
+      String refusal = node(20, true).refusal(hello(name, second.introduction())).orElseThrow();
+      second.refusal(new Visitor(new NodeId("a"), "at-a", 1, refusal, true, false, false));
+    }
+
+    assertThat(evidence).containsExactly(new KnownStore(20, true, FOUNDERS));
+  }
+
+  @Test
+  void a_stranger_that_has_stopped_is_no_problem_any_more() {
+    Strangers node = node(20, true);
+    node.refusal(hello("d", "10 false"));
+
+    nowNanos += Strangers.FORGET_AFTER.toNanos() + 1;
+
+    assertThat(node.problems()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"EMPTY, true", "IN_USE, true", "LOADING, false", "RESTORED, false"})
+  void only_a_shard_without_a_backup_shows_that_a_store_may_be_a_second_one(
+      LoadStatus.Stage stage, boolean mayBeSecond) {
+    LoadStatus status = LoadStatus.newBuilder().setStage(stage).build();
+    Origin origin =
+        new Origin(
+            node(20, false),
+            shard ->
+                Optional.of(
+                    shard == 0
+                        ? new CompletableFuture<>()
+                        : CompletableFuture.completedFuture(status)));
+
+    origin.ask(2);
+    assertThat(origin.hasBegunEmpty()).as("a silent shard").isFalse();
+    origin.ask(2);
+    assertThat(origin.hasBegunEmpty()).isEqualTo(mayBeSecond);
+  }
+
+  @Test
+  void a_restore_has_the_bytes_of_level_5() {
+    RingCommand command = RingCommand.newBuilder().setRestored(true).build();
+    RingState state = new RingMachine(changed -> {}).apply(command, 1);
+    Strangers node = node(1_800_000_000_000L, true);
+
+    assertThat(Path.of("src/test/resources/golden/restored-level-5.txt"))
+        .hasContent(
+            "command %s\nstate %s\nintroduction %s\nrefusal %s"
+                .formatted(
+                    HexFormat.of().formatHex(command.toByteArray()),
+                    HexFormat.of()
+                        .formatHex(state.toBuilder().clearVersion().build().toByteArray()),
+                    node.introduction(),
+                    node.refusal(hello("b", "10 false")).orElseThrow()));
+  }
+}
