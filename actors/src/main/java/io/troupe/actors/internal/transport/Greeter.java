@@ -5,6 +5,7 @@ import io.troupe.actors.internal.pekko.ActorUid;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.internal.wire.Levels;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorPath;
 
@@ -19,6 +20,9 @@ import org.apache.pekko.actor.ActorPath;
 final class Greeter {
   /** From this level on, hellos and messages to system actors take direct connections. */
   static final int LEVEL_WITHOUT_ARTERY = 5;
+
+  /** A release that knows no refusals lacks this level, and so ignores the sender and logs that. */
+  static final Levels OF_REFUSALS = new Levels(5, 5);
 
   private final GatewaySetup setup;
   private final ActorPath gateway;
@@ -65,7 +69,20 @@ final class Greeter {
     }
   }
 
+  /** Turns the sender of a hello away. It gets no access to this node's port. */
+  void refuse(Hello other, String why, boolean wantsReply) {
+    deliver(other.address(), other.uid(), hello(wantsReply, why, /* refuses= */ true));
+  }
+
+  private void send(String address, int uid, boolean wantsReply) {
+    deliver(address, uid, hello(wantsReply));
+  }
+
   private Hello hello(boolean wantsReply) {
+    return hello(wantsReply, setup.filter().introduction(), /* refuses= */ false);
+  }
+
+  private Hello hello(boolean wantsReply, String says, boolean refuses) {
     Identity self = setup.identity();
     return new Hello(
         self.cluster(),
@@ -76,13 +93,14 @@ final class Greeter {
         wantsReply,
         self.isGuest(),
         ActorUid.of(gateway),
-        setup.direct().map(DirectPort::access),
-        setup.level().levels(),
-        setup.settings().timing());
+        refuses ? Optional.empty() : setup.direct().map(DirectPort::access),
+        refuses ? OF_REFUSALS : setup.level().levels(),
+        setup.settings().timing(),
+        says,
+        refuses);
   }
 
-  private void send(String address, int uid, boolean wantsReply) {
-    Hello hello = hello(wantsReply);
+  private void deliver(String address, int uid, Hello hello) {
     if (maySelect) {
       setup.surroundings().actorAt(address, gateway.toStringWithoutAddress()).accept(hello);
     } else {
