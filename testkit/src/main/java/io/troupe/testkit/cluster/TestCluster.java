@@ -184,7 +184,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Returns the address that the cluster has chosen for a node. It stays the same over restarts.
+   * Returns the address that the cluster has chosen for a node. Only {@link #move} changes it.
    *
    * @throws IllegalArgumentException if there is no such node
    */
@@ -284,6 +284,21 @@ public final class TestCluster implements AutoCloseable {
    */
   public void cutOff(String node) {
     network().linksOf(network().endpoint(node).node()).forEach(Link::cut);
+  }
+
+  /**
+   * Kills a node if it runs, and gives it another address for its next {@link #start}. As when its
+   * machine has lost power, no connection is reset, and the old address stays silent.
+   *
+   * @throws IllegalStateException unless the cluster was built {@link Builder#withProxies}
+   * @throws IllegalArgumentException if there is no such node
+   */
+  public void move(String node) {
+    int port = network().move(node).publishedPort();
+    killIfRunning(node);
+    synchronized (this) {
+      ports.put(node, port);
+    }
   }
 
   /**

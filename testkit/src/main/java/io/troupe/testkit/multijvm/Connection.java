@@ -7,6 +7,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
+import java.util.stream.Stream;
 
 /**
  * A connection that a sender has opened, and its continuation to the receiver, which is opened once
@@ -21,6 +22,7 @@ final class Connection implements ProxyLoop.Handler {
   private final Pipe there;
   private final Pipe back;
   private boolean connecting;
+  private boolean forgotten;
 
   private Connection(
       SocketChannel near,
@@ -54,7 +56,25 @@ final class Connection implements ProxyLoop.Handler {
   }
 
   boolean isOpen() {
-    return near.isOpen();
+    return near.isOpen() || far.isOpen();
+  }
+
+  /** Passes nothing on from now on, not even the end of either side. */
+  void forget() {
+    forgotten = true;
+    Stream.of(nearKey, farKey).filter(SelectionKey::isValid).forEach(key -> key.interestOps(0));
+  }
+
+  boolean isForgotten() {
+    return forgotten;
+  }
+
+  /** Resets it for its opener if its packets get lost. The receiver is not told. */
+  void releaseIfSilent() {
+    if (forgotten || there.isLosing() || back.isLosing()) {
+      forget();
+      Sockets.reset(near);
+    }
   }
 
   /**
@@ -62,7 +82,14 @@ final class Connection implements ProxyLoop.Handler {
    * whatever they do.
    */
   long prepare(long nowNanos) throws IOException {
+    if (forgotten) {
+      return Pipe.NEVER;
+    }
     if (!connecting && there.traffic().flows()) {
+      long repeatNanos = there.nanosUntilRepeat(nowNanos);
+      if (repeatNanos > 0) {
+        return repeatNanos;
+      }
       connecting = true;
       far.connect(target);
     }

@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  */
 public final class Disruption {
   private final Kind kind;
+  private final String name;
   private final List<String> victims;
   private final Runnable begin;
   private final Runnable end;
@@ -27,7 +28,7 @@ public final class Disruption {
     KILL,
     /** The process is paused. */
     PAUSE,
-    /** No byte arrives over the links; connections stay open. */
+    /** No byte arrives over the links, or over their old connections; connections stay open. */
     CUT,
     /** Connections over the links are reset, and new ones are refused. */
     RESET,
@@ -44,7 +45,12 @@ public final class Disruption {
   }
 
   private Disruption(Kind kind, List<String> victims, Runnable begin, Runnable end) {
+    this(kind, kind.name().toLowerCase(Locale.ROOT), victims, begin, end);
+  }
+
+  private Disruption(Kind kind, String name, List<String> victims, Runnable begin, Runnable end) {
     this.kind = kind;
+    this.name = name;
     this.victims = List.copyOf(victims);
     this.begin = begin;
     this.end = end;
@@ -67,6 +73,31 @@ public final class Disruption {
    */
   public static Disruption cut(String victim, List<Link> links) {
     return ofLinks(Kind.CUT, victim, links, Link::cut);
+  }
+
+  /**
+   * Lets these links {@linkplain Link#losePackets lose all packets}. Its kind is {@code CUT}.
+   *
+   * @param victim the node whose links these are
+   */
+  public static Disruption losePackets(String victim, List<Link> links) {
+    return new Disruption(
+        Kind.CUT,
+        "lose packets",
+        List.of(victim),
+        () -> links.forEach(Link::losePackets),
+        () -> links.forEach(Link::heal));
+  }
+
+  /**
+   * {@linkplain Link#forget Forgets} the connections over these links. Its kind is {@code CUT}, and
+   * its end does nothing.
+   *
+   * @param victim the node whose links these are
+   */
+  public static Disruption forget(String victim, List<Link> links) {
+    return new Disruption(
+        Kind.CUT, "forget", List.of(victim), () -> links.forEach(Link::forget), () -> {});
   }
 
   /**
@@ -171,6 +202,6 @@ public final class Disruption {
 
   @Override
   public String toString() {
-    return kind.name().toLowerCase(Locale.ROOT) + " " + victims;
+    return name + " " + victims;
   }
 }

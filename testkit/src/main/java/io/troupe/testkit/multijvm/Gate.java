@@ -16,6 +16,7 @@ final class Gate implements ProxyLoop.Handler {
   private final InetSocketAddress target;
   private final Map<InetAddress, Sender> senders;
   private final ProxyLoop loop;
+  private boolean abandoned;
 
   /** The links of a connection: from its opener to the receiver, and back. */
   record Sender(Traffic there, Traffic back) {}
@@ -47,8 +48,13 @@ final class Gate implements ProxyLoop.Handler {
     return gate;
   }
 
-  int port() throws IOException {
-    return ((InetSocketAddress) listener.getLocalAddress()).getPort();
+  int port() {
+    return listener.socket().getLocalPort();
+  }
+
+  /** Leaves all further connections open and silent, as at an address that nobody has. */
+  void abandon() {
+    abandoned = true;
   }
 
   @Override
@@ -61,6 +67,8 @@ final class Gate implements ProxyLoop.Handler {
     Sender sender = senders.get(source.getAddress());
     if (sender == null) {
       loop.stranger(accepted);
+    } else if (abandoned) {
+      loop.accepted(accepted, target, sender).ifPresent(Connection::forget);
     } else if (sender.there().refuses()) {
       Sockets.reset(accepted);
     } else {

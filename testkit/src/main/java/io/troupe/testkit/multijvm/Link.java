@@ -1,6 +1,7 @@
 package io.troupe.testkit.multijvm;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * The traffic from one node to another: one direction between the two. A fault is in effect when
@@ -40,6 +41,25 @@ public final class Link {
     loop.call(() -> traffic.become(Traffic.Passage.CUT));
   }
 
+  /**
+   * Blocks all traffic as a real partition does. Unlike after a {@link #cut}, a connection that has
+   * sent something meanwhile stays silent beyond {@link #heal}, until TCP would repeat the packet:
+   * after 0.2 s, and then at intervals that double up to two minutes. Connections that are opened
+   * after {@link #heal} pass at once.
+   */
+  public void losePackets() {
+    loop.call(() -> traffic.become(Traffic.Passage.LOSING));
+  }
+
+  /**
+   * Silences the connections that {@code from} has opened to {@code to}, in both directions, as a
+   * firewall does that has forgotten them. Neither end is told, and {@link #heal} does not bring
+   * them back. New connections pass.
+   */
+  public void forget() {
+    loop.call(() -> loop.forget(List.of(this)));
+  }
+
   /** Resets the connections that {@code from} has opened to {@code to}, and new ones at once. */
   public void refuse() {
     loop.call(
@@ -55,13 +75,16 @@ public final class Link {
   }
 
   /**
-   * Does what {@link #drop} does if this link is cut, and else nothing. A node that ends needs
-   * this, as it may wait for the other side to close its connections.
+   * Does what {@link #drop} does if this link is cut. Otherwise it resets only the connections that
+   * are forgotten or lose packets, and only for {@code from}. A node that ends needs this, as it
+   * may wait for the other side to close its connections.
    */
   public void dropIfCut() {
     loop.call(
         () -> {
-          if (!traffic.flows()) {
+          if (traffic.flows()) {
+            loop.over(traffic).forEach(Connection::releaseIfSilent);
+          } else {
             loop.reset(traffic);
           }
         });
@@ -92,7 +115,7 @@ public final class Link {
     loop.call(() -> traffic.throttle(bytesPerSecond, System.nanoTime()));
   }
 
-  /** Ends every cut, refusal, delay and throttle. */
+  /** Ends every cut, loss of packets, refusal, delay and throttle. */
   public void heal() {
     loop.call(traffic::heal);
   }

@@ -18,6 +18,7 @@ final class Pipe {
 
   private final Traffic traffic;
   private final Deque<Chunk> held = new ArrayDeque<>();
+  private final Repeats repeats = new Repeats();
   private int heldBytes;
   private boolean sourceEnded;
   private boolean done;
@@ -48,9 +49,23 @@ final class Pipe {
     if (first == null || !traffic.flows()) {
       return NEVER;
     }
+    long repeated = nanosUntilRepeat(nowNanos);
+    if (repeated > 0) {
+      return repeated;
+    }
     long delayed = first.readNanos() + traffic.delayNanos() - nowNanos;
     long throttled = traffic.nanosUntilAllowed(first.bytes().remaining(), nowNanos);
     return Math.max(0, Math.max(delayed, throttled));
+  }
+
+  /** Tries to send a packet, and returns how long until it is repeated; 0 if it passes. */
+  long nanosUntilRepeat(long nowNanos) {
+    return repeats.attempt(traffic.loses(), nowNanos);
+  }
+
+  /** Returns whether its packets are lost, or were lost and have not been repeated yet. */
+  boolean isLosing() {
+    return traffic.loses() || repeats.isWaiting();
   }
 
   void read(SocketChannel source, ByteBuffer scratch) throws IOException {

@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * back-pressure reaches the sender.
  *
  * <p>All proxies share one daemon thread. Thread-safe. At most {@value #CONNECTIONS_MAX}
- * connections at a time; more are reset.
+ * connections at a time; a further one ends the oldest forgotten connection, or else is reset.
  */
 public final class ProxiedNetwork implements AutoCloseable {
   static final int CONNECTIONS_MAX = 512;
@@ -41,6 +41,7 @@ public final class ProxiedNetwork implements AutoCloseable {
 
   private final ProxyLoop loop;
   private final Map<String, Endpoint> endpoints = new LinkedHashMap<>();
+  private final Map<String, List<Gate>> gates = new HashMap<>();
   private final List<Link> links = new ArrayList<>();
 
   /**
@@ -155,28 +156,31 @@ public final class ProxiedNetwork implements AutoCloseable {
     }
     List<Integer> boundPorts = FreePorts.take(2 * nodes.size());
     for (int i = 0; i < nodes.size(); i++) {
-      String node = nodes.get(i);
-      Map<InetAddress, Gate.Sender> senders = new HashMap<>();
-      for (int j = 0; j < nodes.size(); j++) {
-        if (j != i) {
-          senders.put(
-              clientAddress(j),
-              new Gate.Sender(
-                  link(nodes.get(j), node).traffic(), link(node, nodes.get(j)).traffic()));
-        }
-      }
-      int boundPort = boundPorts.get(2 * i);
-      int boundDirectPort = boundPorts.get(2 * i + 1);
-      endpoints.put(
-          node,
-          new Endpoint(
-              node,
-              loop.open(boundPort, senders),
-              boundPort,
-              clientAddress(i),
-              loop.open(boundDirectPort, senders),
-              boundDirectPort));
+      publish(nodes, i, boundPorts.get(2 * i), boundPorts.get(2 * i + 1));
     }
+  }
+
+  /** Opens new proxies in front of the node with that index. */
+  private synchronized Endpoint publish(
+      List<String> nodes, int index, int boundPort, int boundDirectPort) throws IOException {
+    String node = nodes.get(index);
+    Map<InetAddress, Gate.Sender> senders = new HashMap<>();
+    for (int j = 0; j < nodes.size(); j++) {
+      if (j != index) {
+        senders.put(
+            clientAddress(j),
+            new Gate.Sender(
+                link(nodes.get(j), node).traffic(), link(node, nodes.get(j)).traffic()));
+      }
+    }
+    Gate first = loop.open(boundPort, senders);
+    Gate direct = loop.open(boundDirectPort, senders);
+    Endpoint endpoint =
+        new Endpoint(
+            node, first.port(), boundPort, clientAddress(index), direct.port(), boundDirectPort);
+    gates.put(node, List.of(first, direct));
+    endpoints.put(node, endpoint);
+    return endpoint;
   }
 
   private static InetAddress clientAddress(int index) throws IOException {
@@ -184,12 +188,12 @@ public final class ProxiedNetwork implements AutoCloseable {
   }
 
   /** Returns all nodes, in the order in which they were given. */
-  public List<Endpoint> endpoints() {
+  public synchronized List<Endpoint> endpoints() {
     return List.copyOf(endpoints.values());
   }
 
   /** Returns the addresses of a node of this network. */
-  public Endpoint endpoint(String node) {
+  public synchronized Endpoint endpoint(String node) {
     Endpoint endpoint = endpoints.get(node);
     if (endpoint == null) {
       throw new IllegalArgumentException(node + " is not one of " + endpoints.keySet());
@@ -225,7 +229,36 @@ public final class ProxiedNetwork implements AutoCloseable {
         .orElseThrow(() -> new IllegalArgumentException("no link from " + from + " to " + to));
   }
 
-  /** Ends all faults of all links. */
+  /** {@linkplain Link#forget Forgets} all connections that exist, at the same instant. */
+  public void forgetConnections() {
+    loop.call(() -> loop.forget(links));
+  }
+
+  /**
+   * Gives a node other published ports, as if it had moved to another machine. Its connections are
+   * {@linkplain Link#forget forgotten}, and connections to its old ports seem to open and stay
+   * silent. Kill the node after this call, and start it with the new endpoint.
+   *
+   * @return the node's endpoint from now on
+   * @throws TrialFailure if no further ports can be bound
+   */
+  public synchronized Endpoint move(String node) {
+    Endpoint old = endpoint(node);
+    List<Gate> oldGates = gates.getOrDefault(node, List.of());
+    loop.call(
+        () -> {
+          oldGates.forEach(Gate::abandon);
+          loop.forget(linksOf(node));
+        });
+    List<String> nodes = List.copyOf(endpoints.keySet());
+    try {
+      return publish(nodes, nodes.indexOf(node), old.boundPort(), old.boundDirectPort());
+    } catch (IOException e) {
+      throw new TrialFailure("cannot open the proxies: " + e.getMessage(), e);
+    }
+  }
+
+  /** Ends all faults of all links. Forgotten connections and old addresses stay silent. */
   public void heal() {
     links.forEach(Link::heal);
   }

@@ -13,9 +13,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 
 /** The one thread that moves all bytes of a network, and its selector. */
 final class ProxyLoop {
@@ -52,11 +54,11 @@ final class ProxyLoop {
     return loop;
   }
 
-  /** Opens a gate to the node on {@code targetPort}, and returns the gate's port. */
-  int open(int targetPort, Map<InetAddress, Gate.Sender> senders) throws IOException {
-    int port = Gate.open(targetPort, senders, this, selector).port();
+  /** Opens a gate to the node on {@code targetPort}. */
+  Gate open(int targetPort, Map<InetAddress, Gate.Sender> senders) throws IOException {
+    Gate gate = Gate.open(targetPort, senders, this, selector);
     selector.wakeup();
-    return port;
+    return gate;
   }
 
   /**
@@ -128,19 +130,37 @@ final class ProxyLoop {
     }
   }
 
-  /** Begins to pass on an accepted connection. */
-  void accepted(SocketChannel near, InetSocketAddress target, Gate.Sender sender)
+  /** Begins to pass on an accepted connection, or resets it if there are too many. */
+  Optional<Connection> accepted(SocketChannel near, InetSocketAddress target, Gate.Sender sender)
       throws IOException {
     if (connections.size() >= ProxiedNetwork.CONNECTIONS_MAX) {
-      Sockets.reset(near);
-    } else {
-      connections.add(Connection.open(near, selector, target, sender));
+      Optional<Connection> oldest =
+          connections.stream().filter(Connection::isForgotten).findFirst();
+      if (oldest.isEmpty()) {
+        Sockets.reset(near);
+        return Optional.empty();
+      }
+      oldest.get().fail();
+      connections.remove(oldest.get());
     }
+    Connection connection = Connection.open(near, selector, target, sender);
+    connections.add(connection);
+    return Optional.of(connection);
+  }
+
+  /** Returns the connections that were opened over that link. */
+  Stream<Connection> over(Traffic traffic) {
+    return connections.stream().filter(connection -> connection.isOver(traffic));
   }
 
   /** Resets all connections that were opened over that link. */
   void reset(Traffic traffic) {
-    connections.stream().filter(connection -> connection.isOver(traffic)).forEach(Connection::fail);
+    over(traffic).forEach(Connection::fail);
+  }
+
+  /** Forgets all connections that were opened over these links. */
+  void forget(List<Link> links) {
+    links.forEach(link -> over(link.traffic()).forEach(Connection::forget));
   }
 
   void stranger(SocketChannel accepted) {

@@ -19,6 +19,7 @@ public final class RandomDisruptions {
   private final JvmGroup jvms;
   private final ProxiedNetwork network;
   private final Random random;
+  private final boolean hasSilentConnections;
 
   /**
    * Draws faults for these nodes.
@@ -26,9 +27,23 @@ public final class RandomDisruptions {
    * @param jvms named as the nodes of {@code network}
    */
   public RandomDisruptions(JvmGroup jvms, ProxiedNetwork network, Random random) {
+    this(jvms, network, random, false);
+  }
+
+  private RandomDisruptions(
+      JvmGroup jvms, ProxiedNetwork network, Random random, boolean hasSilentConnections) {
+    this.hasSilentConnections = hasSilentConnections;
     this.jvms = jvms;
     this.network = network;
     this.random = random;
+  }
+
+  /**
+   * Returns a source with the same {@code Random} in which one fault in four is {@link
+   * Disruption#forget} or {@link Disruption#losePackets}.
+   */
+  public RandomDisruptions withSilentConnections() {
+    return new RandomDisruptions(jvms, network, random, true);
   }
 
   /** Returns a fault for any node. */
@@ -39,6 +54,11 @@ public final class RandomDisruptions {
   /** Returns a fault for this node; some faults affect other nodes, too. */
   public Disruption next(JvmProcess victim) {
     String name = victim.name();
+    if (hasSilentConnections && random.nextInt(4) == 0) {
+      return random.nextBoolean()
+          ? Disruption.forget(name, network.linksOf(name))
+          : Disruption.losePackets(name, network.linksOf(name));
+    }
     return switch (random.nextInt(victim.spec().hasDiskFaults() ? 18 : 14)) {
       case 0, 1 -> Disruption.kill(List.of(victim));
       case 2 -> Disruption.kill(withOthers(victim));

@@ -25,6 +25,7 @@ final class Traffic {
   enum Passage {
     OPEN,
     CUT,
+    LOSING,
     REFUSED
   }
 
@@ -53,6 +54,10 @@ final class Traffic {
    */
   boolean flows() {
     return passage != Passage.CUT;
+  }
+
+  boolean loses() {
+    return passage == Passage.LOSING;
   }
 
   boolean refuses() {

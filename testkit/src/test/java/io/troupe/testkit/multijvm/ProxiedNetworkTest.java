@@ -102,6 +102,103 @@ class ProxiedNetworkTest {
   }
 
   @Test
+  void forgotten_connections_pass_neither_bytes_nor_their_end_and_new_ones_work()
+      throws IOException {
+    network.forgetConnections();
+    network.heal();
+    send(a, "lost");
+    send(b, "lost");
+
+    passNewConnection();
+    assertSilent(a);
+    a.close();
+    passNewConnection();
+    assertSilent(b);
+  }
+
+  @Test
+  void a_link_forgets_only_the_connections_that_were_opened_over_it() throws IOException {
+    back.forget();
+    send(a, "kept");
+    assertThat(receive(b, 4)).isEqualTo("kept");
+
+    there.forget();
+    send(b, "lost");
+    passNewConnection();
+    assertSilent(a);
+  }
+
+  @Test
+  void a_node_that_ends_gets_rid_of_a_forgotten_connection_and_its_peer_is_not_told()
+      throws IOException {
+    there.forget();
+
+    there.dropIfCut();
+
+    assertThatThrownBy(() -> a.getInputStream().read()).isInstanceOf(SocketException.class);
+    assertSilent(b);
+  }
+
+  @Test
+  void the_oldest_forgotten_connection_makes_room_for_a_new_one() throws IOException {
+    for (int i = 0; i < ProxiedNetwork.CONNECTIONS_MAX; i++) {
+      try (Socket next = connect("a", "b");
+          Socket accepted = accept()) {
+        send(next, "new");
+        assertThat(receive(accepted, 3)).isEqualTo("new");
+        there.forget();
+      }
+    }
+
+    assertThatThrownBy(() -> a.getInputStream().read()).isInstanceOf(SocketException.class);
+  }
+
+  @Test
+  void lost_packets_arrive_no_sooner_than_their_repeat() throws IOException {
+    there.losePackets();
+    long sentNanos = System.nanoTime();
+    send(a, "again");
+    passOtherLinks();
+
+    there.heal();
+
+    passNewConnection();
+    assertThat(receive(b, 5)).isEqualTo("again");
+    assertThat(Duration.ofNanos(System.nanoTime() - sentNanos))
+        .isGreaterThanOrEqualTo(Duration.ofMillis(200));
+  }
+
+  @Test
+  void a_node_that_has_moved_is_reached_at_its_new_port_and_its_old_port_is_silent()
+      throws IOException {
+    Endpoint old = network.endpoint("b");
+
+    assertThat(network.move("b")).isEqualTo(network.endpoint("b")).isNotEqualTo(old);
+
+    b.close();
+    try (Socket stale = connect("a", old)) {
+      send(stale, "lost");
+      passNewConnection();
+      assertSilent(stale);
+    }
+    assertSilent(a);
+  }
+
+  private void passNewConnection() throws IOException {
+    try (Socket next = connect("a", "b");
+        Socket accepted = accept()) {
+      send(next, "new");
+      assertThat(receive(accepted, 3)).isEqualTo("new");
+    }
+  }
+
+  private static void assertSilent(Socket socket) throws IOException {
+    socket.setSoTimeout(50);
+    assertThatThrownBy(() -> socket.getInputStream().read())
+        .isInstanceOf(SocketTimeoutException.class);
+  }
+
+  @Test
   void a_delayed_link_delivers_later_in_order_and_all_of_it() throws IOException {
     Duration delay = Duration.ofMillis(150);
     there.delay(delay);
@@ -215,12 +312,14 @@ class ProxiedNetworkTest {
   }
 
   private Socket connect(String from, String to) throws IOException {
+    return connect(from, network.endpoint(to));
+  }
+
+  private Socket connect(String from, Endpoint to) throws IOException {
     Endpoint opener = network.endpoint(from);
     Socket socket = new Socket();
     socket.bind(new InetSocketAddress(opener.clientAddress(), 0));
-    socket.connect(
-        new InetSocketAddress(
-            InetAddress.getLoopbackAddress(), network.endpoint(to).publishedPort()));
+    socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), to.publishedPort()));
     return socket;
   }
 

@@ -219,6 +219,10 @@ public final class Rig implements AutoCloseable {
     cluster.cutOff(node);
   }
 
+  public void move(String node) {
+    cluster.move(node);
+  }
+
   public void heal() {
     cluster.heal();
   }

@@ -5,16 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.rig.Rig;
+import io.troupe.rig.TlsKeys;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,24 +24,11 @@ class TlsTest {
   @TempDir static Path keys;
   @TempDir Path directory;
 
+  private static String settingsOfKeys;
+
   @BeforeAll
-  static void makeKeys() throws IOException, InterruptedException, GeneralSecurityException {
-    String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
-    String arguments =
-        "-J-XX:TieredStopAtLevel=1 -genkeypair -alias node -keyalg EC -dname CN=node"
-            + " -ext san=ip:127.0.0.1 -storepass changeit -keystore node.p12";
-    List<String> command =
-        Stream.concat(Stream.of(keytool), Stream.of(arguments.split(" ", -1))).toList();
-    assertThat(new ProcessBuilder(command).directory(keys.toFile()).start().waitFor()).isZero();
-    char[] password = "changeit".toCharArray();
-    KeyStore trusted = KeyStore.getInstance("PKCS12");
-    trusted.load(null, password);
-    trusted.setCertificateEntry(
-        "node",
-        KeyStore.getInstance(keys.resolve("node.p12").toFile(), password).getCertificate("node"));
-    try (OutputStream out = Files.newOutputStream(keys.resolve("ca.p12"))) {
-      trusted.store(out, password);
-    }
+  static void makeKeys() throws IOException {
+    settingsOfKeys = TlsKeys.create(keys, List.of());
     Files.writeString(keys.resolve("node.pem"), "-----BEGIN CERTIFICATE-----\n");
   }
 
@@ -100,18 +84,11 @@ class TlsTest {
   }
 
   private static String tls(String line) {
-    return """
-    troupe.sharding.shards = 2
-    pekko.remote.artery {
-      transport = tls-tcp
-      ssl.config-ssl-engine {
-        key-store = "%1$s/node.p12", key-store-password = changeit, key-password = changeit
-        trust-store = "%1$s/ca.p12", trust-store-password = changeit
-        protocol = "TLSv1.3", require-mutual-authentication = on, hostname-verification = on
-        %2$s
-      }
-    }
-    """
-        .formatted(keys, line);
+    return settingsOfKeys
+        + """
+        troupe.sharding.shards = 2
+        pekko.remote.artery.ssl.config-ssl-engine { %s }
+        """
+            .formatted(line);
   }
 }
