@@ -121,9 +121,9 @@
     <surefire.forks>1</surefire.forks>
     <!-- Test classes that take long should not begin last, while the other JVMs have no more to do. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <!-- Which tests run, by JUnit's tags; the profiles "lint", "ci" and "soak" run the others. -->
+    <!-- Which tests run, by JUnit's tags; the profiles "lint", "ci", "soak" and "network" run the others. -->
     <tests.tags></tests.tags>
-    <tests.excludedTags>ci,soak,structure</tests.excludedTags>
+    <tests.excludedTags>ci,soak,network,structure</tests.excludedTags>
   </properties>
 
   <dependencyManagement>
@@ -652,7 +652,7 @@
     <profile>
       <id>lint</id>
       <properties>
-        <tests.excludedTags>ci,soak</tests.excludedTags>
+        <tests.excludedTags>ci,soak,network</tests.excludedTags>
       </properties>
       <build>
         <plugins>
@@ -756,6 +756,14 @@
         <!-- Each uses all cores, and some say how long clients waited. -->
         <tests.concurrent>false</tests.concurrent>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
+      </properties>
+    </profile>
+    <!-- The tests in Linux's network namespaces, and only those; see docs/internals/testing.md. -->
+    <profile>
+      <id>network</id>
+      <properties>
+        <tests.tags>network</tests.tags>
+        <tests.excludedTags></tests.excludedTags>
       </properties>
     </profile>
     <!-- All tests on the pure-Java LevelDB, as on ARM; the processes that they start inherit it. -->

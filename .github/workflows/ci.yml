@@ -40,7 +40,11 @@ jobs:
       - run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/run
       - name: Once a week, and when started by hand, run the rest too
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/full
+        run: |
+          sudo apt-get update && sudo apt-get install -y iproute2 nftables gcc
+          # The profile network needs user namespaces, which Ubuntu restricts.
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+          JDK_25_HOME="$JAVA_HOME_25_X64" .ci/full
       - name: Keep Troupe's own artifacts out of the cache
         run: rm -rf ~/.m2/repository/io/troupe
       - name: Keep the test reports, which have the seeds

@@ -95,6 +95,25 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
         .toList();
   }
 
+  /** Returns versions that were seen with two values: a write was lost, also if nobody read it. */
+  List<String> versionsWithTwoValues() {
+    Map<Long, String> entityOfProcess = new HashMap<>();
+    Map<String, String> values = new HashMap<>();
+    List<String> found = new ArrayList<>();
+    for (Note note : notes) {
+      if (note.isInvocation()) {
+        entityOfProcess.put(note.process(), note.entity());
+      } else {
+        String version = entityOfProcess.get(note.process()) + " " + note.version();
+        String first = values.computeIfAbsent(version, unseen -> note.value());
+        if (!first.equals(note.value())) {
+          found.add(version + ": " + first + ", " + note.value());
+        }
+      }
+    }
+    return found;
+  }
+
   /**
    * Returns the entities with more versions than their acknowledged and their unanswered writes can
    * explain: a write was applied twice, also if nobody has read it in between.

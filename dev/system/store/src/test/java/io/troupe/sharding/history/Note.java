@@ -41,6 +41,11 @@ record Note(
     return event.startsWith("invoke");
   }
 
+  /** Returns the entity of an invocation. */
+  String entity() {
+    return event.split(" ", -1)[2];
+  }
+
   boolean isRead() {
     return event.startsWith("return value");
   }

@@ -84,6 +84,11 @@ final class Notebooks {
     return List.copyOf(notes);
   }
 
+  /** Returns what was noted before a time that has passed, while the clients go on. */
+  List<Note> upTo(long nanos) {
+    return all().stream().filter(note -> note.atNanos() - nanos < 0).toList();
+  }
+
   private void readOn() {
     try (Stream<Path> files = Files.list(directory)) {
       for (Path path : files.sorted().toList()) {
