@@ -10,6 +10,7 @@ import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ShardingStatus;
+import io.troupe.sharding.history.Message.Answer;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -18,8 +19,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -101,13 +104,19 @@ final class BridgedNodeMain {
     return List.copyOf(entities.values());
   }
 
+  /**
+   * Only reads an entity that has not answered since the last ask. Otherwise a fault would leave a
+   * backlog of writes, and the time until the next answer would measure the disk.
+   */
   private void ask(Questions questions, List<Integer> entities) {
+    Set<Integer> answered = ConcurrentHashMap.newKeySet();
     for (int turn = 0; ; turn = (turn + 1) % entities.size()) {
-      if (ThreadLocalRandom.current().nextBoolean()) {
-        questions.put(questions.newProcess(), entities.get(turn), ASK_TIMEOUT);
-      } else {
-        questions.get(questions.newProcess(), entities.get(turn), ASK_TIMEOUT);
-      }
+      int entity = entities.get(turn);
+      CompletableFuture<Optional<Answer>> asked =
+          answered.remove(entity) && ThreadLocalRandom.current().nextBoolean()
+              ? questions.put(questions.newProcess(), entity, ASK_TIMEOUT)
+              : questions.get(questions.newProcess(), entity, ASK_TIMEOUT);
+      asked.thenAccept(answer -> answer.ifPresent(any -> answered.add(entity)));
       long dueNanos = System.nanoTime() + BETWEEN_ASKS.toNanos();
       Waiting.pause(BETWEEN_ASKS.toNanos());
       longestStallNanos.accumulateAndGet(System.nanoTime() - dueNanos, Math::max);

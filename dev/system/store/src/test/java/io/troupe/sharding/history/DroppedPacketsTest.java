@@ -11,16 +11,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Packets vanish between nodes that go on running. Prints how soon all nodes reach all entities.
  */
 @Tag("network")
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DroppedPacketsTest {
   @AutoClose private static final NetworkRounds ROUNDS = new NetworkRounds("");
+
+  @TempDir private Path keys = Path.of("");
 
   @Test
   void a_firewall_forgets_all_connections() throws IOException {
@@ -28,7 +34,9 @@ class DroppedPacketsTest {
   }
 
   @Test
-  void a_firewall_forgets_all_connections_with_tls(@TempDir Path keys) throws IOException {
+  @Order(Integer.MAX_VALUE)
+  void a_firewall_forgets_all_connections_with_tls() throws IOException {
+    ROUNDS.close(); // no later case needs those nodes
     try (NetworkRounds rounds = new NetworkRounds(TlsKeys.create(keys, NODES))) {
       rounds.run(cluster -> forget(cluster, "forgotten-connections-tls"));
     }

@@ -78,6 +78,7 @@ final class NetworkRounds implements AutoCloseable {
   public void close() throws IOException {
     if (cluster != null) {
       cluster.close();
+      cluster = null;
       try (Stream<Path> files = Files.walk(directory)) {
         files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
       }

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a {@link BridgedNodeMain} sees. It tells the test by a file, which no fault cuts.
+ * The view of a {@link BridgedNodeMain}. It tells the test by a file, which no fault cuts.
  *
  * @param atNanos when it began to look, by the clock that all processes of a machine share
  * @param members the hosts of all members of its Pekko Cluster, sorted
