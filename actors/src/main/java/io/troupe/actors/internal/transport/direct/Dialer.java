@@ -41,7 +41,7 @@ final class Dialer {
   private static final int MAX_CONNECT_MILLIS = 5_000;
 
   /** The first handshakes of a JVM take far longer than a round trip. */
-  private static final int MIN_HANDSHAKE_MILLIS = 3_000;
+  private static final int MIN_HANDSHAKE_MILLIS = 5_000;
 
   private final EventLoopGroup loop;
   private final DirectSettings settings;

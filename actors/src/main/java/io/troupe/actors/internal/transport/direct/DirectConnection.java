@@ -30,6 +30,12 @@ public final class DirectConnection {
   /** The least time from the beginning of one attempt to connect to that of the next. */
   private static final int PAUSE_MILLIS = 500;
 
+  /**
+   * A younger connection is not replaced. It shows that the network works, so the other node is
+   * probably slow, and more handshakes of TLS would make it slower.
+   */
+  private static final int MIN_AGE_MILLIS = 3_000;
+
   /** Keeps the attempts of many nodes apart. */
   private static final int MAX_JITTER_MILLIS = 50;
 
@@ -47,6 +53,7 @@ public final class DirectConnection {
 
   private volatile boolean isClosed;
   private volatile boolean hasConnected;
+  private volatile long readyNanos;
   private volatile boolean isDropping;
 
   /** Whether the connection was closed for its silence. */
@@ -143,7 +150,7 @@ public final class DirectConnection {
   /** Replaces the connection, if there is one, as nothing that is sent on it seems to arrive. */
   public void reconnect() {
     OutgoingChannel channel = ready;
-    if (channel != null) {
+    if (channel != null && (isClosed || millisSince(readyNanos) >= MIN_AGE_MILLIS)) {
       isGivenUp = true;
       channel.closeAtOnce();
     }
@@ -184,6 +191,7 @@ public final class DirectConnection {
   private void onReady(OutgoingChannel channel, InetAddress address) {
     isGivenUp = false;
     hasConnected = true;
+    readyNanos = System.nanoTime();
     ready = channel;
     frames = new Frames(channel);
     host.onConnected(address);

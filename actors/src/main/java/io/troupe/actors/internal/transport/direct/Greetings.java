@@ -4,6 +4,7 @@ import io.troupe.actors.internal.wire.DirectAccess;
 import java.net.InetAddress;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Sends each hello on a new connection, to each address that its receiver may have. Hellos are sent
@@ -11,11 +12,14 @@ import java.util.Set;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a hello may be lost
 final class Greetings {
+  /** The least time between two hellos that reach a target. Each may cost a handshake of TLS. */
+  private static final int PAUSE_MILLIS = 2_000;
+
   private record Target(InetAddress address, DirectAccess access) {}
 
   private final Dialer dialer;
 
-  /** At most one hello is on its way to a target. Belongs to Netty's thread. */
+  /** The targets to which a hello is on its way, or has just gone. Belongs to Netty's thread. */
   private final Set<Target> underWay = new HashSet<>();
 
   Greetings(Dialer dialer) {
@@ -27,25 +31,33 @@ final class Greetings {
         host, addresses -> addresses.forEach(it -> send(host, new Target(it, there), hello)));
   }
 
-  private void send(PeerHost host, Target target, byte[] hello) {
-    if (underWay.add(target)) {
-      dialer.dial(
-          host,
-          target.address(),
-          target.access(),
-          channel ->
-              channel
-                  .writeAndFlush(channel.frameOf(hello))
-                  .addListener(written -> closeSoon(channel)),
-          why -> underWay.remove(target));
-    }
-  }
-
   /**
    * The receiver closes the connection when it has read the hello. Closing first could reset it,
    * and so discard the hello, if TLS has sent bytes that were not read here.
    */
-  private void closeSoon(OutgoingChannel channel) {
-    dialer.after(1_000, channel::closeAtOnce);
+  private void send(PeerHost host, Target target, byte[] hello) {
+    if (!underWay.add(target)) {
+      return;
+    }
+    AtomicBoolean isSent = new AtomicBoolean();
+    dialer.dial(
+        host,
+        target.address(),
+        target.access(),
+        channel -> {
+          isSent.set(true);
+          channel.writeAndFlush(channel.frameOf(hello));
+          dialer.after(
+              PAUSE_MILLIS,
+              () -> {
+                channel.closeAtOnce();
+                underWay.remove(target);
+              });
+        },
+        why -> {
+          if (!isSent.get()) {
+            underWay.remove(target);
+          }
+        });
   }
 }

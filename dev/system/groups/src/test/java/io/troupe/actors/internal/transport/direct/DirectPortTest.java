@@ -276,9 +276,11 @@ class DirectPortTest {
       sendFirst(connection, probe);
       int before = attempts.get();
 
-      connection.reconnect();
-
-      untilAsserted(() -> assertThat(attempts).hasValueGreaterThan(before));
+      untilAsserted(
+          () -> {
+            connection.reconnect(); // does nothing while the connection is young
+            assertThat(attempts).hasValueGreaterThan(before);
+          });
       untilAsserted(() -> assertThat(connection.send(envelope(2))).isTrue());
       probe.fishForMessage(
           Duration.ofSeconds(30),
