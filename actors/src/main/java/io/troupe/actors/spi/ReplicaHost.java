@@ -106,6 +106,9 @@ public interface ReplicaHost {
    */
   void tell(NodeId peer, String path, Object message);
 
+  /** Sets which nodes this one turns away. Call it before the node runs. */
+  void filterPeers(PeerFilter filter);
+
   /** Greets an address, as if it were a contact point, until a node answers there. */
   void lookFor(Address address);
 
