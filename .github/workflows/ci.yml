@@ -44,10 +44,11 @@ jobs:
       - name: Keep Troupe's own artifacts out of the cache
         run: rm -rf ~/.m2/repository/io/troupe
       - name: Keep the test reports, which have the seeds
-        if: failure()
+        if: failure() || cancelled() # a job that runs out of time has not printed its steps' output
         uses: actions/upload-artifact@v6
         with:
           name: test-reports
           path: |
             **/target/surefire-reports
             **/target/test.log
+            target/ci
