@@ -2,7 +2,6 @@
   <!-- The tests stop nodes and databases in the middle of copies, so errors are expected. -->
   <appender name="FILE" class="ch.qos.logback.core.FileAppender">
     <file>target/test.log</file>
-    <append>false</append>
     <encoder>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} - %msg%n</pattern>
     </encoder>
