@@ -110,7 +110,7 @@
     </profile>
     <!--
       With the profile "ci": runs the releases, which build-releases builds, beside this build. With
-      -Dreleases.all=true, the earlier releases go through all that the latest does.
+      -Dreleases.rest=true, RollingUpgradeTest and the tests with the tag "sampled" run their other cases.
     -->
     <profile>
       <id>releases</id>

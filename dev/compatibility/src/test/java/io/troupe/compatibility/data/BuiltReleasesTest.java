@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +53,8 @@ class BuiltReleasesTest {
   }
 
   /**
-   * Returns a case for each JVM. With {@code releases.all}, each scenario has its own, and so is
-   * killed right after its last write, as for the data that is kept.
+   * Returns a case for each JVM. In the sample, only the last scenario of a JVM is killed right
+   * after its last write. With {@code releases.rest}, each other scenario has a JVM of its own.
    */
   static List<Arguments> jvms() {
     List<Arguments> jvms = new ArrayList<>();
@@ -61,9 +62,11 @@ class BuiltReleasesTest {
       for (Engine engine : Engine.values()) {
         List<Scenario> scenarios =
             release.scenarios().stream().filter(it -> it.writers().contains(engine)).toList();
-        if (Release.TRIES_ALL) {
-          scenarios.forEach(it -> jvms.add(Arguments.of(release, List.of(it), engine)));
-        } else if (engine == Engine.NATIVE || release.equals(Release.LATEST)) {
+        boolean isInSample = engine == Engine.NATIVE || release.equals(Release.LATEST);
+        if (Release.TRIES_REST) {
+          List<Scenario> rest = isInSample ? scenarios.subList(0, scenarios.size() - 1) : scenarios;
+          rest.forEach(it -> jvms.add(Arguments.of(release, List.of(it), engine)));
+        } else if (isInSample) {
           jvms.add(Arguments.of(release, scenarios, engine));
         }
       }
@@ -73,6 +76,7 @@ class BuiltReleasesTest {
 
   @ParameterizedTest(name = "{0}: {1}, on {2}")
   @MethodSource("jvms")
+  @Tag("sampled")
   void what_a_release_stores_is_read_back(Release release, List<Scenario> scenarios, Engine engine)
       throws Exception {
     long seed = SEED + engine.ordinal();

@@ -61,16 +61,15 @@ class RollingUpgradeTest {
   static List<Arguments> upgrades() {
     List<Engine> usual = List.of(NATIVE, NATIVE, NATIVE);
     List<Engine> mixed = List.of(NATIVE, NATIVE, JAVA);
-    List<Arguments> upgrades =
-        new ArrayList<>(
-            List.of(Arguments.of(Release.LATEST, mixed), Arguments.of(Release.SECOND, usual)));
-    if (Release.TRIES_ALL) {
-      for (Release release : List.of(Release.LATEST, Release.FOURTH)) {
-        upgrades.add(Arguments.of(release, usual));
-        upgrades.add(Arguments.of(release, List.of(JAVA, JAVA, JAVA)));
-      }
+    List<Engine> pureJava = List.of(JAVA, JAVA, JAVA);
+    if (Release.TRIES_REST) {
+      return List.of(
+          Arguments.of(Release.LATEST, usual),
+          Arguments.of(Release.LATEST, pureJava),
+          Arguments.of(Release.FOURTH, usual),
+          Arguments.of(Release.FOURTH, pureJava));
     }
-    return upgrades;
+    return List.of(Arguments.of(Release.LATEST, mixed), Arguments.of(Release.SECOND, usual));
   }
 
   @ParameterizedTest

@@ -28,7 +28,7 @@ class StoredDataTest {
     return stored(true);
   }
 
-  /** Only with {@code releases.all} do the nodes of earlier releases also change their engine. */
+  /** With {@code releases.rest}, returns the nodes of earlier releases that change their engine. */
   static List<Arguments> others() {
     return stored(false);
   }
@@ -42,12 +42,10 @@ class StoredDataTest {
               scenario == JOURNAL
                   || (release.equals(Release.LATEST) && scenario == EFFECTS && writer == NATIVE);
           for (Engine reader : Engine.values()) {
-            boolean isTried =
-                reader == writer
-                    || scenario == JOURNAL
-                    || release.equals(Release.LATEST)
-                    || Release.TRIES_ALL;
-            if (isTried && takesSample == (isTypical && reader == writer)) {
+            boolean isInSample = isTypical && reader == writer;
+            boolean isInRest =
+                reader != writer && scenario != JOURNAL && !release.equals(Release.LATEST);
+            if (takesSample ? isInSample : !isInSample && isInRest == Release.TRIES_REST) {
               cases.add(Arguments.of(release, scenario, writer, reader));
             }
           }
@@ -69,6 +67,7 @@ class StoredDataTest {
   @ParameterizedTest(name = "{0}: {1}, written by {2}, read by {3}")
   @MethodSource("others")
   @Tag("ci")
+  @Tag("sampled")
   void all_else_opens_whole(Release release, Scenario scenario, Engine writer, Engine reader)
       throws Exception {
     it_opens_whole(release, scenario, writer, reader);

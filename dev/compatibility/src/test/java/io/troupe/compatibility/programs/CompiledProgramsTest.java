@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,11 +22,14 @@ class CompiledProgramsTest {
   Path directory;
 
   static List<Release> releases() {
-    return Release.ALL;
+    return Release.TRIES_REST
+        ? Release.ALL.stream().filter(it -> !it.equals(Release.LATEST)).toList()
+        : Release.ALL;
   }
 
   @ParameterizedTest
   @MethodSource("releases")
+  @Tag("sampled")
   void a_program_compiled_against_a_release_sees_the_same_on_this_build(Release release)
       throws Exception {
     Programs programs = new Programs(release.commit());
@@ -34,12 +38,14 @@ class CompiledProgramsTest {
     assertThat(programs.names()).isNotEmpty();
 
     // Neither a release nor its programs change, so the latest one serves as a sample.
-    if (release.equals(Release.LATEST) || Release.TRIES_ALL) {
+    if (release.equals(Release.LATEST) || Release.TRIES_REST) {
       Path seen = run(programs, released, "released");
       keepWhatIsNew(programs, seen);
       assertAsKept(programs, seen);
     }
-    assertAsKept(programs, run(programs, Build.today(), "today"));
+    if (!Release.TRIES_REST) {
+      assertAsKept(programs, run(programs, Build.today(), "today"));
+    }
   }
 
   private static void keepWhatIsNew(Programs programs, Path seen) throws Exception {

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The simulations find bugs that are planted in Troupe's own classes: each is a call that is left
  * out. Each stands with the seed that found it last, where the search begins. The cases with the
- * tag {@code ci} are a sample for each commit; {@code .ci/full} runs all.
+ * tag {@code ci} are a sample for each commit; {@code .ci/full} runs the others.
  */
 @Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
