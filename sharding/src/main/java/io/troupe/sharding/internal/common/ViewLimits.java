@@ -27,6 +27,12 @@ public final class ViewLimits {
   /** From this compatibility level on, no entity lacks its rows unless it is named as left out. */
   public static final int LEVEL_OF_ALL_IDS = 5;
 
+  /** From this compatibility level on, one value may take all the bytes of its entity. */
+  public static final int LEVEL_OF_LARGE_VALUES = 5;
+
+  /** The releases of lower levels refuse each write of an entity that has a larger value. */
+  public static final int MAX_VALUE_BYTES_BELOW_LEVEL = 16 << 10;
+
   /** Ends a {@link #shortened} id. */
   public static final String ELLIPSIS = "...";
 

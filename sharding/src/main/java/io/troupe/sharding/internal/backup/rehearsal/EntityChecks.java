@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.rehearsal;
 
 import static io.troupe.sharding.internal.backup.saved.UnreadableObjectException.reading;
 
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -143,7 +144,11 @@ final class EntityChecks {
   private void makeRows(Trial trial, DeclaredEffects effects, Recovered recovered) {
     TypeViews views =
         new TypeViews(
-            effects.typeKey().name(), effects.views(), effects.rows(), payloads::serialize);
+            effects.typeKey().name(),
+            effects.views(),
+            effects.rows(),
+            payloads::serialize,
+            () -> Compatibility.NEWEST);
     for (View<?> view : effects.views()) {
       try {
         for (KeyedValue row : views.encode(view, recovered.state()).getRowsList()) {

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.once;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
@@ -52,7 +53,11 @@ public final class OnceType {
     this.codec = new PayloadCodec(system.classicSystem());
     this.views =
         new TypeViews(
-            declared.typeKey().name(), declared.views(), declared.rows(), codec::serialize);
+            declared.typeKey().name(),
+            declared.views(),
+            declared.rows(),
+            codec::serialize,
+            () -> ReplicaHost.get(system).compatibility().level());
     this.keyRetention = keyRetention;
     RowNames.persistenceId(name(), "id");
     StoreContract.DURABLE_EFFECTS.require(system.classicSystem());

@@ -13,18 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.ByteString;
 
 /**
  * The views of one type of entity. Makes an entity's rows as they are stored, within their limits.
  * Runs users' code. Thread-safe.
+ *
+ * @param level of compatibility, on this node
  */
 public record TypeViews(
     String type,
     List<View<?>> views,
     BiFunction<View<?>, Object, Map<ViewKey, ?>> rowsOfState,
-    Function<Object, Serialized> serializer) {
+    Function<Object, Serialized> serializer,
+    IntSupplier level) {
 
   /** Returns the names that the views have in the shards. */
   List<String> names() {
@@ -84,9 +88,24 @@ public record TypeViews(
             "the rows of one entity take more than %d bytes: put fewer or smaller ones, and ask the entity for the rest"
                 .formatted(ViewLimits.MAX_BYTES_OF_ENTITY));
       }
+      requireFitsLevel(value);
       rows.addRows(KeyedValue.newBuilder().setKey(key).setValue(value));
     }
     return rows.build();
+  }
+
+  /** Below the level of rows, a write waits for the level to rise, as in a new store. */
+  private void requireFitsLevel(Serialized value) {
+    if (value.getSerializedSize() > ViewLimits.MAX_VALUE_BYTES_BELOW_LEVEL
+        && level.getAsInt() >= RowLimits.LEVEL
+        && level.getAsInt() < ViewLimits.LEVEL_OF_LARGE_VALUES) {
+      throw new IllegalArgumentException(
+          "the value of a row takes %d bytes, and at most %d are stored below compatibility level %d: put less into it, or finish the upgrade"
+              .formatted(
+                  value.getSerializedSize(),
+                  ViewLimits.MAX_VALUE_BYTES_BELOW_LEVEL,
+                  ViewLimits.LEVEL_OF_LARGE_VALUES));
+    }
   }
 
   private Serialized serialize(Object value) {
