@@ -16,13 +16,13 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
   static final Bytecode NONE = new Bytecode(List.of(), List.of());
 
   static final int ALOAD_0 = 42;
+  static final int DUP = 89;
   static final int GETSTATIC = 178;
   static final int GETFIELD = 180;
   static final int PUTFIELD = 181;
   static final int INVOKESTATIC = 184;
   static final int NEW = 187;
   static final int IFNONNULL = 199;
-  private static final int DUP = 89;
   private static final int CHECKCAST = 192;
   private static final int LDC = 18;
   private static final int IINC = 132;
@@ -31,6 +31,14 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
   record Instruction(int opcode, String operand, List<Integer> targets) {
     boolean pushesConstant() {
       return (opcode >= 1 && opcode <= 20) || opcode == GETSTATIC;
+    }
+
+    /** Returns whether it pushes null, false, 0, -1 or an empty text. */
+    boolean pushesUnset() {
+      return switch (opcode) {
+        case 1, 2, 3, 9, 11, 14 -> true;
+        default -> operand.equals("5#-1") || operand.equals("\"");
+      };
     }
 
     boolean needsNoVariable() {

@@ -28,7 +28,8 @@ final class ClassCode {
       new ClassValue<>() {
         @Override
         protected List<Method> computeValue(Class<?> type) {
-          return ClassDefinition.of(type).map(ClassDefinition::methods).orElse(List.of());
+          return ScalaAccessors.inlined(
+              type, ClassDefinition.of(type).map(ClassDefinition::methods).orElse(List.of()));
         }
       };
 
@@ -40,6 +41,7 @@ final class ClassCode {
   private final Set<Method> takingValues;
   private final Set<Method> computing = newSet();
   private final Set<Method> computingInGetters = newSet();
+  private final Set<String> keptByGetters = new HashSet<>();
   private final Set<String> readByEquals;
 
   ClassCode(Class<?> type) {
@@ -71,6 +73,7 @@ final class ClassCode {
         fieldsIn(
             reachedFrom(methods.stream().filter(Method::isEquals), any -> true), Bytecode.GETFIELD);
     findComputing();
+    methods.stream().filter(this::isGetter).forEach(this::findKept);
   }
 
   private void findComputing() {
@@ -85,17 +88,40 @@ final class ClassCode {
           && !set.containsAll(
               fieldsIn(reachedFrom(body.stream(), any -> true), Bytecode.GETFIELD))) {
         computing.addAll(body);
-        if (inGetters.contains(method) && setsMoreThanFlags(method)) {
+        if (inGetters.contains(method)) {
           computingInGetters.addAll(body);
         }
       }
     }
   }
 
-  private boolean setsMoreThanFlags(Method method) {
-    return reachedFrom(Stream.of(method), Method::isPrivate).stream()
-        .flatMap(FieldStore::allIn)
-        .anyMatch(it -> !it.isOfLiteral());
+  /**
+   * A getter keeps a field that it computes and reads, and the flags that go with that field. A
+   * method such as {@code approve()} looks like a getter too, but it sets constants, or counts.
+   */
+  private void findKept(Method getter) {
+    Set<Method> reached = reachedFrom(Stream.of(getter), any -> true);
+    Map<String, List<FieldStore>> set =
+        reached.stream()
+            .filter(this::computesInGetter)
+            .flatMap(FieldStore::allIn)
+            .collect(Collectors.groupingBy(FieldStore::field));
+    set.keySet().retainAll(fieldsIn(reached, Bytecode.GETFIELD));
+    if (set.values().stream().anyMatch(ClassCode::compute)) {
+      set.keySet().stream()
+          .filter(it -> it.endsWith(" Z") || compute(set.getOrDefault(it, List.of())))
+          .forEach(keptByGetters::add);
+    }
+  }
+
+  private static boolean compute(List<FieldStore> ofField) {
+    return !ofField.stream().allMatch(FieldStore::isOfConstant)
+        && !ofField.stream().allMatch(FieldStore::accumulates);
+  }
+
+  /** Returns whether a getter computes a field from other fields, and reads it. */
+  boolean isKeptByGetter(Field field) {
+    return !Collections.disjoint(keptByGetters, namesOf(field));
   }
 
   /** Returns whether a method is a constructor, or gets arguments from outside its object. */
@@ -132,9 +158,14 @@ final class ClassCode {
     return !Collections.disjoint(readByEquals, namesOf(field));
   }
 
-  /** An {@code equals} that reads no field, as one that uses reflection, says nothing. */
+  /**
+   * Returns whether {@code equals} reads all fields but caches, and not this one. If it compares
+   * only an id, or uses reflection, it says nothing of any field.
+   */
   boolean equalsIgnores(Field field) {
-    return !readByEquals.isEmpty() && !equalsReads(field);
+    return !readByEquals.isEmpty()
+        && !equalsReads(field)
+        && CommandFields.of(type).stream().allMatch(it -> equalsReads(it) || isKeptByGetter(it));
   }
 
   List<FieldStore> storesOf(Field field) {

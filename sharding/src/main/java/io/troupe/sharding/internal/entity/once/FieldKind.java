@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.once;
 import io.troupe.sharding.internal.entity.once.ClassDefinition.Method;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,25 +40,41 @@ enum FieldKind {
     }
     List<FieldStore> stores = code.storesOf(field);
     List<FieldStore> own = stores.stream().filter(it -> !code.takesValues(it.method())).toList();
-    if (own.isEmpty() || Modifier.isPublic(modifiers)) {
+    if (own.isEmpty()
+        || Modifier.isPublic(modifiers)
+        || (own.stream().anyMatch(FieldStore::handsOutNewObject) && canBeFilled(field.getType()))) {
       return GIVEN;
     }
+    List<FieldStore> ofCallers = stores.stream().filter(it -> !own.contains(it)).toList();
     boolean isGiven =
-        code.isSetFromOutside(field)
-            || stores.stream().anyMatch(it -> !own.contains(it) && !it.resetsOrCopies());
-    if (own.stream().anyMatch(it -> code.computesInGetter(it.method()))
-        && (code.equalsIgnores(field)
-            || (!isGiven
-                && own.stream()
-                    .allMatch(it -> it.resetsOrCopies() || code.computesInGetter(it.method()))))) {
+        code.isSetFromOutside(field) || !ofCallers.stream().allMatch(FieldStore::resetsOrCopies);
+    boolean isOnlyComputed =
+        !isGiven
+            && own.stream()
+                .allMatch(it -> it.resetsOrCopies() || code.computesInGetter(it.method()));
+    if (code.isKeptByGetter(field) && (isOnlyComputed || code.equalsIgnores(field))) {
       return CACHE;
+    } else if (isGiven
+        || ofCallers.stream().anyMatch(it -> it.choosesLiteral() && !it.method().isConstructor())) {
+      return GIVEN;
     }
     // An object that is not computed, such as a new list, is there for a caller to fill.
     boolean isFinished =
         isImmutable(field.getType()) || own.stream().anyMatch(it -> code.computes(it.method()));
-    return Modifier.isPrivate(modifiers) && isFinished && !isGiven && !code.equalsReads(field)
+    return Modifier.isPrivate(modifiers) && isFinished && !code.equalsReads(field)
         ? SELF_SET
         : GIVEN;
+  }
+
+  private static boolean canBeFilled(Class<?> type) {
+    return isContainer(type)
+        || (!type.isRecord()
+            && CommandFields.of(type).stream()
+                .anyMatch(it -> !Modifier.isFinal(it.getModifiers()) || isContainer(it.getType())));
+  }
+
+  private static boolean isContainer(Class<?> type) {
+    return Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type);
   }
 
   /** Protobuf's messages set fields of their superclass, and a map is filled without a store. */

@@ -25,18 +25,43 @@ record FieldStore(Method method, int index) {
     return before(0).operand();
   }
 
-  /** Returns whether the store is like {@code this.field = true}. */
-  boolean isOfLiteral() {
-    return before(1).pushesConstant() && before(2).opcode() == Bytecode.ALOAD_0;
+  /**
+   * Returns whether the store is like {@code this.field = true}, with a value that is not unset.
+   */
+  boolean choosesLiteral() {
+    return before(1).pushesConstant() && !before(1).pushesUnset();
   }
 
   /** Returns whether the store sets a constant, or is like {@code this.field = other.field}. */
   boolean resetsOrCopies() {
-    return isOfConstant() || before(1).reads(field());
+    return isOfConstant()
+        || (before(1).reads(field())
+            && code().stream().noneMatch(it -> it.targets().contains(index)));
+  }
+
+  /** Returns whether the store is like {@code field++} or {@code field = field.add(fee)}. */
+  boolean accumulates() {
+    for (int steps = 1; steps < index - 1 && before(steps).targets().isEmpty(); steps++) {
+      if (before(steps).reads(field())) {
+        return before(steps + 2).opcode() == Bytecode.ALOAD_0
+            && (before(steps + 1).opcode() == Bytecode.ALOAD_0
+                || before(steps + 1).opcode() == Bytecode.DUP);
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether the store is like {@code field = new Part(size); return field;}. */
+  boolean handsOutNewObject() {
+    List<Instruction> rest = code().subList(index + 1, code().size());
+    return before(1).operand().contains(" <init> ")
+        && rest.size() > 2
+        && rest.get(rest.size() - 2).reads(field())
+        && rest.stream().noneMatch(Instruction::isCall);
   }
 
   /** Returns whether the value comes from neither a variable nor a field, as {@code List.of()}. */
-  private boolean isOfConstant() {
+  boolean isOfConstant() {
     int steps = 1;
     while (steps < index && before(steps).needsNoVariable()) {
       steps++;

@@ -5,6 +5,7 @@ import static io.troupe.sharding.internal.entity.once.FieldKind.GIVEN;
 import static io.troupe.sharding.internal.entity.once.FieldKind.SELF_SET;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -401,6 +402,225 @@ class FieldKindTest {
     }
   }
 
+  /** Its {@code equals} says nothing of values, and a caller may replace the computed amount. */
+  private static final class WithOverride implements Used {
+    private long id;
+    private long price;
+    private Long cents;
+
+    long cents() {
+      if (cents == null) {
+        cents = price;
+      }
+      return cents;
+    }
+
+    @Override
+    public Object use(String with) {
+      cents = (long) with.length();
+      return this;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof WithOverride it && id == it.id;
+    }
+
+    @Override
+    public int hashCode() {
+      return Long.hashCode(id);
+    }
+  }
+
+  private static final class WithCheckedList implements Used {
+    private boolean isClosed;
+    private List<String> items;
+
+    List<String> items() {
+      if (isClosed) {
+        throw new IllegalStateException();
+      } else if (items == null) {
+        items = new ArrayList<>();
+      }
+      return items;
+    }
+
+    @Override
+    public Object use(String with) {
+      return items().add(with);
+    }
+  }
+
+  private static final class WithSizedPart implements Used {
+    private int size;
+    private Part part;
+
+    Part part() {
+      if (part == null) {
+        part = new Part(size);
+      }
+      return part;
+    }
+
+    @Override
+    public Object use(String with) {
+      return part().names.add(with);
+    }
+  }
+
+  private static final class Part {
+    private final List<String> names;
+
+    Part(int size) {
+      names = new ArrayList<>(size);
+    }
+  }
+
+  private static final class WithComputedValues implements Used {
+    private long cents = 30;
+    private BigDecimal amount;
+    private Price price;
+    private long sum;
+    private boolean isSummed;
+
+    private record Price(long cents) {}
+
+    BigDecimal amount() {
+      if (amount == null) {
+        amount = new BigDecimal(cents);
+      }
+      return amount;
+    }
+
+    Price price() {
+      if (price == null) {
+        price = new Price(cents);
+      }
+      return price;
+    }
+
+    long sum() {
+      if (!isSummed) {
+        sum = 0;
+        sum += cents;
+        isSummed = true;
+      }
+      return sum;
+    }
+
+    @Override
+    public Object use(String with) {
+      return List.of(amount(), price(), sum());
+    }
+  }
+
+  private static final class Approved implements Used {
+    private long cents = 30;
+    private long approvedCents;
+    private String status;
+
+    String approve() {
+      if (status != null) {
+        throw new IllegalStateException(status);
+      }
+      status = "approved";
+      approvedCents = cents;
+      return "approved " + approvedCents;
+    }
+
+    @Override
+    public Object use(String with) {
+      return approve();
+    }
+  }
+
+  private static final class Discounted implements Used {
+    private long cents = 30;
+    private long discount;
+
+    boolean applyCoupon() {
+      discount = cents / 10;
+      return true;
+    }
+
+    @Override
+    public Object use(String with) {
+      return applyCoupon();
+    }
+  }
+
+  private static final class BoundedCounter implements Used {
+    private int most = 10;
+    private int pieces = 1;
+
+    int addOne() {
+      if (pieces < most) {
+        pieces++;
+      }
+      return pieces;
+    }
+
+    @Override
+    public Object use(String with) {
+      return addOne();
+    }
+  }
+
+  private static final class CounterOfScala implements Used {
+    private int most = 10;
+    private int pieces = 1;
+
+    private int pieces() {
+      return pieces;
+    }
+
+    private void pieces_$eq(int value) {
+      pieces = value;
+    }
+
+    int addOne() {
+      if (pieces() < most) {
+        pieces_$eq(pieces() + 1);
+      }
+      return pieces();
+    }
+
+    @Override
+    public Object use(String with) {
+      return addOne();
+    }
+  }
+
+  private static final class Chosen implements Used {
+    private boolean isExpress;
+
+    void clear() {
+      isExpress = false;
+    }
+
+    @Override
+    public Object use(String with) {
+      if (!with.isEmpty()) {
+        isExpress = true;
+      }
+      return this;
+    }
+  }
+
+  private static final class Patched implements Used {
+    private String name;
+
+    void clear() {
+      name = null;
+    }
+
+    @Override
+    public Object use(String with) {
+      name = with != null ? with : name;
+      return this;
+    }
+  }
+
   private static long assign(SetFromOutside order, long cents) {
     order.cents = cents;
     return cents;
@@ -417,7 +637,10 @@ class FieldKindTest {
         row(CACHE, OfScala::new),
         row(CACHE, WithDefaults::new),
         row(CACHE, () -> new Media("text; utf-8")),
+        row(CACHE, WithComputedValues::new),
         row(SELF_SET, StartingEmpty::new),
+        row(SELF_SET, Approved::new),
+        row(SELF_SET, Discounted::new),
         row(SELF_SET, Flagged::new),
         row(GIVEN, WithParameter::new),
         row(GIVEN, WithLastParameter::new),
@@ -431,7 +654,14 @@ class FieldKindTest {
         row(GIVEN, Urgent::new),
         row(GIVEN, WithId::new),
         row(GIVEN, Counter::new),
+        row(GIVEN, BoundedCounter::new),
+        row(GIVEN, CounterOfScala::new),
         row(GIVEN, WithPart::new),
+        row(GIVEN, WithCheckedList::new),
+        row(GIVEN, WithSizedPart::new),
+        row(GIVEN, WithOverride::new),
+        row(GIVEN, Chosen::new),
+        row(GIVEN, Patched::new),
         row(GIVEN, SetFromOutside::new));
   }
 
