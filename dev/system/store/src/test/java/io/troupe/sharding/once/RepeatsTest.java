@@ -199,6 +199,20 @@ class RepeatsTest {
   }
 
   @Test
+  void an_object_that_goes_to_two_entities_with_one_key_counts_as_each_has_got_it() {
+    Order order = new Order(30);
+    get(ask(sharding.entityRefOnce(STATE, "payer", "transfer"), order));
+    order.validate();
+    EntityRef<Ask> payee = sharding.entityRefOnce(STATE, "payee", "transfer");
+    Object first = get(ask(payee, order));
+    Order fresh = new Order(30);
+    fresh.validate();
+
+    assertThat(get(ask(payee, fresh))).isEqualTo(first);
+    assertThat(failureOf(ask(payee, new Order(30)))).isInstanceOf(KeyReusedException.class);
+  }
+
+  @Test
   void a_command_of_other_classes_is_refused_while_those_of_the_first_are_unchanged() {
     EntityRef<Ask> entity =
         sharding.entityRefOnce(STATE, "classes", "tenant|aB3dE6gH9jK2mN5pQ8sT1vW4");

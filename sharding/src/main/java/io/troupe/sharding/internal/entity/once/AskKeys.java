@@ -64,10 +64,11 @@ public final class AskKeys {
   public LimitedEntityRef.Keys of(String type, String entityId, Optional<GivenKey> key) {
     RowNames.persistenceId(type, entityId);
     key.ifPresent(it -> RowNames.require("key", it.key()));
-    return new OfReference(this, type, key);
+    return new OfReference(this, type, entityId, key);
   }
 
-  private Keyed keyed(Optional<GivenKey> key, Object command, long timeoutNanos) {
+  private Keyed keyed(OfReference to, Object command, long timeoutNanos) {
+    Optional<GivenKey> key = to.key();
     if (timeoutNanos > MAX_TIMEOUT.toNanos()) {
       throw new IllegalArgumentException(
           ("an ask with a key has a timeout of %d s: use at most %d s, and repeat the ask with a"
@@ -91,7 +92,7 @@ public final class AskKeys {
                   .orElseGet(
                       () ->
                           CommandDigests.ofFields(
-                              command, firstValues.ofKey(key.get().key()), compatibility.level())));
+                              command, to.firstValues(), compatibility.level())));
     } else {
       byte[] fresh = ByteBuffer.allocate(16).putLong(run.id()).putLong(run.newRequest()).array();
       keying
@@ -101,32 +102,28 @@ public final class AskKeys {
     return new Keyed(keying.build(), command);
   }
 
-  private void complete(Promise<Object> reply, KeyOutcome outcome, Keyed asked, String type) {
+  private void complete(Promise<Object> reply, KeyOutcome outcome, Keyed asked, OfReference to) {
     try {
       reply.success(
           replyIn(
-              isRepeat(outcome, asked)
+              isRepeat(outcome, asked, to)
                   ? KeyedAnswer.handled(outcome.getFirst()).outcome()
                   : outcome,
-              type));
+              to.type()));
     } catch (Exception failure) {
       reply.failure(failure);
     }
   }
 
   /** Returns whether a command that differs from the first with its key counts as a repeat. */
-  private boolean isRepeat(KeyOutcome outcome, Keyed asked) {
+  private boolean isRepeat(KeyOutcome outcome, Keyed asked, OfReference to) {
     if (!outcome.hasFirst()) {
       return false;
     }
     CommandDigest later = asked.keying().getDigest();
     return outcome.getFirst().hasDigest()
         ? !CommandDigests.differ(
-            outcome.getFirst().getDigest(),
-            later,
-            asked.command(),
-            firstValues.ofKey(asked.keying().getKey().getGiven()),
-            release)
+            outcome.getFirst().getDigest(), later, asked.command(), to.firstValues(), release)
         : later.getWayCase() == CommandDigest.WayCase.WAY_NOT_SET;
   }
 
@@ -187,8 +184,13 @@ public final class AskKeys {
     };
   }
 
-  private record OfReference(AskKeys keys, String type, Optional<GivenKey> key)
+  private record OfReference(AskKeys keys, String type, String entityId, Optional<GivenKey> key)
       implements LimitedEntityRef.Keys {
+
+    private FirstValues.OfKey firstValues() {
+      return keys.firstValues.ofKey(
+          String.join("|", type, entityId, key.map(GivenKey::key).orElse("")));
+    }
 
     /** Nobody repeats a tell, so it needs a key only if that is the caller's. */
     @Override
@@ -200,12 +202,12 @@ public final class AskKeys {
                  + " the reference of entityRefOnce itself, in an actor with pipeToSelf")
                 .formatted(command.getClass().getName()));
       }
-      return key.isEmpty() ? command : keys.keyed(key, command, MAX_TIMEOUT.toNanos());
+      return key.isEmpty() ? command : keys.keyed(this, command, MAX_TIMEOUT.toNanos());
     }
 
     @Override
     public Object forAsk(Object command, long timeoutNanos) {
-      return keys.keyed(key, command, timeoutNanos);
+      return keys.keyed(this, command, timeoutNanos);
     }
 
     @Override
@@ -221,7 +223,7 @@ public final class AskKeys {
                   .outcome()
               : keyed.outcome();
       Promise<Object> reply = Promise$.MODULE$.apply();
-      keys.usersCode.execute(() -> keys.complete(reply, outcome, (Keyed) sent, type));
+      keys.usersCode.execute(() -> keys.complete(reply, outcome, (Keyed) sent, this));
       return reply.future();
     }
   }

@@ -22,7 +22,7 @@ final class FirstValues {
   private static final List<Object> UNSET =
       List.of(false, 0, 0L, 0.0, -1, -1L, -1.0, "", Optional.empty(), scala.Option.empty());
 
-  /** The first values of the asks with one key. */
+  /** The first values of the asks to one entity with one key. */
   interface OfKey {
     /** Returns the value with which a field counts that has the value {@code now}. */
     @Nullable Object of(Object owner, Field field, @Nullable Object now);
@@ -31,6 +31,9 @@ final class FirstValues {
   private final Map<Slot, @Nullable Object> unset = new LinkedHashMap<>();
   private final ReferenceQueue<Object> collected = new ReferenceQueue<>();
 
+  /**
+   * @param key with its entity, as another entity may get the same key and object later
+   */
   OfKey ofKey(String key) {
     return (owner, field, now) ->
         first(new Slot(owner, field, Fingerprints.hash(key), collected), now);
