@@ -1,17 +1,24 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import java.util.BitSet;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Any number of receivers, in a Bloom filter of at most 256 KiB. With 50,000 receivers, it takes
- * two in a million others for one of them; with 200,000, one in 150.
+ * two in a million others for one of them; with 200,000, one in 150. A node has hundreds of
+ * filters, so a filter with few receivers keeps only their hashes.
  */
 final class ReceiverFilter {
   private static final int BITS_OF_HASH = 21;
   static final int HASHES = 7;
   private static final long MULTIPLIER = 0x9E3779B97F4A7C15L;
 
+  /** So many hashes take about as much memory as the bits. */
+  static final int FEW = 4_096;
+
   private final BitSet bits = new BitSet();
+  private Set<Long> few = new HashSet<>();
   private final long salt;
 
   ReceiverFilter() {
@@ -28,21 +35,33 @@ final class ReceiverFilter {
   }
 
   boolean isEmpty() {
-    return bits.isEmpty();
+    return few.isEmpty() && bits.isEmpty();
   }
 
   void add(String receiver) {
     long hash = hashOf(receiver, salt);
+    if (!bits.isEmpty()) {
+      setBits(hash);
+    } else if (few.add(hash) && few.size() > FEW) {
+      few.forEach(this::setBits);
+      few = Set.of();
+    }
+  }
+
+  private void setBits(long hash) {
     for (int i = 0; i < HASHES; i++) {
       bits.set(cellOf(hash, i, BITS_OF_HASH));
     }
   }
 
   boolean mayHave(String receiver) {
-    if (bits.isEmpty()) {
+    if (isEmpty()) {
       return false;
     }
     long hash = hashOf(receiver, salt);
+    if (bits.isEmpty()) {
+      return few.contains(hash);
+    }
     for (int i = 0; i < HASHES; i++) {
       if (!bits.get(cellOf(hash, i, BITS_OF_HASH))) {
         return false;

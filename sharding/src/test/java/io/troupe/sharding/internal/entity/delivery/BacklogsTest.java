@@ -3,10 +3,12 @@ package io.troupe.sharding.internal.entity.delivery;
 import static io.troupe.sharding.internal.shard.machine.Commands.object;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import java.lang.management.ManagementFactory;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -151,6 +153,42 @@ class BacklogsTest {
     turns.begin();
 
     assertThat(underWay).hasSize(before + 1);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NEW_SENDS", "FAILED", "TIMERS"})
+  void nothing_starves_under_more_single_deliveries_than_the_node_can_make(DueKind chosen) {
+    begin(chosen);
+    List<Delivery> old =
+        IntStream.range(0, 2_000)
+            .mapToObj(i -> single("old" + i % (i < 1_000 ? 50 : 700)))
+            .toList();
+
+    for (int millis = 0; millis < 8_000; millis++) {
+      single("new" + numbers);
+      single("new" + random.nextInt(3_000));
+      if (millis == 1_000) {
+        queues.clear();
+      }
+      pass(1);
+    }
+
+    assertThat(old.stream().map(DuePlace::of).filter(index::containsKey).count()).isZero();
+  }
+
+  /** A node may lead 127 shards, and each has four kinds of deliveries. */
+  @Test
+  void a_small_overflow_takes_little_memory() {
+    ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    List<String> receivers = IntStream.range(0, 300).mapToObj(i -> "Account|" + i).toList();
+    long before = threads.getCurrentThreadAllocatedBytes();
+
+    for (int shard = 0; shard < 127; shard++) {
+      receivers.forEach(new ReceiverFilter()::add);
+      receivers.forEach(new ReceiverCounts()::add);
+    }
+
+    assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(16 << 20);
   }
 
   @Test
