@@ -4,17 +4,18 @@ import io.troupe.sharding.AskInterruptedException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.internal.adapter.ActorRefAdapter;
 import org.apache.pekko.pattern.PromiseActorRef;
 import org.jspecify.annotations.Nullable;
+import scala.Some;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
-import scala.runtime.BoxedUnit;
 import scala.util.Try;
 
 /**
@@ -29,9 +30,11 @@ public final class PekkoAsks {
   private static final Pattern LIBRARY =
       Pattern.compile("(java|scala|org[.]apache[.]pekko|io[.]troupe[.]sharding[.]internal)[.].*");
 
-  /** Weak, as an ask never ends if its ActorSystem terminates. */
-  private static final Set<Future<Object>> OPEN =
-      Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
+  /**
+   * The open asks, by the end of their ActorSystem, after which an ask never ends. A region must
+   * not wait while another thread looks at them.
+   */
+  private static final Map<Future<?>, Set<Future<Object>>> OPEN = new ConcurrentHashMap<>();
 
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
@@ -56,7 +59,11 @@ public final class PekkoAsks {
     if (value instanceof ActorRefAdapter<?> typed) {
       search(typed.classicRef(), depth);
     } else if (value instanceof PromiseActorRef ask) {
-      markAtEnd(ask.result().future());
+      markAtEnd(ask.result().future(), ask.provider().terminationFuture());
+    } else if (value instanceof Optional<?> optional) {
+      search(optional.orElse(null), depth);
+    } else if (value instanceof Some<?> some) {
+      search(some.value(), depth);
     } else if (value != null && depth < MAX_DEPTH) {
       for (Field field : FIELDS.get(value.getClass())) {
         try {
@@ -68,26 +75,38 @@ public final class PekkoAsks {
     }
   }
 
-  static void markAtEnd(Future<Object> ask) {
-    if (OPEN.add(ask)) {
+  static void markAtEnd(Future<Object> ask, Future<?> endOfSystem) {
+    Set<Future<Object>> open = openUntil(endOfSystem);
+    if (open.add(ask)) {
       ask.onComplete(
           outcome -> {
             mark(outcome);
-            OPEN.remove(ask);
-            return BoxedUnit.UNIT;
+            return open.remove(ask);
           },
           ExecutionContext.parasitic$.MODULE$);
     }
   }
 
+  private static Set<Future<Object>> openUntil(Future<?> endOfSystem) {
+    Set<Future<Object>> fresh = ConcurrentHashMap.newKeySet();
+    Set<Future<Object>> known = OPEN.putIfAbsent(endOfSystem, fresh);
+    if (known != null) {
+      return known;
+    }
+    endOfSystem.onComplete(
+        any -> OPEN.remove(endOfSystem, fresh), ExecutionContext.parasitic$.MODULE$);
+    return fresh;
+  }
+
   /** Marks the asks that have ended. An asker may learn of that before the callback above runs. */
   static void markEnded() {
-    OPEN.forEach(
-        ask -> {
-          if (ask.isCompleted()) {
-            mark(ask.value().get());
-          }
-        });
+    for (Set<Future<Object>> open : OPEN.values()) {
+      for (Future<Object> ask : open) {
+        if (ask.isCompleted()) {
+          mark(ask.value().get());
+        }
+      }
+    }
   }
 
   /** A message may also have the {@code replyTo} of Troupe's own ask, which can be interrupted. */

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.pekko;
 
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.pekko.pattern.StatusReply;
 import scala.util.Try;
@@ -34,8 +36,13 @@ public final class RepliedErrors {
     marked(outcome.isSuccess() ? outcome.get() : outcome.failed().get());
   }
 
+  /** {@code AskFailure} looks into the exceptions in which stages wrap their failures. */
   private static void mark(Throwable error) {
-    if (lacksNote(error)) {
+    Throwable cause = error.getCause();
+    if (cause != null
+        && (error instanceof CompletionException || error instanceof ExecutionException)) {
+      mark(cause);
+    } else if (lacksNote(error)) {
       error.addSuppressed(new Note());
     }
   }

@@ -20,6 +20,7 @@ import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import scala.Option;
 
 /** A true repeat gets the first reply, and that reply is the same as without a key. */
 class RepeatsTest {
@@ -80,6 +82,17 @@ class RepeatsTest {
     public String toString() {
       label$delegate[0] = items + " items";
       return (String) label$delegate[0];
+    }
+  }
+
+  /** Has its own {@code replyTo}, in an {@code Optional} or an {@code Option}. */
+  private record Redirected(Object reply, Object replyTo) {
+    void answer() {
+      Object found =
+          replyTo instanceof Option<?> option
+              ? option.get()
+              : ((Optional<?>) replyTo).orElseThrow();
+      ((ActorRef<?>) found).unsafeUpcast().tell(reply);
     }
   }
 
@@ -185,20 +198,6 @@ class RepeatsTest {
   }
 
   @Test
-  void a_stored_reply_that_cannot_be_read_says_that_the_command_was_handled() {
-    EntityRef<Ask> entity = sharding.entityRefOnce(STATE, "unreadable", "key");
-    get(ask(entity, new Unreadable()));
-
-    Throwable failure = failureOf(ask(entity, new Unreadable()));
-
-    assertThat(failure)
-        .isInstanceOf(AlreadyHandledException.class)
-        .hasRootCauseMessage("its class is gone");
-    assertThat(AskFailure.of(failure))
-        .isEqualTo(new AskFailure(AskFailure.Effect.YES, AskFailure.Repeat.NEVER));
-  }
-
-  @Test
   void an_object_that_goes_to_two_entities_with_one_key_counts_as_each_has_got_it() {
     Order order = new Order(30);
     get(ask(sharding.entityRefOnce(STATE, "payer", "transfer"), order));
@@ -210,6 +209,20 @@ class RepeatsTest {
 
     assertThat(get(ask(payee, fresh))).isEqualTo(first);
     assertThat(failureOf(ask(payee, new Order(30)))).isInstanceOf(KeyReusedException.class);
+  }
+
+  @Test
+  void a_stored_reply_that_cannot_be_read_says_that_the_command_was_handled() {
+    EntityRef<Ask> entity = sharding.entityRefOnce(STATE, "unreadable", "key");
+    get(ask(entity, new Unreadable()));
+
+    Throwable failure = failureOf(ask(entity, new Unreadable()));
+
+    assertThat(failure)
+        .isInstanceOf(AlreadyHandledException.class)
+        .hasRootCauseMessage("its class is gone");
+    assertThat(AskFailure.of(failure))
+        .isEqualTo(new AskFailure(AskFailure.Effect.YES, AskFailure.Repeat.NEVER));
   }
 
   @Test
@@ -255,7 +268,7 @@ class RepeatsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"entity", "region", "classic"})
+  @ValueSource(strings = {"entity", "optional", "option", "region", "classic"})
   void a_failure_that_an_entity_passes_on_is_known_as_such_also_if_pekko_has_made_the_ask(
       String way) {
     Object content = StatusReply.error(new AskRefusedException("overloaded"));
@@ -266,6 +279,17 @@ class RepeatsTest {
           case "entity" ->
               AskPattern.askWithStatus(
                   sharding.entityRefFor(STATE, way), command, PATIENCE, system.scheduler());
+          case "optional", "option" ->
+              AskPattern.<Ask, Object>askWithStatus(
+                  sharding.entityRefFor(STATE, way),
+                  replyTo ->
+                      new Ask(
+                          new Redirected(
+                              content,
+                              way.equals("option") ? Option.apply(replyTo) : Optional.of(replyTo)),
+                          system.ignoreRef()),
+                  PATIENCE,
+                  system.scheduler());
           case "region" ->
               AskPattern.<ShardingEnvelope<Ask>, Object>askWithStatus(
                   states,
@@ -362,6 +386,12 @@ class RepeatsTest {
       return (state, ask) ->
           Effect()
               .persist(ask.content().toString())
+              .thenRun(
+                  now -> {
+                    if (ask.content() instanceof Redirected redirected) {
+                      redirected.answer();
+                    }
+                  })
               .thenReply(
                   ask.replyTo(),
                   now ->
