@@ -13,6 +13,8 @@ import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.NodeHealth;
 import io.troupe.testkit.multijvm.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -162,10 +164,14 @@ class ReturningMajorityTest {
 
   @Test
   @Tag("soak")
-  void a_member_that_was_cut_off_while_the_others_came_back_ends_and_then_joins_them() {
+  void a_member_that_was_cut_off_while_the_others_came_back_ends_and_then_joins_them()
+      throws IOException {
     found(1, 2, 3);
     cluster.kill("node-2");
     cluster.kill("node-3");
+    // With these files they would find the first node, and join its cluster.
+    Files.delete(cluster.directory("node-2").resolve("peers"));
+    Files.delete(cluster.directory("node-3").resolve("peers"));
     ports = FreePorts.take(5);
     start(2, 3);
     until("two have formed a cluster", () -> pekko(system(2)).state().members().size() == 2);
