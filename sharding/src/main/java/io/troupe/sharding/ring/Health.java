@@ -10,7 +10,8 @@ import java.util.List;
  * reported of their replicas, up to five seconds ago. A replica that starts or catches up is a
  * problem only if that has lasted for five seconds.
  *
- * @param away the unreachable nodes that are members or still hold shards
+ * @param away the unreachable nodes that are members or still hold shards. They may still run:
+ *     {@code ofNodes} says what is known of them
  * @param unavailable the shards that have no reachable majority of replicas that count, or no
  *     leader
  * @param degraded the shards that have a majority, but lack a replica

@@ -30,7 +30,7 @@ public record NodeHealth(
     READY,
     NOT_READY,
     STOPPING,
-    /** It is not reachable. */
+    /** This node does not reach it. It may still run. */
     AWAY,
     /** It is reachable, and has not reported: it may run an older release. */
     UNKNOWN

@@ -7,8 +7,8 @@ import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * Short texts between the nodes of a store, for monitoring. A note goes through Artery, must fit
- * its frames, and may be lost. Thread-safe.
+ * Short texts between the nodes of a store, for monitoring. A note must fit Artery's frames, may be
+ * lost, and may overtake an earlier one. Thread-safe.
  */
 public final class NodeNotes {
   private final Notes notes;

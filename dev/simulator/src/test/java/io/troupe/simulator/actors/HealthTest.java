@@ -97,6 +97,49 @@ class HealthTest {
   }
 
   @Test
+  void a_restarted_node_that_gets_reports_is_not_ready_before_an_echo_through_artery() {
+    run(
+        3,
+        "",
+        world -> {
+          crash(world, 2);
+          world.lose(parcel -> parcel.kind().equals("Note"));
+          world.all().get(2).restart();
+          world.pass(A_WHILE);
+
+          assertThat(admin(world, 2).readiness().reasons())
+              .containsExactly("the nodes [n1, n2] do not reach node n3 yet");
+
+          world.lose(parcel -> false);
+          world.await("n3 is not ready", () -> admin(world, 2).readiness().isYes());
+        });
+  }
+
+  @Test
+  void a_cut_link_is_named_on_all_nodes_until_it_is_mended() {
+    run(
+        3,
+        "",
+        world -> {
+          SimulatedNetwork.Block link =
+              new SimulatedNetwork.Block((from, to) -> !from.equals(N3) && !to.equals(N3));
+          world.network().cut(link);
+          world.pass(A_WHILE.multipliedBy(2));
+          for (int node = 0; node < 3; node++) {
+            assertThat(health(world, node).problems())
+                .anyMatch(it -> it.startsWith("the link between node n1 and [n2] is cut"))
+                .noneMatch(it -> it.contains("recover") || it.contains("start"));
+          }
+
+          world.network().mend(link);
+          world.pass(A_WHILE.multipliedBy(2));
+          for (int node = 0; node < 3; node++) {
+            assertThat(health(world, node).problems()).isEmpty();
+          }
+        });
+  }
+
+  @Test
   void a_node_whose_shutdown_takes_long_is_not_ready_and_gets_no_shard_back() {
     run(
         3,

@@ -106,7 +106,9 @@ public final class RecoverCommand implements Callable<Integer> {
         if (e.exitCode() != ExitCode.UNAVAILABLE) {
           throw e;
         }
-        out.warning(client.address() + " does not answer, and is taken for lost");
+        out.warning(
+            client.address()
+                + " does not answer, and is taken for lost: make sure that it does not run");
       }
     }
     if (views.isEmpty()) {

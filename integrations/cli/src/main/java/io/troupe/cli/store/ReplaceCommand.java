@@ -53,7 +53,7 @@ public final class ReplaceCommand implements Callable<Integer> {
     if (row.isEmpty() || row.get().isDrained()) {
       throw new CommandFailure(ExitCode.NO, node + " was drained before it was filled");
     } else if (!row.get().isReachable()) {
-      return Optional.of(node + " is away: start it again");
+      return Optional.of(node + " is away: check whether it runs, and the network");
     }
     long learning =
         status.replicas().stream()

@@ -39,7 +39,8 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
                     .formatted(node, placement.nodes()));
           } else if (!isReachable.test(node)) {
             return StepResults.refused(
-                ("node %s is away: start it with an empty troupe.data-dir and"
+                ("node %s is away: check whether it runs, and the network. If its disk is lost,"
+                        + " start it with an empty troupe.data-dir and"
                         + " troupe.raft.begin-groups = off, or drain it")
                     .formatted(node));
           }

@@ -37,8 +37,8 @@ final class Draining {
     boolean runs = members.contains(node) && !away.contains(node);
     if (runs && members.size() > replicas && members.size() - away.size() <= replicas) {
       throw new MembersChangeException.Refused(
-          ("node %s cannot be drained: a shard needs %d nodes, and %s are away. Start them, or add"
-                  + " another one first")
+          ("node %s cannot be drained: a shard needs %d nodes, and %s are away. Bring them back, or"
+                  + " add another one first")
               .formatted(node, replicas, away));
     }
   }

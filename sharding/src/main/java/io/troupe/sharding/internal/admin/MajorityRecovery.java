@@ -87,7 +87,9 @@ record MajorityRecovery(
               .formatted(store.run().self(), survivors));
     } else if (!away.isEmpty()) {
       return Optional.of(
-          "the survivors %s are away: start them, or leave them out".formatted(away));
+          ("the survivors %s are away: start them, or mend the network. Leave out only a node"
+                  + " that does not run")
+              .formatted(away));
     } else if (!unnamed.isEmpty()) {
       return Optional.of(
           "the nodes %s run: name them as survivors, or stop them if their disks were lost"

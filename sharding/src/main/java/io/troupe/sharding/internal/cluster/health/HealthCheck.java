@@ -25,8 +25,19 @@ import java.util.stream.Stream;
  *
  * @param earlier some seconds older than {@code now}
  * @param isReachable as it is now, which may be newer than the surveys
+ * @param isRefusing whether the machine of a node refuses connections to its port
  */
-public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> isReachable) {
+public record HealthCheck(
+    NodeId self,
+    Survey now,
+    Survey earlier,
+    Predicate<NodeId> isReachable,
+    Predicate<NodeId> isRefusing) {
+  /** Creates the check of a node that knows of no refused connection. */
+  public HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> isReachable) {
+    this(self, now, earlier, isReachable, node -> false);
+  }
+
   /**
    * Returns the health of the store.
    *
@@ -38,11 +49,20 @@ public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<Nod
     List<Integer> unavailable = new ArrayList<>();
     Map<Remedy, List<Integer>> remedies = new EnumMap<>(Remedy.class);
     List<Integer> degraded = new ArrayList<>();
+    Links links = new Links(this);
+    Map<NodeId, Links.Absence> absences = new HashMap<>();
     for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
       GroupView group = now.shards().get(shard);
       if (!isServed(group)) {
         unavailable.add(shard);
-        remedies.computeIfAbsent(remedy(group.id()), it -> new ArrayList<>()).add(shard);
+        Remedy remedy =
+            remedy(group.id())
+                .given(
+                    group.holders().stream()
+                        .filter(isReachable.negate())
+                        .map(node -> absences.computeIfAbsent(node, links::absenceOf))
+                        .toList());
+        remedies.computeIfAbsent(remedy, it -> new ArrayList<>()).add(shard);
       } else if (!group.holders().stream().allMatch(node -> isWell(group, node))) {
         degraded.add(shard);
       }
@@ -63,6 +83,7 @@ public record HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<Nod
             : reported.toList(),
         problemsHere,
         Stream.of(
+                links.problems(away).stream(),
                 nodes.stream()
                     .flatMap(
                         node ->

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.Group;
+import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
@@ -100,6 +101,7 @@ public final class HealthMonitor {
   private final LongSupplier clock;
   private final Steps steps;
   private final Surveyor surveyor;
+  private final ArteryCheck artery;
   private final SurvivorLists survivors;
   private final File directory;
   private final Supplier<List<String>> endedActors;
@@ -132,6 +134,7 @@ public final class HealthMonitor {
     this.endedActors = () -> SystemActors.ended(system);
     this.steps = Steps.of(system);
     this.surveyor = new Surveyor(setup.run(), host, steps, this::report, this::onQuestion);
+    this.artery = new ArteryCheck(host, surveyor.notes());
     this.survivors = new SurvivorLists(self, surveyor, clock);
     this.tickNanos = clock.getAsLong();
     this.waitsSinceNanos = tickNanos;
@@ -139,6 +142,7 @@ public final class HealthMonitor {
 
   /** Begins to answer other nodes, and to ask them. Call it once. */
   public void start(ActorSystem<?> system) {
+    ownProblems.add("Artery", () -> artery.problems(knownNodes()));
     surveyor.listen(system);
     tickLater();
   }
@@ -215,6 +219,9 @@ public final class HealthMonitor {
     }
     idleTicks = 0;
     hasNews = false;
+    if (!awaited.isEmpty()) {
+      artery.ask(knownNodes());
+    }
     boolean asksOthers = surveyor.asksOthers();
     Survey last = recent.newest().orElseGet(() -> noSurvey.apply(placement.get()));
     return surveyor
@@ -263,16 +270,20 @@ public final class HealthMonitor {
     view = new View(now, recent.earlier());
     if (!awaited.isEmpty() && now.placement().isCurrent()) {
       boolean isPatient = clock.getAsLong() - waitsSinceNanos < PATIENCE.toNanos();
-      awaited = ReadinessCheck.ofStart(self, now, before, host::isReachable, isPatient);
+      awaited =
+          ReadinessCheck.ofStart(self, now, before, host::isReachable, artery::isProven, isPatient);
     }
     isReady = readiness().isYes();
+  }
+
+  private List<NodeId> knownNodes() {
+    return setup.placement().get().map(nodesOf).orElse(List.of());
   }
 
   private NodeReport report(
       List<NodeReport.Stop> reserved,
       SortedMap<GroupId, ReplicaReport> replicas,
       boolean isRoutine) {
-    List<NodeId> nodes = setup.placement().get().map(nodesOf).orElse(List.of());
     boolean isDamaged = setup.isDamaged().getAsBoolean();
     return new NodeReport(
         self,
@@ -281,7 +292,7 @@ public final class HealthMonitor {
         isDamaged,
         isDamaged ? wholeShards() : List.of(),
         new NodeReport.Disk(directory.getUsableSpace(), directory.getTotalSpace()),
-        nodes.stream().filter(node -> !host.isReachable(node)).toList(),
+        knownNodes().stream().filter(node -> !host.isReachable(node)).toList(),
         entityTypes.stream().sorted().toList(),
         reserved,
         problemsToReport(isRoutine).stream()
@@ -355,15 +366,21 @@ public final class HealthMonitor {
         Optional.ofNullable(view)
             .flatMap(View::earlier)
             .orElseGet(() -> noSurvey.apply(now.placement()));
-    return new HealthCheck(self, now, earlier, host::isReachable);
+    return new HealthCheck(self, now, earlier, host::isReachable, this::isRefusing);
+  }
+
+  private boolean isRefusing(NodeId node) {
+    return host.contactWith(node) == Contact.REFUSING;
   }
 
   private Verdicts verdicts(Placement placement) {
     HealthCheck facts = check(placement);
     Set<NodeId> peers = host.reachablePeers().keySet();
+    Set<NodeId> refusing =
+        nodesOf.apply(placement).stream().filter(this::isRefusing).collect(Collectors.toSet());
     Verdicts known = verdicts;
-    if (known == null || !known.holdFor(facts.now(), facts.earlier(), peers)) {
-      known = new Verdicts(self, facts.now(), facts.earlier(), peers);
+    if (known == null || !known.holdFor(facts.now(), facts.earlier(), peers, refusing)) {
+      known = new Verdicts(self, facts.now(), facts.earlier(), peers, refusing);
       verdicts = known;
     }
     return known;
@@ -372,6 +389,15 @@ public final class HealthMonitor {
   /** Returns the nodes with replicas on which their groups cannot rely, by the last reports. */
   public Set<NodeId> nodesNotCounting() {
     return setup.placement().get().map(now -> verdicts(now).notCounting()).orElse(Set.of());
+  }
+
+  /**
+   * Returns whether all nodes that this one hears have reported that they hear the same nodes. The
+   * nodes are surveyed each second for as long as this is asked.
+   */
+  public boolean areLinksWhole() {
+    surveySoon();
+    return setup.placement().get().filter(now -> new Links(check(now)).areWhole()).isPresent();
   }
 
   /** Returns what is degraded in a placement, by the last reports. */
@@ -409,7 +435,7 @@ public final class HealthMonitor {
     Optional<Survey> last = Optional.ofNullable(view).map(View::now);
     Candidate own = new Candidate(Set.copyOf(entityTypes), shard -> true);
     Map<NodeId, Candidate> candidates = new TreeMap<>();
-    for (NodeId node : setup.placement().get().map(nodesOf).orElse(List.of())) {
+    for (NodeId node : knownNodes()) {
       if (node.equals(self)) {
         candidates.put(node, own);
       } else if (host.isReachable(node)) {
@@ -455,7 +481,7 @@ public final class HealthMonitor {
       return String.join("; ", work);
     }
     return ("node %s has not heard from the group ring: the store is not founded yet, or most of"
-            + " its nodes are away")
+            + " its nodes are stopped or cut off")
         .formatted(self);
   }
 

@@ -64,7 +64,9 @@ public record NodeReport(
   }
 
   boolean hasSameProblems(NodeReport other) {
-    return disk.isShort() == other.disk.isShort() && problems.equals(other.problems);
+    return disk.isShort() == other.disk.isShort()
+        && problems.equals(other.problems)
+        && unreachable.equals(other.unreachable);
   }
 
   /** A report from before the replica was a voter cannot say whether it has read its snapshot. */

@@ -18,10 +18,16 @@ final class ReadinessCheck {
    * Returns what a node still waits for after its start.
    *
    * @param before the survey before {@code now}, whose commits the node must have
+   * @param hasArtery whether Artery has carried messages to a node and back
    * @param isPatient whether it also waits for what may never come, as it depends on other nodes
    */
   static List<String> ofStart(
-      NodeId self, Survey now, Survey before, Predicate<NodeId> isReachable, boolean isPatient) {
+      NodeId self,
+      Survey now,
+      Survey before,
+      Predicate<NodeId> isReachable,
+      Predicate<NodeId> hasArtery,
+      boolean isPatient) {
     Set<String> obstacles = new LinkedHashSet<>();
     List<GroupId> leaderless = new ArrayList<>();
     for (GroupView group : now.groups()) {
@@ -40,18 +46,18 @@ final class ReadinessCheck {
       obstacles.add("no leader is known of " + Trouble.some(leaderless));
     }
     if (isPatient && now.asksOthers()) {
-      obstacles.addAll(unreached(self, now, isReachable));
+      obstacles.addAll(unreached(self, now, isReachable, hasArtery));
       obstacles.addAll(missingTypes(self, now));
     }
     return List.copyOf(obstacles);
   }
 
   /**
-   * An answer shows that Artery carries messages both ways. It may take seconds longer for that
-   * than the connections of the groups, and drops messages to entities meanwhile.
+   * Artery may take seconds longer to connect than Troupe's own port, and drops messages to
+   * entities meanwhile.
    */
-  private static List<String> unreached(NodeId self, Survey now, Predicate<NodeId> isReachable) {
-
+  private static List<String> unreached(
+      NodeId self, Survey now, Predicate<NodeId> isReachable, Predicate<NodeId> hasArtery) {
     List<NodeId> nodes = Survey.nodesOf(now.placement());
     Predicate<NodeId> isHeardByOthers =
         node -> now.reports().stream().anyMatch(it -> !it.unreachable().contains(node));
@@ -59,7 +65,11 @@ final class ReadinessCheck {
         nodes.stream()
             .filter(isReachable.or(isHeardByOthers))
             .filter(
-                node -> now.report(node).filter(it -> !it.unreachable().contains(self)).isEmpty())
+                node ->
+                    !hasArtery.test(node)
+                        || now.report(node)
+                            .filter(it -> !it.unreachable().contains(self))
+                            .isEmpty())
             .toList();
     return missing.isEmpty()
         ? List.of()

@@ -16,12 +16,18 @@ enum Remedy {
   WAIT(
       "the running nodes can serve the shards %s without a recovery: wait, and if this lasts, see"
           + " their logs"),
+  MEND_LINKS(
+      "the shards %s need nodes that run, but that this node does not reach: mend the network"),
+  FIND_NODES(
+      "the shards %s need nodes that are away, and may still run: check the network, and start"
+          + " those that have stopped"),
   START_NODES(
       "the shards %s need nodes that are away: start those. Only if their disks are lost for good,"
           + " run `troupe recover`, which gives up the writes that only they had"),
   START_OR_RESTORE(
-      "no running node has a whole state of the shards %s: start the nodes that are away. If their"
-          + " disks are lost for good, keep this store's data directories, and restore a backup"),
+      "no reachable node has a whole state of the shards %s: bring back the nodes that are away. If"
+          + " their disks are lost for good, keep this store's data directories, and restore a"
+          + " backup"),
   RECOVER(
       "the shards %s have lost the disks of a majority: run `troupe recover`, which gives up the"
           + " writes that only those disks had"),
@@ -74,6 +80,19 @@ enum Remedy {
       return RESTORE;
     }
     return ring.isEmptyEverywhere() ? RESTORE_WITHOUT_RING : RECOVER;
+  }
+
+  /**
+   * Returns this remedy, given what is known of the group's nodes that are away. A recovery beside
+   * a node that runs would split the group, so silence alone never leads to that advice.
+   */
+  Remedy given(List<Links.Absence> away) {
+    if (this != START_NODES && this != START_OR_RESTORE) {
+      return this;
+    } else if (away.contains(Links.Absence.RUNS)) {
+      return MEND_LINKS;
+    }
+    return this == START_NODES && away.contains(Links.Absence.UNKNOWN) ? FIND_NODES : this;
   }
 
   private static boolean hasMajorities(GroupView group, Predicate<NodeId> counts) {

@@ -32,11 +32,13 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Asks the nodes of the store for their reports, and answers their questions. The messages take
- * Artery, as the first ones to entities do, so an answer shows that this way is open. Thread-safe.
+ * Asks the nodes of the store for their reports, and answers their questions. From compatibility
+ * level 5 the messages take Troupe's own port if they can. They may overtake each other: a release
+ * that comes before its question only leaves a reservation to end by itself. Thread-safe.
  */
 public final class Surveyor {
   private static final String NAME = "troupe-health";
+  static final String PATH = "/system/" + NAME;
 
   /** The time for which other nodes are waited for. */
   public static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -199,8 +201,7 @@ public final class Surveyor {
     if (node.equals(self)) {
       receive(message);
     } else if (asksOthers()) {
-      host.addressOf(node)
-          .ifPresent(at -> host.surroundings().actorAt(at, "/system/" + NAME).accept(message));
+      host.tell(node, PATH, message);
     }
   }
 

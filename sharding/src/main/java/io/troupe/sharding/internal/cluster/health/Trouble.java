@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
  * and {@code can-stop} counts no node that has a trouble.
  */
 public enum Trouble {
-  AWAY(Vote.LOST, Outlook.LASTS, "is away, or does not answer: start it, or see its log"),
+  AWAY(
+      Vote.LOST,
+      Outlook.LASTS,
+      "is away, or does not answer: check whether it runs, its log, and the network"),
   STOPPING(Vote.GIVEN, Outlook.LASTS, "is stopping: wait until it is back and ready"),
   /** A shutdown does not wait for such a node, whose own shutdown will see this one. */
   RESERVED(

@@ -17,6 +17,7 @@ final class Verdicts {
 
   private final HealthCheck check;
   private final Set<NodeId> peers;
+  private final Set<NodeId> refusing;
   private final LastResult<Own, Health> health;
   private final LastResult<HealthCheck, List<String>> whyNotReady =
       new LastResult<>(ReadinessCheck::ofRunning);
@@ -25,21 +26,33 @@ final class Verdicts {
 
   /**
    * @param peers the other nodes that are reachable
+   * @param refusing the nodes whose machines refuse connections
    */
-  Verdicts(NodeId self, Survey now, Survey earlier, Set<NodeId> peers) {
+  Verdicts(NodeId self, Survey now, Survey earlier, Set<NodeId> peers, Set<NodeId> refusing) {
     this.check =
-        new HealthCheck(self, now, earlier, node -> peers.contains(node) || node.equals(self));
+        new HealthCheck(
+            self,
+            now,
+            earlier,
+            node -> peers.contains(node) || node.equals(self),
+            refusing::contains);
+    this.refusing = refusing;
     this.peers = peers;
     this.health = new LastResult<>(own -> check.health(own.isRefilling(), own.problems()));
   }
 
   /** Returns whether these facts would give the same results. */
-  boolean holdFor(Survey now, Survey earlier, Set<NodeId> peersNow) {
+  boolean holdFor(Survey now, Survey earlier, Set<NodeId> peersNow, Set<NodeId> refusingNow) {
     return peersNow.equals(peers)
-        && earlier.sharesGroupsWith(check.earlier())
-        && now.sharesGroupsWith(check.now())
-        && now.reports().stream()
-            .allMatch(it -> check.now().report(it.node()).filter(it::hasSameProblems).isPresent());
+        && refusingNow.equals(refusing)
+        && isSame(earlier, check.earlier())
+        && isSame(now, check.now());
+  }
+
+  private static boolean isSame(Survey one, Survey other) {
+    return one.sharesGroupsWith(other)
+        && one.reports().stream()
+            .allMatch(it -> other.report(it.node()).filter(it::hasSameProblems).isPresent());
   }
 
   Health health(boolean isRefilling, List<String> problemsHere) {

@@ -69,7 +69,7 @@ final class AbsentNodes {
     if (isFirstAttempt) {
       LOG.error(
           "Node {} has been away for {}. Its shards have one replica less until it is back, as"
-              + " there is no other node for them: start it, or a new one",
+              + " there is no other node for them: bring it back, or add a new one",
           node,
           replaceAfter);
     }

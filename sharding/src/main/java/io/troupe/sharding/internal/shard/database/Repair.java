@@ -140,8 +140,8 @@ public final class Repair {
     List<Integer> waiting = lastCopies.stream().filter(leftOut::contains).toList();
     if (!waiting.isEmpty()) {
       LOG.error(
-          "No running node has a whole state of the shards {}. Start the nodes that are away. The"
-              + " damaged files are kept meanwhile",
+          "No reachable node has a whole state of the shards {}. Bring back the nodes that are"
+              + " away. The damaged files are kept meanwhile",
           waiting);
     }
   }

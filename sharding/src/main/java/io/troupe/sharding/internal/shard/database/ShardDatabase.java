@@ -409,7 +409,7 @@ public final class ShardDatabase implements AutoCloseable {
     return hasOtherReplicas
         ? "It stays in place until another node has confirmed a whole state of the shards "
             + lastCopies
-            + ": start the nodes that are away"
+            + ": bring back the nodes that are away"
         : "No other node has these shards, so it stays in place: "
             + lastCopies
             + ". Restore a backup";

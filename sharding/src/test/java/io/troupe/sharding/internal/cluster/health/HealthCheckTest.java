@@ -141,20 +141,31 @@ class HealthCheckTest {
     Reports reports =
         new Reports().without("b").with("c", c -> c.types = List.of()).with("c", c -> c.index--);
 
-    assertThat(ReadinessCheck.ofStart(id("c"), WELL, WELL, node -> true, true)).isEmpty();
-    assertThat(ReadinessCheck.ofStart(id("c"), reports.survey(), WELL, ids("abc")::contains, true))
+    assertThat(ReadinessCheck.ofStart(id("c"), WELL, WELL, node -> true, node -> true, true))
+        .isEmpty();
+    assertThat(
+            ReadinessCheck.ofStart(
+                id("c"), reports.survey(), WELL, ids("abc")::contains, node -> true, true))
         .containsExactly(
             Trouble.BEHIND.of(id("c")),
             "the nodes [b] do not reach node c yet",
             "node c has not started the entity types [Account] yet");
-    assertThat(ReadinessCheck.ofStart(id("c"), reports.survey(), WELL, node -> true, false))
+    assertThat(
+            ReadinessCheck.ofStart(
+                id("c"), reports.survey(), WELL, node -> true, node -> false, false))
         .containsExactly(Trouble.BEHIND.of(id("c")));
+  }
+
+  @Test
+  void a_node_that_starts_waits_for_artery_although_the_others_report() {
+    assertThat(ReadinessCheck.ofStart(id("c"), WELL, WELL, node -> true, ids("ac")::contains, true))
+        .containsExactly("the nodes [b] do not reach node c yet");
   }
 
   @Test
   void verdicts_are_kept_only_while_their_facts_are_the_same() {
     Set<NodeId> peers = Set.copyOf(ids("bc"));
-    Verdicts verdicts = new Verdicts(id("a"), WELL, WELL, peers);
+    Verdicts verdicts = new Verdicts(id("a"), WELL, WELL, peers, Set.of());
     Function<Reports, Survey> next =
         it -> WELL.next(it.survey().placement(), true, it.survey().reports());
     Reports moving = new Reports();
@@ -162,19 +173,21 @@ class HealthCheckTest {
     Survey same =
         next.apply(new Reports().with("b", b -> b.disk = new Disk(49L << 30, 100L << 30)));
 
-    assertThat(verdicts.holdFor(same, same, peers)).isTrue();
-    assertThat(verdicts.holdFor(same, same, Set.of(id("b")))).isFalse();
-    assertThat(verdicts.holdFor(same, next.apply(moving), peers)).isFalse();
+    assertThat(verdicts.holdFor(same, same, peers, Set.of())).isTrue();
+    assertThat(verdicts.holdFor(same, same, Set.of(id("b")), Set.of())).isFalse();
+    assertThat(verdicts.holdFor(same, same, peers, Set.of(id("d")))).isFalse();
+    assertThat(verdicts.holdFor(same, next.apply(moving), peers, Set.of())).isFalse();
     assertThat(
             Stream.of(
                     moving,
                     new Reports().without("b"),
                     new Reports().with("b", b -> b.index--),
+                    new Reports().with("b", b -> b.unreachable = "c"),
                     new Reports().with("b", b -> b.isDamaged = true),
                     new Reports().with("b", b -> b.problems = List.of("late")),
                     new Reports().with("b", b -> b.disk = new Disk(1, 100L << 30)))
                 .map(next))
-        .noneMatch(now -> verdicts.holdFor(now, WELL, peers));
+        .noneMatch(now -> verdicts.holdFor(now, WELL, peers, Set.of()));
   }
 
   @Test

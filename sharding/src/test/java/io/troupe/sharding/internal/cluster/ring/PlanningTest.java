@@ -287,7 +287,9 @@ class PlanningTest {
     away.add("a");
     assertThat(health().problems())
         .containsExactly(
-            "nodes that are away: [a]", "number of shards that are served but lack a replica: 31");
+            "nodes that are away: [a]",
+            "the nodes [a] are silent, and may still run: check their machines and the network",
+            "number of shards that are served but lack a replica: 31");
 
     away.add("b");
     assertThat(health().unavailable()).hasSize(SHARDS);

@@ -1,0 +1,61 @@
+package io.troupe.sharding.internal.cluster.health;
+
+import io.troupe.actors.spi.Contact;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds out whether Artery works towards the other nodes. Their reports do not show that, as they
+ * may take Troupe's own port. Thread-safe.
+ */
+final class ArteryCheck {
+  private static final int LEVEL_WITHOUT_ARTERY = 5;
+  private static final String QUESTION = "artery-question-1";
+  private static final String ANSWER = "artery-answer-1";
+
+  private final ReplicaHost host;
+  private final Set<NodeId> answered = ConcurrentHashMap.newKeySet();
+
+  ArteryCheck(ReplicaHost host, Notes notes) {
+    this.host = host;
+    notes.listen(QUESTION, (sender, text) -> send(sender, ANSWER));
+    notes.listen(ANSWER, (sender, text) -> answered.add(sender));
+  }
+
+  /** Asks those of the nodes through Artery that have not answered there. */
+  void ask(List<NodeId> nodes) {
+    nodes.stream()
+        .filter(node -> !isProven(node) && host.isReachable(node))
+        .forEach(node -> send(node, QUESTION));
+  }
+
+  /** Returns whether Artery has carried messages both ways in this run, if a node has reported. */
+  boolean isProven(NodeId node) {
+    return host.compatibility().level() < LEVEL_WITHOUT_ARTERY
+        || node.equals(host.self().orElseThrow())
+        || answered.contains(node);
+  }
+
+  /** Returns a line for the operator if some of the nodes are heard, but not through Artery. */
+  List<String> problems(List<NodeId> nodes) {
+    List<NodeId> without =
+        nodes.stream().filter(node -> host.contactWith(node) == Contact.WITHOUT_ARTERY).toList();
+    return without.isEmpty()
+        ? List.of()
+        : List.of(
+            ("node %s reaches %s, but not through Artery, so Pekko Cluster does not work between"
+                    + " them: open Artery's port. If it is open, or Pekko has logged a quarantine,"
+                    + " restart one end, such as this node after `troupe can-stop %1$s`")
+                .formatted(host.self().orElseThrow(), without));
+  }
+
+  private void send(NodeId node, String topic) {
+    Note note = new Note(host.self().orElseThrow(), topic, "");
+    host.addressOf(node)
+        .ifPresent(at -> host.surroundings().actorAt(at, Surveyor.PATH).accept(note));
+  }
+}
