@@ -19,7 +19,8 @@ import scala.jdk.javaapi.DurationConverters;
  *   <li>The side that has a majority of the ring group and of every shard downs the others, after
  *       {@code troupe.sharding.down-after}. If there is no such side, nobody is downed, and that
  *       time does not count.
- *   <li>A quarantine ends one of the two members, and only one that the store can do without.
+ *   <li>A quarantine ends one of the two members, and only one that the store can do without. A
+ *       removed node ends on the same condition.
  *   <li>The old address of a node that has joined again at another one is downed at once.
  *   <li>A member that the others may down ends first if it may run a singleton. Otherwise it keeps
  *       its replicas running, until it learns that it was removed.

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Checks E1 to E3 by what is true in a {@link DowningWorld}, not by what its members believe. A
+ * Checks E1 to E4 by what is true in a {@link DowningWorld}, not by what its members believe. A
  * majority exists if some node with replicas hears a quorum of nodes whose replicas count. A node
  * without replicas leads no group, and passes on no messages between replicas.
  */
@@ -33,6 +33,9 @@ final class DowningCheck {
   /** The rounds for which a host of a singleton has run since it was downed. */
   private final Map<NodeId, Integer> roundsDowned = new TreeMap<>();
 
+  /** The rounds for which a downed node has run although it should end. */
+  private final Map<NodeId, Integer> roundsNeedless = new HashMap<>();
+
   private int round;
   private int lastChange;
   private int lastPlacement = -2 * DOWN_AFTER;
@@ -43,6 +46,7 @@ final class DowningCheck {
 
   void onChange() {
     lastChange = round;
+    roundsNeedless.clear();
   }
 
   void onPlacement() {
@@ -74,6 +78,23 @@ final class DowningCheck {
                 rounds <= DOWN_AFTER + 1 || world.hasEnded(host),
                 "E3",
                 host + " was downed and still runs its singleton"));
+    world.nodes().forEach(this::requireEndIfDowned);
+  }
+
+  private void requireEndIfDowned(NodeId node) {
+    if (world.isDowned(node)
+        && world.isAwake(node)
+        && world.hasTroupe(node)
+        && world.hasOwnPort()
+        && world.isCalm()
+        && world.isQuorum(it -> world.isAwake(it) && !world.isDowned(it) && world.counts(it))) {
+      require(
+          roundsNeedless.merge(node, 1, Integer::sum) <= DOWN_AFTER + LAG,
+          "E4",
+          node + " was downed, hears a majority that can do without it, and still runs");
+    } else {
+      roundsNeedless.remove(node);
+    }
   }
 
   /** Called before another member downs one. */
@@ -89,10 +110,11 @@ final class DowningCheck {
   }
 
   /** Called before a member downs itself. */
-  void onDownItself(NodeId node, String why, boolean isInQuarantine) {
+  void onDownItself(NodeId node, String why, boolean isDownedOrInQuarantine) {
     boolean isCutOff = roundsCutOff.getOrDefault(node, 0) >= DOWN_AFTER - 1 || hasMovedLately();
     require(
-        isInQuarantine || (world.hostsSingleton(node) && (isCutOff || !world.hasTroupe(node))),
+        isDownedOrInQuarantine
+            || (world.hostsSingleton(node) && (isCutOff || !world.hasTroupe(node))),
         "E2",
         node + " downs itself without need");
     if (world.hostsSingleton(node)) {

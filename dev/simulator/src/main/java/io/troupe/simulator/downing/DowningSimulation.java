@@ -3,6 +3,7 @@ package io.troupe.simulator.downing;
 import static io.troupe.simulator.downing.DowningWorld.DOWN_AFTER;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.downing.Downing;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
@@ -23,6 +24,7 @@ public final class DowningSimulation {
   private static final int WAVES = 3;
 
   private final RandomGenerator random;
+  private final RandomGenerator ofPorts;
   private final String stores;
   private final String members;
   private final String voters;
@@ -37,6 +39,7 @@ public final class DowningSimulation {
     this.trace =
         traceSink.map(sink -> Trace.writtenTo(time, sink)).orElseGet(() -> Trace.lastEvents(time));
     this.random = new Seed(seed).stream("downing");
+    this.ofPorts = new Seed(seed).stream("ports");
     this.stores = "abcdefg".substring(0, random.nextBoolean() ? 3 : random.nextInt(4, 8));
     this.members = stores + "xy";
     int copies = stores.length() >= 5 && random.nextBoolean() ? 5 : 3;
@@ -46,7 +49,8 @@ public final class DowningSimulation {
         new DowningWorld.Setup(
             members,
             pick(members, random.nextInt(2)),
-            Math.min(2 + random.nextInt(4), 4),
+            Math.max(
+                2 + random.nextInt(4), ofPorts.nextBoolean() ? Downing.LEVEL_WITHOUT_ARTERY : 0),
             random.nextBoolean());
     story.add(setup + ", ring " + voters + ", shards " + shards);
     this.world = new DowningWorld(Letters.placement(voters, shards, Map.of()), setup);
@@ -67,7 +71,7 @@ public final class DowningSimulation {
       throw found.foundBy("seed " + seed + ": " + String.join("; ", simulation.story));
     }
     Coverage reasons = new Coverage();
-    simulation.world.downedItself.values().forEach(reason -> reasons.count(reason, 1));
+    simulation.world.downedItself.values().forEach(reason -> reasons.count(reason.words(), 1));
     if (!simulation.world.downed.isEmpty()) {
       reasons.count("another member has downed it", 1);
     }
@@ -76,6 +80,10 @@ public final class DowningSimulation {
   }
 
   private void wave() {
+    if (world.hasOwnPort() && ofPorts.nextInt(3) == 0) {
+      String node = stores.substring(ofPorts.nextInt(stores.length())).substring(0, 1);
+      act("no Artery for " + node, () -> world.cutArtery(node, members));
+    }
     for (int faults = random.nextInt(2, 4); faults > 0; faults--) {
       strike();
       pass(random.nextInt(DOWN_AFTER));
@@ -86,7 +94,7 @@ public final class DowningSimulation {
       pass(random.nextInt(4) == 0 ? random.nextInt(2 * DOWN_AFTER) : random.nextInt(2));
     }
     pass(2 * DOWN_AFTER);
-    act("restart", () -> world.restart(members));
+    act("restart", () -> world.mendArtery().restart(members));
     pass(2);
   }
 

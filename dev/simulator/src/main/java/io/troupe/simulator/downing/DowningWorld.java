@@ -2,6 +2,7 @@ package io.troupe.simulator.downing;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.Downing;
+import io.troupe.sharding.internal.cluster.downing.Ending;
 import io.troupe.sharding.internal.cluster.downing.Report;
 import io.troupe.sharding.internal.cluster.downing.StoreView;
 import io.troupe.sharding.ring.Placement;
@@ -16,14 +17,19 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Members that run {@link Downing} in rounds, under a {@link DowningCheck}. The members x and y
  * have no Troupe. A downed member that has a link to another learns that from the gossip. Otherwise
- * it is removed and quarantined, and runs on with the members that it knew.
+ * it is removed and quarantined, and runs on with the members that it knew. Reports of downing and
+ * of health take Artery, and from level 5 also Troupe's own port.
  */
 final class DowningWorld {
   static final int DOWN_AFTER = 8;
+
+  /** Health forgets an answer after so many rounds. */
+  private static final int ANSWER_ROUNDS = 2;
 
   /**
    * @param singletonHosts the members that may run a singleton
@@ -32,6 +38,9 @@ final class DowningWorld {
    */
   record Setup(String members, String singletonHosts, int level, boolean hasDirectPort) {}
 
+  /** A node's last answer to the health of another, in a round of that other node. */
+  private record Answer(int round, Set<NodeId> heard) {}
+
   /** One run of a member's ActorSystem. */
   private final class Life {
     private final NodeId node;
@@ -39,13 +48,50 @@ final class DowningWorld {
     private final Downing downing;
     private final List<Life> members = new ArrayList<>();
     private final List<Life> quarantined = new ArrayList<>();
+    private final Map<NodeId, Answer> answers = new HashMap<>();
+    private int round;
     private boolean hasHadReport;
     private boolean isDowned;
     private boolean hasEnded;
 
     private Life(NodeId node) {
       this.node = node;
-      this.downing = new Downing(DOWN_AFTER, () -> hostsSingleton(node), () -> wiped, setup::level);
+      this.downing =
+          new Downing(
+              DOWN_AFTER,
+              new Downing.Self(
+                  uid,
+                  /* isOnlySeed= */ false,
+                  () -> hostsSingleton(node),
+                  this::notCounting,
+                  this::areLinksWhole,
+                  setup::level));
+    }
+
+    private void survey() {
+      round++;
+      for (Life other : lives.values()) {
+        boolean isHeard = hears(node, other.node);
+        if (other.equals(this) || (isHeard && (hasOwnPort() || hasArtery(this, other)))) {
+          answers.put(other.node, new Answer(round, heardBy(other.node)));
+        } else if (!isHeard) {
+          answers.remove(other.node);
+        }
+      }
+      answers.values().removeIf(answer -> round - answer.round() > ANSWER_ROUNDS);
+    }
+
+    private Set<NodeId> notCounting() {
+      return nodes().stream()
+          .filter(other -> wiped.contains(other) || !answers.containsKey(other))
+          .collect(Collectors.toSet());
+    }
+
+    private boolean areLinksWhole() {
+      Set<NodeId> heard = heardBy(node);
+      return heard.stream()
+          .map(answers::get)
+          .allMatch(answer -> answer != null && answer.heard().equals(heard));
     }
 
     private boolean isAwake() {
@@ -57,12 +103,13 @@ final class DowningWorld {
   final Set<NodeId> downed = new TreeSet<>();
 
   /** The members that have downed themselves, with the reasons. */
-  final Map<NodeId, String> downedItself = new TreeMap<>();
+  final Map<NodeId, Ending> downedItself = new TreeMap<>();
 
   private final Setup setup;
   private final DowningCheck check = new DowningCheck(this);
   private final Map<NodeId, Life> lives = new TreeMap<>();
   private final BitSet cuts = new BitSet();
+  private final BitSet arteryCuts = new BitSet();
   private final Set<NodeId> paused = new HashSet<>();
   private final Set<NodeId> wiped = new HashSet<>();
   private Placement placement;
@@ -105,6 +152,15 @@ final class DowningWorld {
 
   DowningWorld mend(String some, String others) {
     return changed(() -> cuts.andNot(links(some, others)));
+  }
+
+  /** Has Artery carry nothing between members, not even the news of a quarantine. */
+  DowningWorld cutArtery(String some, String others) {
+    return changed(() -> arteryCuts.or(links(some, others)));
+  }
+
+  DowningWorld mendArtery() {
+    return changed(arteryCuts::clear);
   }
 
   private static BitSet links(String some, String others) {
@@ -178,8 +234,9 @@ final class DowningWorld {
   }
 
   private void step(Life self) {
+    self.survey();
     for (Life other : lives.values()) {
-      if (other.quarantined.contains(self) && isLinked(self, other)) {
+      if (other.quarantined.contains(self) && isArteryLinked(self, other)) {
         self.downing.onQuarantinedBy(other.uid);
       }
     }
@@ -194,19 +251,28 @@ final class DowningWorld {
       members.put(member, other);
       inOrder.add(member);
     }
-    Downing.Decision decision = self.downing.decide(inOrder, viewOf(self.node));
-    decision.report().ifPresent(report -> send(self, report));
+    Optional<StoreView> view = viewOf(self.node);
+    long lowestMember = self.members.stream().mapToLong(it -> it.uid).reduce(self.uid, Math::min);
+    Downing.Decision decision = self.downing.decide(inOrder, lowestMember, view);
+    decision
+        .report()
+        .ifPresent(report -> send(self, report, Downing.beyondArtery(view.orElseThrow(), inOrder)));
     decision.down().keySet().forEach(member -> down(self, members.getOrDefault(member, self)));
     decision.downSelf().ifPresent(why -> downItself(self, why));
   }
 
   /** As in Artery, a member's actor selections still reach those that it has quarantined. */
-  private void send(Life self, Report report) {
+  private void send(Life self, Report report, List<NodeId> beyondArtery) {
     for (Life to : lives.values()) {
       boolean isAddressed = self.members.contains(to) || hears(self.node, to.node);
-      if (isAddressed && isLinked(self, to) && !to.quarantined.contains(self)) {
+      boolean takesArtery =
+          isAddressed
+              && !report.lacksQuorum()
+              && isArteryLinked(self, to)
+              && !to.quarantined.contains(self);
+      if (takesArtery || (hasOwnPort() && beyondArtery.contains(to.node))) {
         to.downing.onReport(self.node, report);
-        to.hasHadReport = true;
+        to.hasHadReport |= takesArtery;
       }
     }
   }
@@ -225,13 +291,14 @@ final class DowningWorld {
         member.hasEnded |= hasArtery(other, member);
         other.members.remove(member);
         other.quarantined.add(member);
+        other.downing.onQuarantineOf(member.uid);
       }
     }
   }
 
-  private void downItself(Life self, String why) {
+  private void downItself(Life self, Ending why) {
     boolean isInQuarantine = self.members.stream().anyMatch(other -> isQuarantine(self, other));
-    check.onDownItself(self.node, why, isInQuarantine);
+    check.onDownItself(self.node, why.words(), isInQuarantine || self.isDowned);
     downedItself.put(self.node, why);
     self.hasEnded = true;
   }
@@ -243,12 +310,47 @@ final class DowningWorld {
         && !cuts.get(link(one.node, other.node));
   }
 
+  private boolean isArteryLinked(Life one, Life other) {
+    return isLinked(one, other) && !arteryCuts.get(link(one.node, other.node));
+  }
+
+  /** Returns whether reports can take Troupe's own port. */
+  boolean hasOwnPort() {
+    return setup.hasDirectPort() && setup.level() >= Downing.LEVEL_WITHOUT_ARTERY;
+  }
+
+  /** Returns the nodes with replicas that a node hears, itself included. */
+  private Set<NodeId> heardBy(NodeId node) {
+    return store().nodes().stream()
+        .filter(other -> other.equals(node) || hears(node, other))
+        .collect(Collectors.toSet());
+  }
+
+  /** Returns whether the awake nodes hear each other, and no quarantine is between members. */
+  boolean isCalm() {
+    List<Life> awake =
+        lives.values().stream().filter(it -> it.isAwake() && hasTroupe(it.node)).toList();
+    return awake.stream()
+        .allMatch(
+            one ->
+                awake.stream()
+                    .filter(other -> !other.equals(one))
+                    .allMatch(
+                        other ->
+                            isLinked(one, other)
+                                && (one.isDowned || other.isDowned || !isQuarantine(one, other))));
+  }
+
+  boolean isDowned(NodeId node) {
+    return life(node).isDowned;
+  }
+
   private static boolean isQuarantine(Life one, Life other) {
     return one.quarantined.contains(other) || other.quarantined.contains(one);
   }
 
   private boolean hasArtery(Life one, Life other) {
-    return isLinked(one, other) && !isQuarantine(one, other);
+    return isArteryLinked(one, other) && !isQuarantine(one, other);
   }
 
   private List<Life> component(Life start) {
@@ -272,7 +374,8 @@ final class DowningWorld {
 
   /** Returns whether the gateways of two different nodes hear each other. */
   boolean hears(NodeId one, NodeId other) {
-    return hasTroupe(one)
+    return lives.containsKey(other)
+        && hasTroupe(one)
         && hasTroupe(other)
         && (setup.hasDirectPort()
             ? isLinked(life(one), life(other))
@@ -287,7 +390,9 @@ final class DowningWorld {
             .allMatch(
                 other ->
                     other.hasEnded
-                        || !(cuts.get(link(node, other.node)) || isQuarantine(self, other))
+                        || !(cuts.get(link(node, other.node))
+                            || arteryCuts.get(link(node, other.node))
+                            || isQuarantine(self, other))
                         || other.equals(self));
   }
 

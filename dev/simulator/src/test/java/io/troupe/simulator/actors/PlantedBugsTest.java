@@ -199,7 +199,7 @@ class PlantedBugsTest {
         // A node whose disk was lost says that it counts.
         arguments(new OmittedCall("ReplicaReports", "condition", "logOf"), 6),
         // Two operators do not see each other.
-        arguments(new OmittedCall("Quorum", "troubles", "isReserved"), 3));
+        arguments(new OmittedCall("Quorum", "troubles", "isReserved"), 9));
   }
 
   @ParameterizedTest
@@ -214,9 +214,10 @@ class PlantedBugsTest {
         // The time without a majority counts.
         arguments(new OmittedCall("Downing", "decideWith", "countAnew"), 3, "E2"),
         // A node in quarantine ends although the store needs it; a removed singleton runs on.
-        arguments(
-            new OmittedCall("Quarantines", "reasonToEnd", "hearsQuorumOfOthers", "true"), 83, "E1"),
-        arguments(new OmittedCall("Quarantines", "reasonToEnd", "mayBeRemoved"), 733, "E3"));
+        arguments(new OmittedCall("Situation", "isLeftOut", "canServe", "true"), 71, "E1"),
+        arguments(new OmittedCall("Situation", "holds", "mayBeRemoved"), 257, "E3"),
+        // A removed node runs on.
+        arguments(new OmittedCall("Situation", "holds", "isLeftOut"), 4, "E4"));
   }
 
   @ParameterizedTest

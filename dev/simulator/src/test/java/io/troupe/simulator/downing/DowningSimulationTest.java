@@ -4,6 +4,7 @@ import static io.troupe.simulator.downing.DowningWorld.DOWN_AFTER;
 import static io.troupe.simulator.downing.Letters.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.internal.cluster.downing.Downing;
 import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Map;
@@ -13,17 +14,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whole clusters, in chosen cases and under random faults. Each run checks E1 to E3. */
+/** Whole clusters, in chosen cases and under random faults. Each run checks E1 to E4. */
 class DowningSimulationTest {
   private static final int LONG = 5 * DOWN_AFTER;
   private static final Placement THREE = Letters.placement("abc", List.of("abc", "abc"), Map.of());
 
   private static DowningWorld world(String members, String singletonHosts) {
-    return new DowningWorld(THREE, new DowningWorld.Setup(members, singletonHosts, 3, true));
+    return new DowningWorld(THREE, new DowningWorld.Setup(members, singletonHosts, 5, true));
   }
 
   private static DowningWorld three(boolean hasDirectPort) {
-    return new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 3, hasDirectPort));
+    return new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 5, hasDirectPort));
+  }
+
+  private static DowningWorld five(String singletonHosts) {
+    return new DowningWorld(
+        Letters.placement("abcde", List.of("abcde", "abcde"), Map.of()),
+        new DowningWorld.Setup("abcde", singletonHosts, 5, true));
   }
 
   private static void assertEnded(DowningWorld world, String ended) {
@@ -123,22 +130,29 @@ class DowningSimulationTest {
       delimiter = '|',
       textBlock =
           """
-          # case                                    | singletons | by | of   | ended
-          a node quarantines all                    | ''  | c | abxy | c
-          the same, and all may run singletons      | abc | c | abxy | c
-          a member without Troupe quarantines all   | ''  | x | abcy | x
-          a node quarantines another                | ''  | c | a    | a
-          a node quarantines one without Troupe     | ''  | c | x    | x
-          a node quarantines one without replicas   | ''  | c | g    | g
+          # case                                    | singletons | by | of | ended | without the own port | at level 4
+          a node quarantines all                    | ''  | c | abxy | c | c  | c
+          the same, and all may run singletons      | abc | c | abxy | c | c  | c
+          a member without Troupe quarantines all   | ''  | x | abcy | x | x  | x
+          a node quarantines another                | ''  | c | a    | a | '' | ''
+          a node quarantines one without Troupe     | ''  | c | x    | x | x  | x
+          a node quarantines one without replicas   | ''  | c | g    | g | g  | g
           """)
   void a_quarantine_ends_one_member(
-      String name, String singletons, String by, String of, String ended) {
-    for (boolean hasDirectPort : List.of(false, true)) {
-      DowningWorld world =
-          new DowningWorld(THREE, new DowningWorld.Setup("abcgxy", singletons, 3, hasDirectPort));
-
-      assertEnded(world.quarantine(by, of).run(LONG), ended);
-    }
+      String name,
+      String singletons,
+      String by,
+      String of,
+      String ended,
+      String endedWithoutPort,
+      String endedAtLevel4) {
+    Map.of(
+            new DowningWorld.Setup("abcgxy", singletons, 5, true), ended,
+            new DowningWorld.Setup("abcgxy", singletons, 5, false), endedWithoutPort,
+            new DowningWorld.Setup("abcgxy", singletons, 4, true), endedAtLevel4)
+        .forEach(
+            (setup, expected) ->
+                assertEnded(new DowningWorld(THREE, setup).quarantine(by, of).run(LONG), expected));
   }
 
   @Test
@@ -146,7 +160,7 @@ class DowningSimulationTest {
     DowningWorld world =
         new DowningWorld(
             Letters.placement("abcde", List.of("abc", "cde"), Map.of()),
-            new DowningWorld.Setup("abcde", "", 3, true));
+            new DowningWorld.Setup("abcde", "", 5, true));
 
     assertEnded(world.quarantine("c", "ab").run(LONG), "c");
   }
@@ -156,7 +170,8 @@ class DowningSimulationTest {
     DowningWorld world = three(true).kill("b").quarantine("c", "a");
 
     assertEnded(world.run(LONG), "b");
-    assertEnded(world.wipe("b").restart("b").run(LONG), "");
+    assertThat(world.wipe("b").restart("b").run(LONG).nodes()).noneMatch(world::hasEnded);
+    assertThat(world.downed).containsExactlyElementsOf(nodes("b"));
     assertThat(world.fill("b").run(LONG).downedItself).containsOnlyKeys(nodes("a"));
   }
 
@@ -165,15 +180,50 @@ class DowningSimulationTest {
   void a_removed_node_ends_when_it_is_back(boolean hasDirectPort) {
     DowningWorld world = three(hasDirectPort).cut("c", "ab").run(LONG);
 
-    assertEnded(world.mend("c", "ab").run(1), "c");
+    assertEnded(world.mend("c", "ab").run(hasDirectPort ? DOWN_AFTER + 1 : 1), "c");
   }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void a_removed_node_ends_although_only_one_other_remembers_it(boolean hasDirectPort) {
-    DowningWorld world = three(hasDirectPort).cut("c", "ab").run(LONG).kill("b").restart("b");
+  void below_level_5_a_node_that_was_removed_in_a_pause_ends(boolean hasDirectPort) {
+    DowningWorld world =
+        new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 4, hasDirectPort));
+
+    assertEnded(world.pause("c").run(LONG).resume("c").run(Downing.REPORT_ROUNDS + 1), "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "b", "ab"})
+  void a_removed_node_ends_although_the_others_have_restarted(String restarted) {
+    DowningWorld world = three(true).cut("c", "ab").run(LONG).kill(restarted).restart(restarted);
 
     assertEnded(world.mend("c", "ab").run(LONG), "c");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "de"})
+  void two_removed_nodes_of_five_end_with_or_without_artery(String withoutArtery) {
+    DowningWorld world = five("").cutArtery(withoutArtery, "abc").cut("de", "abc").run(LONG);
+
+    assertEnded(world.mend("de", "abc").run(DOWN_AFTER + 1), "de");
+  }
+
+  @Test
+  void a_removed_singleton_ends_without_artery_although_no_node_that_it_hears_has_a_majority() {
+    DowningWorld world = five("e").pause("e").run(LONG).cutArtery("e", "abcd").cut("abcd", "abcd");
+
+    assertEnded(world.resume("e").run(2), "e");
+  }
+
+  @Test
+  void a_dead_node_is_downed_although_artery_fails_between_the_other_two() {
+    assertThat(three(true).cutArtery("a", "b").kill("c").run(LONG).downed)
+        .containsExactlyElementsOf(nodes("c"));
+  }
+
+  @Test
+  void a_quarantine_ends_although_artery_never_tells_of_it() {
+    assertEnded(three(true).cutArtery("c", "a").quarantine("c", "a").run(LONG), "a");
   }
 
   @Test
@@ -218,10 +268,9 @@ class DowningSimulationTest {
     assertEnded(world.kill("b").quarantine("c", "a").run(LONG), "ab");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_quarantine_ends_although_its_two_nodes_have_never_reached_each_other(boolean hasPort) {
-    DowningWorld world = new DowningWorld(THREE, new DowningWorld.Setup("abc", "", 4, hasPort));
+  @Test
+  void a_quarantine_ends_although_its_two_nodes_have_never_reached_each_other() {
+    DowningWorld world = three(true);
 
     world.kill("a").restart("a").pause("c").run(1);
 

@@ -1,5 +1,6 @@
 package io.troupe.simulator.downing;
 
+import io.troupe.sharding.internal.cluster.downing.Ending;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.group.SimulationResult;
 import io.troupe.simulator.hunt.Simulation;
@@ -11,8 +12,8 @@ import java.util.Set;
 public enum DowningSimulations implements Simulation {
   DOWNING;
 
-  /** Being downed, having a singleton, and the six of {@code Quarantines}. */
-  private static final int REASONS_TO_END = 8;
+  /** Being downed, and those for which a member ends itself. */
+  private static final int REASONS_TO_END = 1 + Ending.values().length;
 
   @Override
   public SimulationResult run(Recipe recipe, Optional<Appendable> trace) {

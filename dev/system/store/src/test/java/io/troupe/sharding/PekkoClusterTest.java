@@ -99,6 +99,11 @@ class PekkoClusterTest {
     until("two are unreachable", () -> pekko("node-1").state().getUnreachable().size() == 2);
     probe().expectNoMessage(LONGER_THAN_TIMEOUTS);
     assertThat(pekko("node-1").isTerminated()).isFalse();
+    untilAsserted(
+        () ->
+            assertThat(problems("node-1"))
+                .anyMatch(line -> line.contains("[node-2, node-3] refuse connections"))
+                .anyMatch(line -> line.contains("`troupe recover`")));
 
     start("node-2");
     awaitOneCluster();
@@ -181,6 +186,12 @@ class PekkoClusterTest {
     }
     assertThat(pekko("node-2").state().getUnreachable()).isNotEmpty();
     assertThat(upMembers("node-2")).hasSize(3);
+    untilAsserted(
+        () ->
+            assertThat(problems("node-2"))
+                .anyMatch(line -> line.startsWith("node node-2 reaches [node-1], but not through"))
+                .anyMatch(line -> line.startsWith("node node-1 says: node node-1 reaches"))
+                .noneMatch(line -> line.contains("does not say")));
   }
 
   @Test
@@ -320,19 +331,10 @@ class PekkoClusterTest {
     provider(by).quarantine(cluster.address(node), Option.apply(uid), "a test");
   }
 
-  @SuppressWarnings("deprecation") // Artery takes the command of classic remoting
   private void cutArtery(String node) {
-    for (String other : NODES.stream().filter(it -> !it.equals(node)).toList()) {
-      var unused =
-          provider(node)
-              .transport()
-              .managementCommand(
-                  new org.apache.pekko.remote.transport.ThrottlerTransportAdapter.SetThrottle(
-                      cluster.address(other),
-                      org.apache.pekko.remote.transport.ThrottlerTransportAdapter.bothDirection(),
-                      org.apache.pekko.remote.transport.ThrottlerTransportAdapter
-                          .blackholeThrottleMode()));
-    }
+    NODES.stream()
+        .filter(other -> !other.equals(node))
+        .forEach(other -> DownedNodeTest.cutArtery(cluster, node, other));
   }
 
   private void initSingleton(String node) {

@@ -200,7 +200,7 @@ public final class StoreNode implements Extension {
   }
 
   private void followCluster() {
-    LocalStore.get(Adapter.toClassic(system)).setStore(ring::placement, health::nodesNotCounting);
+    LocalStore.get(Adapter.toClassic(system)).setStore(ring::placement, health);
     health
         .problems()
         .add("Pekko Cluster", OutsideNodes.problems(Adapter.toClassic(system), run.clock()));

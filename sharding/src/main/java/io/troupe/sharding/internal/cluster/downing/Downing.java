@@ -1,7 +1,10 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.protocols.NodeId;
+import java.util.Collection;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,8 +13,10 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides, on each member of a Pekko Cluster, whom to down. Deterministic: it has no clock, and
@@ -23,16 +28,38 @@ import java.util.stream.Collectors;
  * that it may be downed, and downs itself first if it may run a singleton. Otherwise it waits.
  *
  * <p>Towards downing another member, a node counts only the rounds since it last lacked a quorum.
- * Towards downing itself it counts all, as the others may have had one. {@link Quarantines} has the
- * other reasons for which a member ends. Not thread-safe.
+ * Towards downing itself it counts all, as the others may have had one. {@link Ending} has the
+ * reasons for which a member ends itself. Not thread-safe.
  */
 public final class Downing {
   /** The number of rounds for which a report counts. */
   public static final int REPORT_ROUNDS = 3;
 
+  /** From this level on, reports also take Troupe's own port, and say who was removed. */
+  public static final int LEVEL_WITHOUT_ARTERY = 5;
+
   private static final int LEVEL_OF_REPORTS = 2;
   private static final int LEVEL_OF_QUARANTINES = 3;
-  private static final int LEVEL_OF_UIDS = 4;
+
+  /**
+   * This member.
+   *
+   * @param isOnlySeed whether it is its own only seed node
+   * @param maySingletonRun tells whether it may run an actor that must not run twice
+   * @param notCounting gives the nodes with replicas on which their groups cannot rely. Such a node
+   *     reports no other, so that it is not taken for a part of a quorum
+   * @param areLinksWhole tells whether all nodes that it hears have said that they hear the same
+   *     nodes as it does
+   * @param level of compatibility. Without reports, a member without the store cannot tell that it
+   *     is cut off, and so only former addresses are downed. Asked only while the store is known
+   */
+  public record Self(
+      long uid,
+      boolean isOnlySeed,
+      BooleanSupplier maySingletonRun,
+      Supplier<Set<NodeId>> notCounting,
+      BooleanSupplier areLinksWhole,
+      IntSupplier level) {}
 
   /**
    * Another member, which is neither down nor exiting.
@@ -47,16 +74,17 @@ public final class Downing {
    *
    * @param down the members to down, with the reasons
    * @param downSelf the reason, if this member is to down itself
-   * @param report for the others, if this node hears a quorum
+   * @param report for the others. One that lacks a quorum is only for the nodes that this one hears
    */
   public record Decision(
-      Map<Member, String> down, Optional<String> downSelf, Optional<Report> report) {}
+      Map<Member, String> down, Optional<Ending> downSelf, Optional<Report> report) {}
 
   private final int downAfterRounds;
-  private final BooleanSupplier maySingletonRun;
-  private final Supplier<Set<NodeId>> notCounting;
-  private final IntSupplier level;
-  private final Quarantines quarantines;
+  private final Self self;
+  private final Quarantines quarantines = new Quarantines();
+
+  /** The rounds for which each reason has held. */
+  private final Map<Ending, Long> roundsHeld = new EnumMap<>(Ending.class);
 
   /** The nodes that members were when they were heard, by uid. */
   private final Map<Long, NodeId> nodesOfMembers = new HashMap<>();
@@ -70,27 +98,22 @@ public final class Downing {
   private long lastWithoutQuorum;
   private long round;
 
-  /**
-   * @param maySingletonRun tells whether this member may run an actor that must not run twice
-   * @param notCounting gives the nodes with replicas on which their groups cannot rely. Such a node
-   *     reports no other, so that it is not taken for a part of a quorum
-   * @param level of compatibility. Without reports, a member without the store cannot tell that it
-   *     is cut off, and so only former addresses are downed. Asked only while the store is known
-   */
-  public Downing(
-      int downAfterRounds,
-      BooleanSupplier maySingletonRun,
-      Supplier<Set<NodeId>> notCounting,
-      IntSupplier level) {
-    this.level = level;
-    this.notCounting = notCounting;
+  public Downing(int downAfterRounds, Self self) {
     this.downAfterRounds = downAfterRounds;
-    this.maySingletonRun = maySingletonRun;
-    this.quarantines = new Quarantines(downAfterRounds, maySingletonRun, notCounting);
+    this.self = self;
   }
 
   /** Takes the {@link Decision#report} of another node. */
   public void onReport(NodeId from, Report report) {
+    if (report.excluded().contains(self.uid())) {
+      onQuarantinedBy(report.uid());
+    }
+    if (report.uid() != 0) {
+      nodesOfMembers.put(report.uid(), from);
+    }
+    if (report.lacksQuorum()) {
+      return;
+    }
     hasHadReport = true;
     lastReport = round;
     if (lastHeard.containsKey(from)) {
@@ -104,7 +127,7 @@ public final class Downing {
     quarantines.add(uid, /* isByOther= */ true);
   }
 
-  /** Notes that this ActorSystem has quarantined the one with this uid. */
+  /** Notes that this ActorSystem has quarantined the one with this uid, or knows it as downed. */
   public void onQuarantineOf(long uid) {
     quarantines.add(uid, /* isByOther= */ false);
   }
@@ -112,92 +135,168 @@ public final class Downing {
   /**
    * Runs one round.
    *
+   * @param lowestMember the lowest uid among all members; 0 if this one has joined no cluster
    * @param store empty on a member that does not know the store
    */
-  public Decision decide(List<Member> members, Optional<StoreView> store) {
+  public Decision decide(List<Member> members, long lowestMember, Optional<StoreView> store) {
     round++;
     observe(members);
-    return store.isPresent() ? decideWith(store.get(), members) : decideWithoutStore(members);
+    return store.isPresent()
+        ? decideWith(store.get(), members, lowestMember)
+        : decideWithoutStore(members);
   }
 
-  private Decision decideWith(StoreView store, List<Member> members) {
+  /** Returns the peers that Artery may not reach. They get reports on Troupe's own port too. */
+  public static List<NodeId> beyondArtery(StoreView store, List<Member> members) {
+    Set<String> reached =
+        members.stream()
+            .filter(member -> member.isAnswering() && !member.isUnreachable())
+            .map(Member::address)
+            .collect(Collectors.toSet());
+    return store.peers().entrySet().stream()
+        .filter(peer -> !reached.contains(peer.getValue()))
+        .map(Map.Entry::getKey)
+        .toList();
+  }
+
+  private Decision decideWith(StoreView store, List<Member> members, long lowestMember) {
     observe(members, store);
-    boolean mayReport = level.getAsInt() >= LEVEL_OF_REPORTS && store.isQuorum(store::hears);
+    boolean mayReport = self.level().getAsInt() >= LEVEL_OF_REPORTS && store.isQuorum(store::hears);
     // The nodes that a node without replicas hears may not hear each other. A report says they do.
     boolean lacksReport = !lastHeard.containsKey(store.self()) && reports.isEmpty();
     if (!mayReport || lacksReport || !doesCountItself(store)) {
       countAnew();
     }
-    Optional<Report> report = mayReport ? Optional.of(report(store)) : Optional.empty();
-    report.ifPresent(own -> onReport(store.self(), own));
-    Map<Member, String> down = new LinkedHashMap<>();
-    for (Member member : members) {
-      if (quarantines.mayDown(member)) {
-        reasonToDown(member, members, store).ifPresent(why -> down.put(member, why));
-      }
+    Report own = report(store, members, lowestMember, /* lacksQuorum= */ !mayReport);
+    if (mayReport) {
+      onReport(store.self(), own);
     }
-    quarantines.onDowning(down.keySet());
-    Optional<String> downSelf =
-        quarantines
-            .reasonToEnd(store, members, nodesOfMembers, reports)
-            .or(
-                () ->
-                    reasonToEndSingletons(
-                        members, store.mayBeQuorum(silentNodes(this::isLongAgo)::contains)));
-    return new Decision(down, downSelf, report);
+    Map<Member, String> down = new LinkedHashMap<>();
+    for (Member member : mayDown(members, store)) {
+      reasonToDown(member, members, store).ifPresent(why -> down.put(member, why));
+    }
+    Map<NodeId, Report> all = new HashMap<>(reports);
+    if (mayReport) {
+      all.put(store.self(), own);
+    }
+    return new Decision(
+        down,
+        firstThatHasLasted(situation(store, members, down.keySet(), all)::holds),
+        Optional.of(own).filter(report -> mayReport || !report.excluded().isEmpty()));
   }
 
+  /**
+   * A quarantined member may have been removed, and then must not go on as a cluster. One that is
+   * in quarantine with a quorum is the one to end.
+   */
+  private List<Member> mayDown(List<Member> members, StoreView store) {
+    Set<Long> accusers = quarantines.accusers(uids(members));
+    return store.isQuorum(nodes(quarantines.partners(uids(members)))::contains)
+        ? List.of()
+        : members.stream().filter(it -> accusers.isEmpty() || accusers.contains(it.uid())).toList();
+  }
+
+  /** A quarantine with a member that is being downed ends without a restart. */
+  private Situation situation(
+      StoreView store, List<Member> members, Set<Member> downed, Map<NodeId, Report> all) {
+    Set<Long> partners = quarantines.partners(uids(members));
+    Set<Long> answering = uids(members.stream().filter(Member::isAnswering).toList());
+    answering.removeAll(partners);
+    partners.removeAll(uids(downed));
+    return new Situation(
+        self,
+        store,
+        all,
+        nodes(answering),
+        nodes(partners),
+        /* isInQuarantine= */ !partners.isEmpty(),
+        /* isAccused= */ !quarantines.accusers(uids(members)).isEmpty(),
+        /* isCutOff= */ members.stream().anyMatch(Member::isUnreachable)
+            && store.mayBeQuorum(silentNodes(this::isLongAgo)::contains));
+  }
+
+  /** While it gets reports it is a member, and the store's nodes down it if a quarantine lasts. */
   private Decision decideWithoutStore(List<Member> members) {
     countAnew();
+    int partners = quarantines.partners(uids(members)).size();
     boolean getsReports = hasHadReport && round - lastReport <= REPORT_ROUNDS;
     boolean mayBeDowned =
-        (hasHadReport && isLongAgo(lastReport)) || (!getsReports && quarantines.isQuarantined());
-    Optional<String> downSelf =
-        quarantines
-            .reasonToEndWithoutStore(members.size(), hasHadReport && !getsReports)
-            .or(() -> reasonToEndSingletons(members, mayBeDowned));
+        (hasHadReport && isLongAgo(lastReport))
+            || (!getsReports && !quarantines.accusers(uids(members)).isEmpty());
+    Optional<Ending> downSelf =
+        firstThatHasLasted(
+            ending ->
+                switch (ending) {
+                  case SINGLETON ->
+                      mayBeDowned
+                          && members.stream().anyMatch(Member::isUnreachable)
+                          && self.maySingletonRun().getAsBoolean();
+                  case REMOVED ->
+                      2 * partners > members.size() + 1
+                          || (partners > 0 && hasHadReport && !getsReports);
+                  case APART, BLOCKS_MAJORITY, NO_REPLICAS -> false;
+                });
     return new Decision(Map.of(), downSelf, Optional.empty());
   }
 
-  private Optional<String> reasonToEndSingletons(List<Member> members, boolean mayBeDowned) {
-    return mayBeDowned
-            && members.stream().anyMatch(Member::isUnreachable)
-            && maySingletonRun.getAsBoolean()
-        ? Optional.of(
-            "it is cut off from the majority of the store, which may start its singletons"
-                + " elsewhere")
-        : Optional.empty();
+  private Optional<Ending> firstThatHasLasted(Predicate<Ending> holds) {
+    for (Ending ending : Ending.values()) {
+      if (!holds.test(ending)) {
+        roundsHeld.remove(ending);
+      } else if (roundsHeld.merge(ending, 1L, Long::sum)
+          >= (long) ending.patience() * downAfterRounds) {
+        return Optional.of(ending);
+      }
+    }
+    return Optional.empty();
   }
 
   /** The answer takes some work, and matters only while a node is not heard. */
   private boolean doesCountItself(StoreView store) {
     return store.nodes().stream().allMatch(store::hears)
-        || !notCounting.get().contains(store.self());
+        || !self.notCounting().get().contains(store.self());
   }
 
   private void countAnew() {
     lastWithoutQuorum = round;
   }
 
-  private Report report(StoreView store) {
+  private Report report(
+      StoreView store, List<Member> members, long lowestMember, boolean lacksQuorum) {
     Set<NodeId> silent = silentNodes(this::isLongAgoWithQuorum);
-    return level.getAsInt() < LEVEL_OF_QUARANTINES
-        ? new Report(silent, Set.of(), Set.of(), Optional.empty())
-        : new Report(
-            silent,
-            quarantines.quarantinedBy(nodesOfMembers),
-            level.getAsInt() < LEVEL_OF_UIDS
-                ? Set.of()
-                : quarantines.unknownAccusers(nodesOfMembers),
-            quarantines.chooseToEnd(store, reports, nodesOfMembers));
+    Set<NodeId> quarantinedBy = nodes(quarantines.accusers(uids(members)));
+    int level = self.level().getAsInt();
+    if (level < LEVEL_OF_QUARANTINES) {
+      return new Report(silent, Set.of(), 0);
+    } else if (level < LEVEL_WITHOUT_ARTERY) {
+      return new Report(silent, quarantinedBy, lowestMember);
+    }
+    Set<String> addresses = members.stream().map(Member::address).collect(Collectors.toSet());
+    Set<NodeId> outsiders =
+        store.peers().entrySet().stream()
+            .filter(peer -> !addresses.contains(peer.getValue()))
+            .map(Map.Entry::getKey)
+            .collect(Collectors.toSet());
+    // Only an outsider can be a removed member.
+    Set<Long> excluded = outsiders.isEmpty() ? quarantines.own(uids(members)) : quarantines.own();
+    return new Report(
+        silent, quarantinedBy, lowestMember, self.uid(), outsiders, excluded, lacksQuorum);
+  }
+
+  private static Set<Long> uids(Collection<Member> members) {
+    return members.stream().map(Member::uid).collect(Collectors.toCollection(HashSet::new));
+  }
+
+  private Set<NodeId> nodes(Set<Long> uids) {
+    return uids.stream()
+        .flatMap(uid -> Stream.ofNullable(nodesOfMembers.get(uid)))
+        .collect(Collectors.toSet());
   }
 
   private void observe(List<Member> members) {
-    Set<Long> uids = members.stream().map(Member::uid).collect(Collectors.toSet());
+    Set<Long> uids = uids(members);
     nodesOfMembers.keySet().retainAll(uids);
     lastReachable.keySet().retainAll(uids);
-    quarantines.retain(uids);
-    members.forEach(quarantines::observeLinks);
     for (Member member : members) {
       if (!member.isUnreachable() || !lastReachable.containsKey(member.uid())) {
         lastReachable.put(member.uid(), round);

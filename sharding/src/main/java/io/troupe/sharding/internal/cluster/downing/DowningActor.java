@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.AbstractActorWithTimers;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
+import org.apache.pekko.cluster.ClusterEvent.MemberDowned;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.remote.artery.QuarantinedEvent;
@@ -34,24 +36,24 @@ public final class DowningActor extends AbstractActorWithTimers {
   private static final List<MemberStatus> GONE =
       List.of(MemberStatus.down(), MemberStatus.exiting(), MemberStatus.removed());
 
-  private static final int LEVEL_OF_LOWEST_MEMBER = 3;
-
   private record Round() {}
 
   private final Cluster cluster = Cluster.get(getContext().getSystem());
   private final LocalStore store = LocalStore.get(getContext().getSystem());
   private final Downing downing;
-  private final OtherCluster otherCluster;
   private boolean hasDownedItself;
 
   private DowningActor(Duration downAfter) {
     this.downing =
         new Downing(
             (int) downAfter.dividedBy(ROUND),
-            () -> Singletons.mayRunOn(cluster),
-            store::notCounting,
-            store::level);
-    this.otherCluster = new OtherCluster((int) downAfter.dividedBy(ROUND), store::notCounting);
+            new Downing.Self(
+                cluster.selfUniqueAddress().longUid(),
+                isOnlySeed(),
+                () -> Singletons.mayRunOn(cluster),
+                store::notCounting,
+                store::areLinksWhole,
+                store::level));
   }
 
   public static Props props(Duration downAfter) {
@@ -65,7 +67,15 @@ public final class DowningActor extends AbstractActorWithTimers {
         .getEventStream()
         .subscribe(getSelf(), ThisActorSystemQuarantinedEvent.class);
     getContext().getSystem().getEventStream().subscribe(getSelf(), QuarantinedEvent.class);
+    getContext().getSystem().getEventStream().subscribe(getSelf(), MemberDowned.class);
+    ActorRef self = getSelf();
+    store.onReport(bytes -> self.tell(bytes, ActorRef.noSender()));
     getTimers().startTimerWithFixedDelay("round", new Round(), ROUND);
+  }
+
+  @Override
+  public void postStop() {
+    store.onReport(bytes -> {});
   }
 
   @Override
@@ -77,6 +87,9 @@ public final class DowningActor extends AbstractActorWithTimers {
             ThisActorSystemQuarantinedEvent.class,
             event -> downing.onQuarantinedBy(event.remoteAddress().uid()))
         .match(QuarantinedEvent.class, event -> downing.onQuarantineOf(event.uniqueAddress().uid()))
+        .match(
+            MemberDowned.class,
+            event -> downing.onQuarantineOf(event.member().uniqueAddress().longUid()))
         .build();
   }
 
@@ -86,7 +99,7 @@ public final class DowningActor extends AbstractActorWithTimers {
     }
     List<Downing.Member> members = otherMembers();
     Optional<StoreView> view = store.view();
-    Downing.Decision decision = downing.decide(members, view);
+    Downing.Decision decision = downing.decide(members, lowestMember(), view);
     decision.report().ifPresent(report -> send(report, view.orElseThrow(), members));
     decision
         .down()
@@ -96,21 +109,18 @@ public final class DowningActor extends AbstractActorWithTimers {
               cluster.down(AddressFromURIString.parse(member.address()));
             });
     decision.downSelf().ifPresent(this::downSelf);
-    if (view.isPresent() && otherCluster.hasQuorum(view.get(), uids()) && !isOnlySeed()) {
-      downSelf("the majority of the store is in another Pekko Cluster");
-    }
   }
 
-  /** Such a node would form a cluster of its own again after each restart. */
   private boolean isOnlySeed() {
     return cluster.settings().SeedNodes().size() == 1
         && cluster.settings().SeedNodes().contains(cluster.selfAddress());
   }
 
-  private Set<Long> uids() {
+  private long lowestMember() {
     return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
-        .map(member -> member.uniqueAddress().longUid())
-        .collect(Collectors.toSet());
+        .mapToLong(member -> member.uniqueAddress().longUid())
+        .min()
+        .orElse(0);
   }
 
   private List<Downing.Member> otherMembers() {
@@ -139,30 +149,48 @@ public final class DowningActor extends AbstractActorWithTimers {
   /**
    * Peers get a report also from a node that is no member yet: it may be unable to join until the
    * silent one is removed. Members without a store learn from the voters that they are not cut off.
+   * Artery also reaches a peer that has not started the store, so it gets each report.
    */
   private void send(Report report, StoreView view, List<Downing.Member> members) {
+    byte[] bytes = encode(view.self(), report);
+    if (store.level() >= Downing.LEVEL_WITHOUT_ARTERY) {
+      Downing.beyondArtery(view, members).forEach(node -> store.tell(node, bytes));
+    }
+    if (report.lacksQuorum()) {
+      return;
+    }
     Set<String> addresses = new HashSet<>(view.peers().values());
     if (view.placement().ringVoters().contains(view.self())) {
       members.forEach(member -> addresses.add(member.address()));
     }
-    long lowestMember =
-        store.level() < LEVEL_OF_LOWEST_MEMBER ? 0 : uids().stream().min(Long::compare).orElse(0L);
-    byte[] bytes = encode(view.self(), report, lowestMember);
     String path = getSelf().path().toStringWithoutAddress();
     addresses.forEach(
         to -> RemoteActors.tell(getContext().getSystem(), to + path, bytes, getSelf()));
   }
 
-  static byte[] encode(NodeId from, Report report, long lowestMember) {
+  static byte[] encode(NodeId from, Report report) {
     return SilenceReport.newBuilder()
         .setNode(from.value())
         .addAllSilent(names(report.silent()))
         .addAllQuarantinedBy(names(report.quarantinedBy()))
-        .addAllQuarantinedByUids(report.quarantinedByUids().stream().sorted().toList())
-        .setToEnd(report.toEnd().map(NodeId::value).orElse(""))
-        .setLowestMember(lowestMember)
+        .setLowestMember(report.lowestMember())
+        .setUid(report.uid())
+        .addAllOutsiders(names(report.outsiders()))
+        .addAllExcluded(report.excluded().stream().sorted().toList())
+        .setLacksQuorum(report.lacksQuorum())
         .build()
         .toByteArray();
+  }
+
+  static Report decode(SilenceReport report) {
+    return new Report(
+        nodes(report.getSilentList()),
+        nodes(report.getQuarantinedByList()),
+        report.getLowestMember(),
+        report.getUid(),
+        nodes(report.getOutsidersList()),
+        Set.copyOf(report.getExcludedList()),
+        report.getLacksQuorum());
   }
 
   private static List<String> names(Set<NodeId> nodes) {
@@ -176,24 +204,15 @@ public final class DowningActor extends AbstractActorWithTimers {
   private void onReport(byte[] bytes) {
     try {
       SilenceReport report = SilenceReport.parseFrom(bytes);
-      otherCluster.onReport(new NodeId(report.getNode()), report.getLowestMember());
-      downing.onReport(
-          new NodeId(report.getNode()),
-          new Report(
-              nodes(report.getSilentList()),
-              nodes(report.getQuarantinedByList()),
-              Set.copyOf(report.getQuarantinedByUidsList()),
-              Optional.of(report.getToEnd()).filter(name -> !name.isEmpty()).map(NodeId::new)));
+      downing.onReport(new NodeId(report.getNode()), decode(report));
     } catch (IOException | IllegalArgumentException malformed) {
       LOG.debug("Ignoring a malformed report of {}", getSender(), malformed);
     }
   }
 
-  private void downSelf(String why) {
-    if (!hasDownedItself) {
-      hasDownedItself = true;
-      LOG.warn("This node downs itself, as {}. Start it again; its data is kept", why);
-      cluster.down(cluster.selfAddress());
-    }
+  private void downSelf(Ending why) {
+    hasDownedItself = true;
+    LOG.warn("This node downs itself, as {}. Start it again; its data is kept", why.words());
+    cluster.down(cluster.selfAddress());
   }
 }

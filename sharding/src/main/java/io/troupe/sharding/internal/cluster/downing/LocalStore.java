@@ -2,11 +2,14 @@ package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.HealthMonitor;
 import io.troupe.sharding.ring.Placement;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.AbstractExtensionId;
@@ -22,6 +25,9 @@ import org.slf4j.LoggerFactory;
  * first use starts the {@link JoinActor}. Thread-safe.
  */
 public final class LocalStore implements Extension {
+  /** The topic of the notes that carry reports, in Base64. */
+  private static final String REPORTS = "downing-report-1";
+
   private static final AbstractExtensionId<LocalStore> ID =
       new AbstractExtensionId<>() {
         @Override
@@ -36,7 +42,8 @@ public final class LocalStore implements Extension {
 
   private volatile @Nullable ReplicaHost host;
   private volatile Supplier<Optional<Placement>> placement = Optional::empty;
-  private volatile Supplier<Set<NodeId>> notCounting = Set::of;
+  private volatile @Nullable HealthMonitor health;
+  private volatile Consumer<byte[]> onReport = bytes -> {};
   private volatile Runnable start = () -> {};
   private volatile boolean leadsRing;
   private volatile Forming.@Nullable Listed contactPoints;
@@ -58,17 +65,37 @@ public final class LocalStore implements Extension {
   }
 
   /**
-   * Called when the store starts. Neither supplier may block.
+   * Called when the store starts.
    *
-   * @param notCounting gives the nodes with replicas on which their groups cannot rely
+   * @param placement must not block
    */
-  public void setStore(Supplier<Optional<Placement>> placement, Supplier<Set<NodeId>> notCounting) {
-    this.notCounting = notCounting;
+  public void setStore(Supplier<Optional<Placement>> placement, HealthMonitor health) {
+    health
+        .notes()
+        .listen(REPORTS, (sender, text) -> onReport.accept(Base64.getDecoder().decode(text)));
+    this.health = health;
     this.placement = placement;
   }
 
+  /** Returns the nodes with replicas on which their groups cannot rely. */
   Set<NodeId> notCounting() {
-    return notCounting.get();
+    return Optional.ofNullable(health).map(HealthMonitor::nodesNotCounting).orElse(Set.of());
+  }
+
+  boolean areLinksWhole() {
+    return Optional.ofNullable(health).filter(HealthMonitor::areLinksWhole).isPresent();
+  }
+
+  /** Sends a report to a node, over Troupe's own port if that works. */
+  void tell(NodeId node, byte[] report) {
+    Optional.ofNullable(health)
+        .ifPresent(
+            it -> it.notes().send(node, REPORTS, Base64.getEncoder().encodeToString(report)));
+  }
+
+  /** Sets the receiver of such reports, which is called on any thread. */
+  void onReport(Consumer<byte[]> receiver) {
+    onReport = receiver;
   }
 
   /** Called when the ring group has another leader. */

@@ -89,7 +89,7 @@ public final class OutsideNodes {
     return store.nodes().stream().allMatch(store::hears)
         ? "Check the network and pekko.cluster.seed-nodes, and look for a quarantine in the logs."
             + " Then restart the smaller side, one node at a time"
-        : "Start or replace the nodes that are away first: until then, a restart of another node"
+        : "Bring back the nodes that are away first: until then, a restart of another node"
             + " may cost a majority";
   }
 }

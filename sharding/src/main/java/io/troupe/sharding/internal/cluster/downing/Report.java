@@ -1,26 +1,36 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.protocols.NodeId;
-import java.util.Optional;
 import java.util.Set;
 
 /**
- * The message of a node that hears a quorum to the others, in each round of {@link Downing}.
+ * The message of a node to the others, in each round of {@link Downing}.
  *
  * @param silent the nodes that it has not heard for {@code down-after}, while it heard a quorum
  * @param quarantinedBy the nodes that have quarantined it; empty below compatibility level 3
- * @param quarantinedByUids the members that have quarantined it before it learned which nodes they
- *     are; empty below compatibility level 4
- * @param toEnd the node that is to end a {@linkplain Quarantines quarantine} between other nodes
+ * @param lowestMember the lowest uid in its Pekko Cluster; 0 if it is in none, and below level 3
+ * @param uid of its ActorSystem; 0 below level 5, where the further components are empty too
+ * @param outsiders the nodes that it hears, and that are no members of its Pekko Cluster
+ * @param excluded the uids of the ActorSystems that it has quarantined, or knows to be downed
+ * @param lacksQuorum whether it hears no quorum. Then only {@code excluded} counts
  */
 public record Report(
     Set<NodeId> silent,
     Set<NodeId> quarantinedBy,
-    Set<Long> quarantinedByUids,
-    Optional<NodeId> toEnd) {
+    long lowestMember,
+    long uid,
+    Set<NodeId> outsiders,
+    Set<Long> excluded,
+    boolean lacksQuorum) {
   public Report {
     silent = Set.copyOf(silent);
     quarantinedBy = Set.copyOf(quarantinedBy);
-    quarantinedByUids = Set.copyOf(quarantinedByUids);
+    outsiders = Set.copyOf(outsiders);
+    excluded = Set.copyOf(excluded);
+  }
+
+  /** Creates a report below compatibility level 5. */
+  Report(Set<NodeId> silent, Set<NodeId> quarantinedBy, long lowestMember) {
+    this(silent, quarantinedBy, lowestMember, 0, Set.of(), Set.of(), false);
   }
 }

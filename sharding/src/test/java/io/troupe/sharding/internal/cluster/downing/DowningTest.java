@@ -5,13 +5,17 @@ import static io.troupe.sharding.internal.cluster.downing.Stores.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.proto.downing.SilenceReport;
 import io.troupe.sharding.ring.Placement;
+import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Single decisions. The simulator has whole clusters. */
 class DowningTest {
@@ -41,50 +45,79 @@ class DowningTest {
 
   @Test
   void a_former_address_is_downed_without_a_majority_once_the_node_has_joined_again() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> 3);
+    Downing downing = downing(3);
     Downing.Member former = member(1, Stores.address(B), true);
     Optional<StoreView> moved =
         Optional.of(new StoreView(A, Stores.placement("abcde", "abc", "cde"), Map.of(B, "new")));
     downing.decide(
         List.of(member(1, Stores.address(B), false)),
+        1,
         Optional.of(Stores.view(A, THREE, List.of(B))));
 
-    assertThat(downing.decide(List.of(former), moved).down()).isEmpty();
-    assertThat(downing.decide(List.of(former, member(2, "new", false)), moved).down())
+    assertThat(downing.decide(List.of(former), 1, moved).down()).isEmpty();
+    assertThat(downing.decide(List.of(former, member(2, "new", false)), 1, moved).down())
         .containsOnlyKeys(former);
   }
 
   @Test
   void a_member_that_this_node_never_met_is_spared_while_another_node_hears_it() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> 3);
+    Downing downing = downing(3);
     List<Downing.Member> members = List.of(member(1, Stores.address(C), true));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B)));
 
     for (int round = 0; round < LONG; round++) {
       downing.onReport(B, silent());
-      assertThat(downing.decide(members, store).down()).isEmpty();
+      assertThat(downing.decide(members, 1, store).down()).isEmpty();
     }
     downing.onReport(B, silent(C));
-    assertThat(downing.decide(members, store).down()).hasSize(1);
+    assertThat(downing.decide(members, 1, store).down()).hasSize(1);
   }
 
   @Test
   void a_report_keeps_its_bytes() {
-    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, silent(C, B), 0)))
+    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, silent(C, B))))
         .isEqualTo("0a0161120162120163");
   }
 
   @Test
   void a_report_of_quarantines_keeps_its_bytes() {
-    Report report = new Report(Set.of(), Set.of(C, B), Set.of(), Optional.of(C));
+    Report report = new Report(Set.of(), Set.of(C, B), 0);
 
-    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report, 0)))
-        .isEqualTo("0a01611a01621a0163220163");
+    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report)))
+        .isEqualTo("0a01611a01621a0163");
+  }
+
+  @Test
+  void a_report_of_level_5_keeps_its_bytes() throws IOException {
+    Report report = new Report(Set.of(), Set.of(), 0, 1, Set.of(B), Set.of(-2L), true);
+    byte[] bytes = DowningActor.encode(A, report);
+
+    assertThat(HexFormat.of().formatHex(bytes))
+        .isEqualTo("0a0161e1030100000000000000ea030162f20308fefffffffffffffff80301");
+    assertThat(DowningActor.decode(SilenceReport.parseFrom(bytes))).isEqualTo(report);
+  }
+
+  @Test
+  void the_fields_of_earlier_releases_are_skipped() throws IOException {
+    byte[] bytes = HexFormat.of().parseHex("0a01611a01622201633208feffffffffffffff");
+
+    assertThat(DowningActor.decode(SilenceReport.parseFrom(bytes)))
+        .isEqualTo(new Report(Set.of(), Set.of(B), 0));
+  }
+
+  @Test
+  void below_level_5_a_report_has_none_of_its_fields() {
+    Downing downing = downing(4);
+    downing.onQuarantineOf(2);
+
+    assertThat(
+            downing.decide(List.of(), 1, Optional.of(Stores.view(A, THREE, nodes("b")))).report())
+        .contains(new Report(Set.of(), Set.of(), 1));
   }
 
   @Test
   void the_lowest_member_and_an_introduction_keep_their_bytes() {
-    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, silent(), -2)))
+    assertThat(HexFormat.of().formatHex(DowningActor.encode(A, new Report(Set.of(), Set.of(), -2))))
         .isEqualTo("0a016129feffffffffffffff");
     assertThat(HexFormat.of().formatHex(JoinActor.introduction(List.of("a", "b"))))
         .isEqualTo("0a01610a0162");
@@ -95,52 +128,87 @@ class DowningTest {
     List<Downing.Member> members = List.of(member(1, Stores.address(B), false));
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B, C)));
     for (int level : List.of(2, 3)) {
-      Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> level);
+      Downing downing = downing(level);
       downing.onQuarantinedBy(1);
 
-      assertThat(downing.decide(members, store).report().orElseThrow().quarantinedBy())
+      assertThat(downing.decide(members, 1, store).report().orElseThrow().quarantinedBy())
           .isEqualTo(level == 3 ? Set.of(B) : Set.of());
     }
   }
 
   @Test
   void a_quarantine_from_before_the_other_node_has_joined_counts_when_it_is_a_member() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> 4);
+    Downing downing = downing(4);
     Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B, C)));
     downing.onQuarantinedBy(1);
-    assertThat(downing.decide(List.of(), store).report().orElseThrow().quarantinedBy()).isEmpty();
+    assertThat(downing.decide(List.of(), 1, store).report().orElseThrow().quarantinedBy())
+        .isEmpty();
 
-    Downing.Decision joined = downing.decide(List.of(member(1, Stores.address(B), false)), store);
+    Downing.Decision joined =
+        downing.decide(List.of(member(1, Stores.address(B), false)), 1, store);
 
     assertThat(joined.report().orElseThrow().quarantinedBy()).containsExactly(B);
   }
 
-  @Test
-  void a_quarantine_by_a_member_that_was_never_heard_is_reported_by_its_uid_from_level_4() {
-    List<Downing.Member> members = List.of(member(-2, Stores.address(C), true));
-    Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B)));
-    for (int level : List.of(3, 4)) {
-      Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> level);
-      downing.onQuarantinedBy(-2);
-      Report report = downing.decide(members, store).report().orElseThrow();
+  /** The node a, whose cluster has the member 1, gets reports from b and c at level 4. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # case                        | b | c | reports | not counting | a | only seed | ends
+          both are in another cluster   | 2 | 2 | 20 | '' | 1 | false | true
+          both are in this cluster      | 1 | 1 | 20 | '' | 1 | false | false
+          one is in another cluster     | 1 | 2 | 20 | '' | 1 | false | false
+          each has a cluster of its own | 2 | 3 | 20 | '' | 1 | false | false
+          both are in no cluster        | 0 | 0 | 20 | '' | 1 | false | false
+          the reports end               | 2 | 2 | 4  | '' | 1 | false | false
+          one is being filled           | 2 | 2 | 20 | c  | 1 | false | false
+          this node can still join them | 2 | 2 | 20 | '' | 0 | false | false
+          it would form a cluster again | 2 | 2 | 20 | '' | 1 | true  | false
+          """)
+  void a_member_ends_only_if_a_quorum_stays_in_one_other_cluster(
+      String name,
+      long b,
+      long c,
+      int reports,
+      String notCounting,
+      long a,
+      boolean isOnlySeed,
+      boolean ends) {
+    Set<NodeId> unreliable = Set.copyOf(nodes(notCounting));
+    Downing downing =
+        new Downing(
+            DOWN_AFTER,
+            new Downing.Self(1, isOnlySeed, () -> false, () -> unreliable, () -> true, () -> 4));
+    Optional<StoreView> store = Optional.of(Stores.view(A, THREE, nodes("bc")));
+    downing.decide(List.of(), a, store);
 
-      assertThat(HexFormat.of().formatHex(DowningActor.encode(A, report, 0)))
-          .isEqualTo(level == 4 ? "0a01613208feffffffffffffff" : "0a0161");
+    for (int round = 1; round <= 2 * DOWN_AFTER; round++) {
+      if (round <= reports) {
+        downing.onReport(B, new Report(Set.of(), Set.of(), b));
+        downing.onReport(C, new Report(Set.of(), Set.of(), c));
+      }
+      assertThat(downing.decide(List.of(), a, store).downSelf().isPresent())
+          .as("%s, round %d", name, round)
+          .isEqualTo(ends && round >= DOWN_AFTER);
     }
   }
 
   @Test
-  void a_node_names_nobody_to_end_while_it_does_not_know_a_reported_uid() {
-    Downing downing = new Downing(DOWN_AFTER, () -> false, Set::of, () -> 4);
-    List<Downing.Member> members = List.of(member(1, Stores.address(B), false));
-    Optional<StoreView> store = Optional.of(Stores.view(A, THREE, List.of(B, C)));
-    downing.decide(members, store);
+  void a_node_that_has_joined_no_cluster_stays_with_either_side() {
+    Report accuser = new Report(Set.of(), Set.of(), 1, 2, Set.of(C), Set.of(1L), false);
+    Report accused = new Report(Set.of(), Set.of(B), 1, 1, Set.of(C), Set.of(), false);
+    Report joining = new Report(Set.of(), Set.of(), 0, 3, Set.of(A, B), Set.of(), false);
+    Sides sides =
+        new Sides(Stores.view(A, THREE, nodes("bc")), Map.of(A, accused, B, accuser, C, joining));
 
-    downing.onReport(C, new Report(Set.of(), Set.of(), Set.of(1L), Optional.empty()));
-    assertThat(downing.decide(members, store).report().orElseThrow().toEnd()).contains(C);
+    assertThat(sides.staying()).containsOnly(B, C);
+  }
 
-    downing.onReport(C, new Report(Set.of(), Set.of(), Set.of(1L, 2L), Optional.empty()));
-    assertThat(downing.decide(members, store).report().orElseThrow().toEnd()).isEmpty();
+  private static Downing downing(int level) {
+    return new Downing(
+        DOWN_AFTER, new Downing.Self(9, false, () -> false, Set::of, () -> true, () -> level));
   }
 
   private static Downing.Member member(long uid, String address, boolean isUnreachable) {
@@ -148,6 +216,6 @@ class DowningTest {
   }
 
   private static Report silent(NodeId... nodes) {
-    return new Report(Set.of(nodes), Set.of(), Set.of(), Optional.empty());
+    return new Report(Set.of(nodes), Set.of(), 0);
   }
 }
