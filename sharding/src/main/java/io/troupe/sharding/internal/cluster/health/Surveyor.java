@@ -31,9 +31,14 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Asks the nodes of the store for their reports, and answers their questions. Thread-safe. */
+/**
+ * Asks the nodes of the store for their reports, and answers their questions. From compatibility
+ * level 5 the messages take Troupe's own port if they can. They may overtake each other: a release
+ * that comes before its question only leaves a reservation to end by itself. Thread-safe.
+ */
 public final class Surveyor {
   private static final String NAME = "troupe-health";
+  static final String PATH = "/system/" + NAME;
 
   /** The time for which other nodes are waited for. */
   public static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -196,7 +201,7 @@ public final class Surveyor {
     if (node.equals(self)) {
       receive(message);
     } else if (asksOthers()) {
-      host.tell(node, "/system/" + NAME, message);
+      host.tell(node, PATH, message);
     }
   }
 
