@@ -15,6 +15,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The surroundings of a node in production: this machine's clock, and Artery to other nodes.
@@ -30,19 +31,19 @@ final class ThisMachine implements Surroundings {
   private final org.apache.pekko.actor.ActorSystem system;
   private final Address address;
   private final ActorRefResolver resolver;
-  private final Optional<ArteryStreams> artery;
+  private final @Nullable ArteryStreams artery;
 
   ThisMachine(ActorSystem<?> system) {
     this.system = Adapter.toClassic(system);
     this.address = system.address();
     this.resolver = ActorRefResolver.get(system);
     this.artery =
-        address.hasGlobalScope() ? NodeContract.arteryStreams(this.system) : Optional.empty();
+        address.hasGlobalScope() ? NodeContract.arteryStreams(this.system).orElse(null) : null;
   }
 
   /** Returns the streams of Artery, if they can be replaced. */
   Optional<ArteryStreams> artery() {
-    return artery;
+    return Optional.ofNullable(artery);
   }
 
   @Override
@@ -80,6 +81,6 @@ final class ThisMachine implements Surroundings {
 
   @Override
   public void reconnect(String peer) {
-    artery.ifPresent(streams -> streams.reconnect(AddressFromURIString.parse(peer)));
+    artery().ifPresent(streams -> streams.reconnect(AddressFromURIString.parse(peer)));
   }
 }

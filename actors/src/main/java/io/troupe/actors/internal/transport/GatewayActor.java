@@ -13,7 +13,6 @@ import io.troupe.actors.internal.wire.Addressee;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.OtherVersion;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -22,12 +21,13 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All traffic between this node and the others, which are known by {@code node-id}. The actor only
- * drives four classes: {@link Handshake} finds the nodes, {@link Liveness} watches them, {@link
- * Envelopes} packs and unpacks items, and {@link Recipients} delivers them. Items pass without a
- * message to the actor; see {@link GatewayTurns}.
+ * drives other classes: {@link Handshake} and {@link EarlierPeers} find the nodes, {@link Liveness}
+ * watches them, {@link Envelopes} packs and unpacks items, and {@link Recipients} delivers them.
+ * Items pass without a message to the actor; see {@link GatewayTurns}.
  *
  * <p>Delivers at most once, in order while the connection lasts; the protocols allow for the rest.
  */
@@ -37,7 +37,7 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
   private final Handshake handshake;
   private final Liveness liveness;
   private final Envelopes envelopes;
-  private final Optional<EarlierPeers> earlierPeers;
+  private final @Nullable EarlierPeers earlierPeers;
 
   private GatewayActor(
       ActorContext<Object> context,
@@ -52,14 +52,15 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
     this.handshake = new Handshake(setup, peers, greeter);
     this.liveness = new Liveness(setup, peers, recipients, greeter);
     this.envelopes = new Envelopes(setup, peers, recipients, turns);
-    this.earlierPeers = setup.peerFile().map(file -> new EarlierPeers(setup, file, peers, greeter));
+    this.earlierPeers =
+        setup.peerFile().map(file -> new EarlierPeers(setup, file, peers, greeter)).orElse(null);
     setup.direct().ifPresent(port -> listen(port, peers));
     context.spawn(BeatActor.create(peers.all(), setup, self), "beats", BeatActor.DISPATCHER);
     setup.settings().contactPoints().forEach(handshake::discover);
     timers.startTimerWithFixedDelay(new Seek(), setup.settings().seekInterval());
     turns.start(this, self::tell);
     setup.direct().ifPresent(port -> port.receive(this::onDirect));
-    earlierPeers.ifPresent(earlier -> earlier.seek(handshake::isSought));
+    seekEarlierPeers();
   }
 
   private void listen(DirectPort port, Peers peers) {
@@ -146,6 +147,12 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
   private void seek() {
     handshake.retry();
     liveness.greetSilent();
-    earlierPeers.ifPresent(earlier -> earlier.seek(handshake::isSought));
+    seekEarlierPeers();
+  }
+
+  private void seekEarlierPeers() {
+    if (earlierPeers != null) {
+      earlierPeers.seek(handshake::isSought);
+    }
   }
 }

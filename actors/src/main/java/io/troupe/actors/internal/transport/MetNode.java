@@ -24,9 +24,9 @@ public record MetNode(
   /** Returns what is known of the connections to it. */
   public Contact contact() {
     boolean isHeardNow = isReachable.getAsBoolean();
-    if (link instanceof Links links && links.isRefused() && !isHeardNow) {
+    if (link instanceof Links links && links.artery().isRefused() && !isHeardNow) {
       return Contact.REFUSING;
-    } else if (link instanceof Links links && links.isArterySilent() && isHeardNow) {
+    } else if (link instanceof Links links && links.artery().isSilent() && isHeardNow) {
       return Contact.WITHOUT_ARTERY;
     }
     return isHeardNow ? Contact.REACHABLE : Contact.SILENT;

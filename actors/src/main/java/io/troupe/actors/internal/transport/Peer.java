@@ -135,11 +135,11 @@ final class Peer {
     switch (silence.pass(nanos, answeredBeat, links.hasDirect())) {
       case REPLACE_DIRECT -> links.replaceDirect();
       case REPLACE_ALL -> links.replaceAll();
-      case CHECK_THE_REST -> links.checkTheRest();
+      case CHECK_THE_REST -> links.artery().doubt();
       case NOTHING -> {}
     }
     if (isReachable()) {
-      links.watchArtery(nanos);
+      links.artery().pass(nanos);
     }
   }
 
@@ -157,7 +157,7 @@ final class Peer {
       answeredBeat = beat.heard();
       if (unanswered > 0 && beat.heard() > doubtedBeat) {
         unanswered = 0;
-        links.setRefused(false);
+        links.artery().setRefused(false);
       }
     }
   }
@@ -203,7 +203,7 @@ final class Peer {
 
   /** Records another hello of the same incarnation. */
   void onHello() {
-    links.setRefused(false);
+    links.artery().setRefused(false);
     unanswered = 0;
     heard();
   }
@@ -223,12 +223,12 @@ final class Peer {
   void onReset() {
     doubtedBeat = sentBeat;
     unanswered = MAX_UNANSWERED;
-    links.setRefused(true);
+    links.artery().setRefused(true);
   }
 
   /** Returns whether the node's machine refuses connections to its port. */
   boolean isRefused() {
-    return links.isRefused();
+    return links.artery().isRefused();
   }
 
   boolean isLost() {

@@ -51,7 +51,7 @@ final class Peers {
     close(isEarlier);
     Links links = connect.apply(hello);
     if (doubtsArtery) {
-      links.doubtArtery();
+      links.artery().doubt();
     }
     Peer peer = new Peer(setup, hello, links);
     byNode.put(hello.node(), peer);

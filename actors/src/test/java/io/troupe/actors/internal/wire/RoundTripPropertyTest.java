@@ -229,6 +229,8 @@ class RoundTripPropertyTest {
       return Map.of(
           boolean.class,
           random::nextBoolean,
+          int.class,
+          random::nextInt,
           String.class,
           () -> "näher " + random.nextInt(),
           Bytes.class,
