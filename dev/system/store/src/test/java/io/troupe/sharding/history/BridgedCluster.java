@@ -182,8 +182,16 @@ final class BridgedCluster implements AutoCloseable {
       meanwhile.run();
       assertThat(quota.isAlive()).as("the node is still starved").isTrue();
     } finally {
-      quota.destroy();
+      endInputOf(quota); // a signal could end the script while the node is stopped
       quota.onExit().join();
+    }
+  }
+
+  private static void endInputOf(Process process) {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
