@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.dispatch.MailboxType;
@@ -29,12 +30,17 @@ public final class FirstJoinMailbox implements MailboxType {
     return new Deaf();
   }
 
-  /** Without seed nodes, it is the application or Cluster Bootstrap that has asked to join. */
+  /**
+   * Without seed nodes, it is the application or Cluster Bootstrap that has asked to join. A node
+   * that is its own only seed node is left to Pekko, however often the list names it.
+   */
   private static boolean isTakenOver(ExtendedActorSystem system) {
     Config config = system.settings().config();
     Address self = system.provider().getDefaultAddress();
     return EarlyJoin.startsTroupe(config)
-        && !config.getStringList("pekko.cluster.seed-nodes").isEmpty()
+        && config.getStringList("pekko.cluster.seed-nodes").stream()
+            .map(AddressFromURIString::parse)
+            .anyMatch(seed -> !seed.equals(self))
         && JoinActor.decidesFor(config, self);
   }
 
