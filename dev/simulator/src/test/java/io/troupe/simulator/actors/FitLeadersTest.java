@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leaders of shards and of the ring group while links are cut, or nodes starve. */
 class FitLeadersTest {
@@ -71,6 +73,83 @@ class FitLeadersTest {
           cut(0, 1, ofSeconds(60));
 
           assertAllReachAllSoon();
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void leaders_stay_on_a_starved_node_that_is_the_only_one_that_all_reach() {
+    run(
+        3,
+        "",
+        () -> {
+          starve(2, ofSeconds(90));
+          world.pass(ofSeconds(10));
+          cut(0, 1, ofSeconds(80));
+          world.pass(ofSeconds(10));
+          assertThat(leadersAt(0)).containsOnly("n3");
+
+          List<String> later = recordLeaders(2);
+          keepCounting(0, ofSeconds(5));
+          keepCounting(1, ofSeconds(5));
+          world.pass(ofSeconds(30));
+          assertThat(later).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2})
+  @Tag("ci")
+  void a_node_is_drained_beside_a_cut_link(int drained) {
+    run(
+        5,
+        FIVE,
+        () -> {
+          cut(0, 1, ofSeconds(600));
+          ShardingAdmin admin = ShardingAdmin.get(world.life(1).system());
+          NodeId node = world.nodes().get(drained);
+          Stores.get(world, admin.drain(node));
+          world.await(
+              "the node keeps shards",
+              () -> world.shardsAt(3).stream().noneMatch(it -> it.nodes().contains(node)));
+          assertAllReachAllSoon();
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  void a_node_that_waits_with_its_stop_for_a_cut_link_serves_both_ends() {
+    run(
+        3,
+        "",
+        () -> {
+          cut(0, 1, ofSeconds(30));
+          world.pass(ofSeconds(6));
+          world.shutDown(2);
+          assertAllReachAllSoon();
+          world.await("the node does not end", () -> world.all().get(2).life() == null);
+          world.pass(ofSeconds(2));
+          keepCounting(0, ofSeconds(1));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  @Tag("ci")
+  void an_end_of_a_cut_link_restarts(int node) {
+    run(
+        5,
+        FIVE,
+        () -> {
+          cut(0, 1, ofSeconds(600));
+          world.pass(ofSeconds(6));
+          world.shutDown(node);
+          world.await("the node does not end", () -> world.all().get(node).life() == null);
+          world.all().get(node).restart();
+          world.pass(ofSeconds(5));
+          assertAllReachAllSoon();
+          assertThat(world.problemsAt(0))
+              .noneMatch(it -> it.matches(".*troupe (recover|replace).*"));
         });
   }
 
