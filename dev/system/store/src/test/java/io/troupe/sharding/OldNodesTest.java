@@ -14,6 +14,7 @@ import io.troupe.sharding.ring.Placement;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -128,6 +129,25 @@ class OldNodesTest {
     get(mistaken.getWhenTerminated());
     assertThat(directory.resolve("node-1-empty/second-store")).exists();
     assertThat(deposit("node-2")).isEqualTo(102);
+  }
+
+  @Test
+  void a_second_store_ends_although_its_application_copies_from_other_plugins_at_each_start() {
+    found(1, "");
+    growTo(3);
+    cluster.running().forEach(cluster::kill);
+    String plugin = "troupe.persistence.leveldb.journal";
+    String source = "%s.dir = \"%s\"".formatted(plugin, directory.resolve("source"));
+    ActorSystem<?> mistaken = start("node-1", disk("node-1", "empty") + source);
+    CopySource all = CopySource.empty().withJournal(plugin).withTags(Set.of("all"));
+    done(admin("node-1").copyFrom(all, progress -> {}));
+
+    start("node-2", "");
+    start("node-3", "");
+
+    get(mistaken.getWhenTerminated());
+    assertThat(directory.resolve("node-1-empty/second-store")).exists();
+    assertThat(deposit("node-2")).isEqualTo(101);
   }
 
   private List<String> found(int founders, String settings) {

@@ -142,7 +142,7 @@ public final class RingClient {
     return Founder.problems(self.node(), settings, newest, now);
   }
 
-  /** Records that the store is being filled from an export or a copy. It counts as restored. */
+  /** Records that the store is being filled from an export. It counts as restored. */
   public void noteRestored() {
     strangers.noteRestored();
   }

@@ -79,7 +79,7 @@ public final class Strangers implements PeerFilter {
     }
   }
 
-  /** Notes that the data of this node's store has come from a backup, an export or a copy. */
+  /** Notes that the data of this node's store has come from a backup or an export. */
   synchronized void noteRestored() {
     if (!wasRestored) {
       wasRestored = true;
@@ -221,8 +221,9 @@ public final class Strangers implements PeerFilter {
           .formatted(node);
     } else if (isReplacedBy(theirs)) {
       return ("this node cannot join %s, which %s. Its own data is of the store that was founded at"
-              + " %s, and is kept. To join, stop this node, set its directory aside, and start it"
-              + " with an empty troupe.data-dir")
+              + " %s, and is kept. If that node was started by mistake, stop it. Only if its store"
+              + " replaces this one, stop this node, set its directory aside, and start it with an"
+              + " empty troupe.data-dir")
           .formatted(node, tell(theirs), Instant.ofEpochMilli(state.getFoundedMillis()));
     }
     return ("%s is turned away: it %s, and this node %s. Stop it. To add it to the restored store,"

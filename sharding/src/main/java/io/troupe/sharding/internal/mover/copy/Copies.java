@@ -143,9 +143,6 @@ public final class Copies {
               .filter(id -> tables.events(Tables.Use.READING).isEmpty())
               .map(id -> OtherPlugins.journalToRead(system, id))
               .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
-      if (!source.isOnlyChanges() && source.ids().isEmpty()) {
-        store.ring().client().noteRestored();
-      }
       Copied copied = copyFrom(source, index, tables, events, shards, job);
       copied = withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
       TypeFilter types = new TypeFilter(source);

@@ -69,6 +69,7 @@ class StrangersTest {
           an earlier restore,      true,  10 true,  is turned away
           a later restore,         true,  30 true,  cannot join
           this is the old node,    false, 30 true,  cannot join
+          a mistaken restore,      false, 30 true,  started by mistake
           """)
   void only_a_restore_keeps_two_stores_apart(
       String name, boolean isRestored, String says, String message) {
