@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -98,6 +99,11 @@ public final class ArteryStreams {
   /** Returns whether a message answers a {@link #controlProbe}. */
   public static boolean answersControlProbe(Object message) {
     return message instanceof FlushAck;
+  }
+
+  /** Returns the root guardian of a node. */
+  public ActorRef rootOf(Address node) {
+    return transport.provider().rootGuardianAt(node);
   }
 
   /** Ends the connections to a node. The next message on each stream makes a new one. */

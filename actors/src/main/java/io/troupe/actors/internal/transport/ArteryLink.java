@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,6 +27,13 @@ import org.slf4j.LoggerFactory;
  */
 final class ArteryLink {
   private static final Logger LOG = LoggerFactory.getLogger(ArteryLink.class);
+
+  private static final ArteryProbeActor.Probe PROBE_ALL =
+      new ArteryProbeActor.Probe(Set.of(ArterySilence.Stream.values()));
+
+  /** Probes for a dead node would fill the queue that system messages need. */
+  private static final ArteryProbeActor.Probe PROBE_ORDINARY =
+      new ArteryProbeActor.Probe(Set.of(ArterySilence.Stream.ORDINARY));
 
   private final GatewaySetup setup;
   private final Hello hello;
@@ -62,7 +70,8 @@ final class ArteryLink {
             : null;
     this.probes =
         setup.artery().isPresent()
-            ? Adapter.actorOf(context, ArteryProbeActor.props(gateway, silence))
+            ? Adapter.actorOf(
+                context, ArteryProbeActor.props(setup.artery().get().rootOf(address), silence))
             : null;
   }
 
@@ -106,10 +115,22 @@ final class ArteryLink {
     }
     wasReachable = true;
     switch (silence.pass(nanos)) {
-      case PROBE -> probes.tell(new ArteryProbeActor.Probe(), ActorRef.noSender());
+      case PROBE -> probes.tell(PROBE_ALL, ActorRef.noSender());
       case REPLACE -> replace(setup.artery().orElseThrow());
       case NOTHING -> {}
     }
+  }
+
+  /** Lets time pass in which the node was not reachable. Its ActorSystem may still answer. */
+  void passUnreachable(long nanos) {
+    if (probes != null && silence.passUnreachable(nanos)) {
+      probes.tell(PROBE_ORDINARY, ActorRef.noSender());
+    }
+  }
+
+  /** Returns whether Artery has carried a probe and its answer since the last call. */
+  boolean takeAnswer() {
+    return silence.takeAnswer();
   }
 
   /** The node answers beats, which proves the address of the direct connection. */

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.transport.ArterySilence.Stream;
+import java.util.Set;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorRef;
@@ -14,30 +15,30 @@ import org.apache.pekko.actor.Props;
  * peer may run any release. A classic actor, because the answers go to the sender.
  */
 final class ArteryProbeActor extends AbstractActor {
-  /** Probe both streams. */
-  record Probe() implements DeadLetterSuppression {}
+  /** Probe these streams. */
+  record Probe(Set<Stream> streams) implements DeadLetterSuppression {}
 
-  private final ActorRef gateway;
+  private final ActorRef root;
   private final ArterySilence silence;
 
-  private ArteryProbeActor(ActorRef gateway, ArterySilence silence) {
-    this.gateway = gateway;
+  private ArteryProbeActor(ActorRef root, ArterySilence silence) {
+    this.root = root;
     this.silence = silence;
   }
 
   /**
-   * @param gateway the peer's
+   * @param root the peer's root guardian, which exists as long as its ActorSystem does
    */
-  static Props props(ActorRef gateway, ArterySilence silence) {
-    return Props.create(ArteryProbeActor.class, () -> new ArteryProbeActor(gateway, silence))
+  static Props props(ActorRef root, ArterySilence silence) {
+    return Props.create(ArteryProbeActor.class, () -> new ArteryProbeActor(root, silence))
         .withDispatcher(BeatActor.DISPATCHER_ID);
   }
 
   @Override
   public Receive createReceive() {
     return receiveBuilder()
-        .match(Probe.class, probe -> probe())
-        .match(ActorIdentity.class, answer -> silence.onAnswer(Stream.ORDINARY))
+        .match(Probe.class, this::probe)
+        .match(ActorIdentity.class, this::onIdentity)
         .match(
             Object.class,
             ArteryStreams::answersControlProbe,
@@ -45,8 +46,17 @@ final class ArteryProbeActor extends AbstractActor {
         .build();
   }
 
-  private void probe() {
-    gateway.tell(new Identify(""), getSelf());
-    gateway.tell(ArteryStreams.controlProbe(), getSelf());
+  private void probe(Probe probe) {
+    for (Stream stream : probe.streams()) {
+      root.tell(
+          stream == Stream.CONTROL ? ArteryStreams.controlProbe() : new Identify(""), getSelf());
+    }
+  }
+
+  /** An answer without an actor comes from this node's dead letters: Artery dropped the probe. */
+  private void onIdentity(ActorIdentity answer) {
+    if (answer.getActorRef().isPresent()) {
+      silence.onAnswer(Stream.ORDINARY);
+    }
   }
 }

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Decides when Artery is probed, and when its connections are replaced, while the peer answers
+ * Decides when Artery is probed, and when its connections are replaced while the peer answers
  * beats. Only that time counts: a peer that is away, or has paused, answers no probe either.
  * Thread-safe.
  */
@@ -38,7 +38,9 @@ final class ArterySilence {
   private long untilProbeNanos = BETWEEN_CHECKS_NANOS;
   private long untilReplacedNanos;
   private long silentNanos;
+  private long unprobedNanos;
   private boolean isInDoubt;
+  private boolean hasAnswer;
 
   /** Lets time pass in which the peer was reachable. */
   synchronized Step pass(long nanos) {
@@ -63,6 +65,23 @@ final class ArterySilence {
     return Step.PROBE;
   }
 
+  /** Lets time pass in which the peer was not reachable. Returns whether a probe is due. */
+  synchronized boolean passUnreachable(long nanos) {
+    unprobedNanos += nanos;
+    boolean isDue = unprobedNanos >= BETWEEN_PROBES_NANOS;
+    if (isDue) {
+      unprobedNanos = 0;
+    }
+    return isDue;
+  }
+
+  /** Returns whether any probe was answered since the last call. */
+  synchronized boolean takeAnswer() {
+    boolean had = hasAnswer;
+    hasAnswer = false;
+    return had;
+  }
+
   /** Has Artery probed at once, and with little patience. */
   synchronized void doubt() {
     awaited.clear();
@@ -72,6 +91,7 @@ final class ArterySilence {
 
   /** Takes the answer to any probe of a stream: a late one shows progress too. */
   synchronized void onAnswer(Stream stream) {
+    hasAnswer = true;
     if (awaited.remove(stream) && awaited.isEmpty()) {
       silentNanos = 0;
       untilProbeNanos = BETWEEN_CHECKS_NANOS;

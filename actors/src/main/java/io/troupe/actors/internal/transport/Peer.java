@@ -132,6 +132,9 @@ final class Peer {
   private void watchLinks(long nowNanos) {
     long nanos = Math.min(nowNanos - watchedNanos, STALL_BEATS * timing.beat().toNanos());
     watchedNanos = nowNanos;
+    if (links.artery().takeAnswer()) {
+      silence.onArteryAnswer();
+    }
     switch (silence.pass(nanos, answeredBeat, links.hasDirect())) {
       case REPLACE_DIRECT -> links.replaceDirect();
       case REPLACE_ALL -> links.replaceAll();
@@ -140,6 +143,8 @@ final class Peer {
     }
     if (isReachable()) {
       links.artery().pass(nanos);
+    } else {
+      links.artery().passUnreachable(nanos);
     }
   }
 

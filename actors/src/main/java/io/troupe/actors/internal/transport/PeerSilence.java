@@ -11,7 +11,7 @@ import java.time.Duration;
  * messages, which a peer that has only paused would still read, and which nobody repeats.
  */
 final class PeerSilence {
-  private static final long FOR_ARTERY_NANOS = Duration.ofSeconds(10).toNanos();
+  static final long FOR_ARTERY_NANOS = Duration.ofSeconds(10).toNanos();
 
   /** The time that Artery gets if nothing else leads to the peer. Later attempts get twice that. */
   private static final long FOR_ARTERY_ALONE_NANOS = Duration.ofSeconds(3).toNanos();
@@ -61,6 +61,11 @@ final class PeerSilence {
       return replace(Step.REPLACE_ALL);
     }
     return directSilentNanos >= forDirectNanos ? replace(Step.REPLACE_DIRECT) : Step.NOTHING;
+  }
+
+  /** Notes that Artery works. Only Troupe is silent, so replacing would just lose messages. */
+  void onArteryAnswer() {
+    arterySilentNanos = 0;
   }
 
   private Step replace(Step step) {

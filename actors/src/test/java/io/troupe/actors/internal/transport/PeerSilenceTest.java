@@ -52,6 +52,23 @@ class PeerSilenceTest {
   }
 
   @Test
+  void artery_is_kept_while_it_answers_probes_although_no_beat_is_answered() {
+    ArterySilence artery = new ArterySilence();
+
+    for (int beat = 0; beat < 300; beat++) {
+      if (artery.takeAnswer()) {
+        silence.onArteryAnswer();
+      }
+      assertThat(silence.pass(BEAT, 0, false)).isNotEqualTo(Step.REPLACE_ALL);
+      if (artery.passUnreachable(BEAT)) {
+        artery.onAnswer(ArterySilence.Stream.ORDINARY);
+      }
+    }
+
+    assertThat(timesOf(Step.REPLACE_ALL, 5, 0, false)).hasSize(1);
+  }
+
+  @Test
   void no_connection_is_replaced_within_a_long_lease() {
     silence = new PeerSilence(Duration.ofSeconds(30));
 
