@@ -10,10 +10,16 @@ import java.util.function.Predicate;
  * Greets the peers of this node's last run at their direct ports, and keeps the {@link PeerFile}
  * for the next run. If this node has moved to another IP address, the peers' Artery still writes to
  * the old one, and so cannot answer a hello. Belongs to the gateway.
+ *
+ * <p>The file also names this node. At another Pekko address the node may be a copy, which would
+ * take the place of its original, so it greets only the peers that it looks for anyway.
  */
 final class EarlierPeers {
   /** An earlier peer that has not answered by then has ended, or has another port. */
   private static final long SOUGHT_NANOS = Duration.ofMinutes(1).toNanos();
+
+  /** Stands in the file beside this node's own address. */
+  private static final DirectAccess OWN = new DirectAccess(1, 0);
 
   private final GatewaySetup setup;
   private final PeerFile file;
@@ -21,6 +27,7 @@ final class EarlierPeers {
   private final Greeter greeter;
   private final long startedNanos;
   private final Map<String, DirectAccess> unmet;
+  private final boolean hasSameAddress;
   private Map<String, DirectAccess> stored;
 
   EarlierPeers(GatewaySetup setup, PeerFile file, Peers peers, Greeter greeter) {
@@ -31,6 +38,7 @@ final class EarlierPeers {
     this.startedNanos = setup.surroundings().nanoTime();
     this.stored = file.ofLastRun();
     this.unmet = new HashMap<>(stored);
+    this.hasSameAddress = unmet.remove(setup.address()) != null;
   }
 
   /**
@@ -50,8 +58,14 @@ final class EarlierPeers {
       unmet.remove(peer.address());
       peer.direct().ifPresent(port -> known.put(peer.address(), port));
     }
-    unmet.forEach((address, port) -> greeter.greetDirectly(address, port, true));
-    known.putAll(unmet);
+    unmet.forEach(
+        (address, port) -> {
+          if (hasSameAddress || isSought.test(address)) {
+            greeter.greetDirectly(address, port, true);
+            known.put(address, port);
+          }
+        });
+    known.put(setup.address(), OWN);
     if (!known.equals(stored)) {
       stored = known;
       file.store(known);

@@ -147,6 +147,7 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
   private void seek() {
     handshake.retry();
     liveness.greetSilent();
+    liveness.reconnectLostGuests();
     seekEarlierPeers();
   }
 

@@ -1,7 +1,9 @@
 package io.troupe.actors.internal.transport;
 
 import io.troupe.protocols.NodeId;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,9 @@ final class Liveness {
   private final Peers peers;
   private final Recipients recipients;
   private final Greeter greeter;
+
+  /** The addresses of the guests that were lost in the last seconds, and when. */
+  private final Map<String, Long> lostGuests = new LinkedHashMap<>();
 
   Liveness(GatewaySetup setup, Peers peers, Recipients recipients, Greeter greeter) {
     this.setup = setup;
@@ -54,6 +59,21 @@ final class Liveness {
     }
   }
 
+  /**
+   * Replaces Artery's connections to the guests that have stayed away. Nothing else watches those
+   * any more, and if they are dead, the next guest at the address gets no answer.
+   */
+  void reconnectLostGuests() {
+    peers.all().forEach(peer -> lostGuests.remove(peer.address()));
+    long now = setup.surroundings().nanoTime();
+    for (String address : List.copyOf(lostGuests.keySet())) {
+      if (now - lostGuests.getOrDefault(address, now) >= PeerSilence.FOR_ARTERY_NANOS) {
+        lostGuests.remove(address);
+        setup.surroundings().reconnect(address);
+      }
+    }
+  }
+
   /** If only the connection is gone, the peer answers again, and is then no longer lost. */
   void onConnectionReset(NodeId node, long incarnation) {
     peers
@@ -73,6 +93,7 @@ final class Liveness {
     peer.suspect(recipients);
     if (peer.isGuest()) {
       peers.remove(peer);
+      lostGuests.put(peer.address(), setup.surroundings().nanoTime());
     }
   }
 }

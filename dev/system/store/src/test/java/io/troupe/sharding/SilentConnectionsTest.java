@@ -2,6 +2,7 @@ package io.troupe.sharding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.TlsKeys;
 import io.troupe.rig.samples.Account;
@@ -9,9 +10,13 @@ import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.multijvm.ProxiedNetwork;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorIdentity;
 import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.Address;
@@ -20,6 +25,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +72,67 @@ class SilentConnectionsTest {
 
       assertThat(cluster.system("node-3").address()).isNotEqualTo(old);
       awaitBalance(cluster, 5);
+    }
+  }
+
+  /** Downing is off, as a quarantine would end the silent connections too, only much later. */
+  @Test
+  @Tag("ci")
+  void a_front_end_that_has_ended_unnoticed_comes_back_at_its_address() {
+    try (Rig cluster =
+        Rig.of(2)
+            .withProxies()
+            .settings("troupe.sharding.founding-nodes = [node-1]")
+            .settings("pekko.cluster.downing-provider-class = \"\"")
+            .onStart(Accounts::init)
+            .build()) {
+      cluster.startUnready("node-1");
+      Accounts.deposit(cluster.start("node-2", NodeSettings.GUEST), "anna", 5);
+
+      cluster.network().link("node-1", "node-2").forget();
+      cluster.cutOff("node-2");
+      cluster.kill("node-2");
+      cluster.heal();
+      cluster.startUnready("node-2", NodeSettings.GUEST);
+
+      awaitBalance(cluster, 5);
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void a_copy_of_a_data_directory_at_another_address_leaves_the_peers_of_the_original_alone()
+      throws IOException {
+    try (Rig cluster = Rig.of(2).onStart(Accounts::init).start();
+        Rig copy = Rig.of(2).onStart(Accounts::init).build()) {
+      Accounts.deposit(cluster.system(), "anna", 5);
+      String peer = cluster.address("node-1").toString();
+      Waiting.untilAsserted(() -> assertThat(peersOf(cluster, "node-2")).contains(peer));
+      cluster.stop("node-2");
+      copyTree(cluster.directory("node-2"), copy.directory("node-2"));
+      cluster.start("node-2");
+
+      copy.startUnready("node-2");
+
+      Waiting.untilAsserted(() -> assertThat(peersOf(copy, "node-2")).doesNotContain(peer));
+      awaitBalance(cluster, 5);
+    }
+  }
+
+  private static String peersOf(Rig cluster, String node) {
+    Path file = cluster.directory(node).resolve("peers");
+    try {
+      return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+  }
+
+  private static void copyTree(Path from, Path to) throws IOException {
+    try (Stream<Path> paths = Files.walk(from)) {
+      for (Path path : paths.toList()) {
+        Files.copy(path, to.resolve(from.relativize(path)));
+      }
     }
   }
 
