@@ -201,6 +201,7 @@ class OutsidersTest {
 
           assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|longxxx", "1024 bytes");
           assertThat(leaveOut(world, diaries, id)).isInstanceOf(AdminResult.Done.class);
+          world.pass(Duration.ofSeconds(5)); // the build goes on, and meets the next id
           String failure = summary(world, diaries).failure().orElseThrow();
           String shown = failure.substring(failure.indexOf("long"), failure.indexOf(" cannot"));
           for (int others = 0; others < 4; others++) {

@@ -59,7 +59,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("LocalReplica", "leads", "equals"), 3),
         arguments(new OmittedCall("ShardMachine", "write", "putLongs"), 1),
         arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 5),
-        arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 34),
+        arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 26),
         arguments(new OmittedCall("EntityLease", "isOpen", "getAsLong"), 24),
         arguments(new OmittedCall("GatedMailbox$GatedQueue", "dequeue", "isOpen", "true"), 32),
         arguments(new OmittedCall("EntityLease", "resumeAll", "forEach"), 6),
@@ -104,7 +104,7 @@ class PlantedBugsTest {
 
   @Test
   void silent_connections_that_are_never_replaced_are_found() throws ReflectiveOperationException {
-    OmittedCall bug = new OmittedCall("Peer", "watchLinks", "replaceAll");
+    OmittedCall bug = new OmittedCall("transport.Peer", "watchLinks", "replaceAll");
     requireFound(bug, "violationOfConnections", 1, 10, "L(8|16)");
   }
 

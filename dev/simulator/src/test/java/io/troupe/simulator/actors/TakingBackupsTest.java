@@ -201,7 +201,7 @@ class TakingBackupsTest {
           Duration oldest = Duration.ZERO;
           long fullTookMillis = 0;
           // The writes go on, so the new chain's first increment takes a minute too.
-          for (int second = 0; second < 520; second++) {
+          for (int second = 0; second < 540; second++) {
             put(0, "id" + second, 28_000);
             world.pass(Duration.ofSeconds(1));
             oldest = Collections.max(List.of(oldest, ageOfNewest(), reportedAge(second % 3)));
