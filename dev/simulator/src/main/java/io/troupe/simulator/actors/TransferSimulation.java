@@ -32,6 +32,14 @@ import org.jspecify.annotations.Nullable;
  * TransferClients} and {@link TransferAudit} check the accounts (I39 to I42). After a quiet time,
  * no node may have a row (L11). {@link LeaseClients} compete for a lease all the while. With an odd
  * seed, a {@link FanIn} lasts through the outages.
+ *
+ * <p>Three of the five accounts are event sourced, and two are durable states. A withdrawal sends
+ * an offer, whose timer sends a refund unless an ask accepts the offer in time. The accounts do not
+ * recognise repeats, and keep a line for each command that takes effect. At random they stash a
+ * command, throw, or passivate. {@link TransferCase} lists what must happen sometimes.
+ *
+ * <p>In nine runs of ten, the clocks of all nodes leap over 58 s of each minute of a long wait,
+ * which saves CPU.
  */
 public final class TransferSimulation extends OutageWorld {
   /** As in transfers.conf. It outlasts the longest outage. */

@@ -65,7 +65,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("EntityLease", "resumeAll", "forEach"), 6),
         arguments(new OmittedCall("ConfirmationRounds", "onAnswer", "deliver"), 1),
         arguments(new OmittedCall("HostActor", "leave", "addAll"), 29),
-        arguments(new OmittedCall("EntityActors", "terminated", "forEach"), 28),
+        arguments(new OmittedCall("EntityActors", "terminated", "forEach"), 109),
         arguments(new OmittedCall("Hosts", "onLeader", "leave"), 7),
         arguments(new OmittedCall("ShardHost", "onUndelivered", "forEach"), 29),
         arguments(new OmittedCall("Routes", "seekLeader", "isOf", "true"), 3),
