@@ -163,7 +163,8 @@ public final class Downing {
     observe(members, store);
     boolean mayReport = self.level().getAsInt() >= LEVEL_OF_REPORTS && store.isQuorum(store::hears);
     // The nodes that a node without replicas hears may not hear each other. A report says they do.
-    boolean lacksReport = !lastHeard.containsKey(store.self()) && reports.isEmpty();
+    // An older report may be from before a pause of this node.
+    boolean lacksReport = !lastHeard.containsKey(store.self()) && !hasCurrentReport();
     if (!mayReport || lacksReport || !doesCountItself(store)) {
       countAnew();
     }
