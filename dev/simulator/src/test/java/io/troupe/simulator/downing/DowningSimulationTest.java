@@ -281,8 +281,7 @@ class DowningSimulationTest {
   @ValueSource(
       longs = {
         741571113, 741572394, 741578790, 741585243, 741596910, 741597475, 741599712, 814548550,
-        814555315,
-        233769989
+        814555315, 233769989
       })
   void seeds_with_rare_combinations_of_cut_links_and_quarantines_keep_the_invariants(long seed) {
     DowningSimulations.DOWNING.runSeeds(seed, 1);
