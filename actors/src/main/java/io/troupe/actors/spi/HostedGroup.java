@@ -41,9 +41,17 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   CompletionStage<LeaderConfirmation> confirmLeader(long term);
 
   /**
+   * Confirms the leader for messages that have each brought the {@link ReplicaHost#supportFor
+   * support} of their node. If this node leads, nobody led a later term when any of these messages
+   * was sent. No other node is asked if each of those nodes is a quorum with this one; otherwise,
+   * and for an empty map, as {@link #confirmLeader(long)}.
+   */
+  CompletionStage<LeaderConfirmation> confirmLeader(long term, Map<NodeId, Long> brought);
+
+  /**
    * Returns until when this node is the only leader, if it leads in {@code term}. While a majority
    * supports it, no other node is asked and a group at rest stays so. Otherwise, and for the code
-   * that relies on the answer, as {@link #confirmLeader}.
+   * that relies on the answer, as {@link #confirmLeader(long)}.
    */
   CompletionStage<LeaderConfirmation> claimLease(long term);
 

@@ -119,6 +119,13 @@ public interface ReplicaHost {
   Optional<PeerLink> linkTo(NodeId peer);
 
   /**
+   * Returns the number of the support that this node gives a peer now; 0 if it gives none. A
+   * message that is sent afterwards can bring the number to {@link HostedGroup#confirmLeader(long,
+   * java.util.Map)}.
+   */
+  long supportFor(NodeId peer);
+
+  /**
    * Gives {@code receiver}, in place of an earlier one, what other nodes send through a {@link
    * PeerLink.Connection}. It runs on the thread that also reads heartbeats, and must neither block
    * nor throw.

@@ -298,11 +298,19 @@ final class Leader implements RaftRole {
     transfer.releaseLease();
   }
 
+  /**
+   * Returns whether nobody had been elected for a later term when these nodes gave this support.
+   */
+  boolean isConfirmedBy(Map<NodeId, Long> support, long nowNanos) {
+    return isAlone(nowNanos) && replication.isConfirmedBy(support);
+  }
+
+  private boolean isAlone(long nowNanos) {
+    return context.hasCommittedInTerm() && nowNanos < transfer.leaseUntilNanos(nowNanos);
+  }
+
   void read(RaftInput.Read read, long nowNanos) {
-    boolean isAlone = nowNanos < transfer.leaseUntilNanos(nowNanos);
-    if (context.hasCommittedInTerm()
-        && isAlone
-        && (!read.byQuorum() || replication.isConfirmedBy(read.support()))) {
+    if (read.byQuorum() ? isConfirmedBy(read.support(), nowNanos) : isAlone(nowNanos)) {
       context.outbox.emit(
           new Output.ReadReady(
               List.of(read.id()), context.commitIndex(), transfer.claimLease(nowNanos)));

@@ -167,6 +167,15 @@ public final class RaftReplica {
     return role instanceof Leader leader ? leader.leaseUntilNanos(nowNanos) : Long.MIN_VALUE;
   }
 
+  /**
+   * Returns whether this replica leads, and nobody had been elected for a later term at the moment
+   * at which {@code node} gave the support with this number. True only if the two nodes are a
+   * quorum. The answer is safe whatever the clocks do.
+   */
+  public boolean isConfirmedBy(NodeId node, long support, long nowNanos) {
+    return role instanceof Leader leader && leader.isConfirmedBy(Map.of(node, support), nowNanos);
+  }
+
   /** Returns when the next {@link RaftInput.Tick} is due. */
   public long wakeAtNanos() {
     return role.wakeAtNanos();

@@ -38,7 +38,13 @@ class ConfirmationBySupportTest {
   }
 
   private boolean isConfirmedBy(Map<NodeId, Long> support) {
-    return !a.only(Output.ReadReady.class, a.on(new RaftInput.Read(1, true, support))).isEmpty();
+    boolean byOne =
+        support.entrySet().stream()
+            .anyMatch(it -> a.replica.isConfirmedBy(it.getKey(), it.getValue(), a.nowNanos()));
+    boolean byRound =
+        !a.only(Output.ReadReady.class, a.on(new RaftInput.Read(1, true, support))).isEmpty();
+    assertThat(byOne).as("in a group of three, one follower is as good as all").isEqualTo(byRound);
+    return byRound;
   }
 
   @Test

@@ -193,6 +193,11 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
+  public long supportFor(NodeId node) {
+    return running().support().given(node, surroundings.nanoTime());
+  }
+
+  @Override
   public void onDirectFrame(Consumer<byte[]> receiver) {
     running().direct().ifPresent(port -> port.receiveFrames(receiver));
   }

@@ -3,8 +3,6 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,8 +82,7 @@ class LoneEventTest {
   private void count(StoreWorld world) {
     world.pass(Duration.ofSeconds(20));
     assertThat(counters.countAll(world, 0)).isTrue();
-    Shards shards = StoreNode.get(world.life(0).system()).shards().placedNow().orElseThrow();
-    int leader = world.nodes().indexOf(shards.of("Test|c0").leader().orElseThrow());
+    int leader = world.leaderOf("c0");
     Map<String, Long> least = new TreeMap<>(storeOne(world, leader));
     for (int turn = 0; turn < 20; turn++) {
       Map<String, Long> counts = storeOne(world, leader);

@@ -20,6 +20,11 @@ public final class MutantRun {
     return violationOf(() -> ActorSimulations.ENTITIES.run(seed));
   }
 
+  /** Returns what the waking of a deposed leader finds, or an empty string. */
+  public static String violationOfDeposedLeader(long seed) {
+    return violationOf(() -> BroughtSupportTest.wakeDeposedLeader((int) seed));
+  }
+
   /** Returns what a run of entities whose ids are read finds, or an empty string. */
   public static String violationOfReaders(long seed) {
     return violationOf(() -> ActorSimulations.READERS.run(seed));

@@ -91,6 +91,14 @@ class PlantedBugsTest {
   }
 
   @Test
+  @Tag("ci")
+  void support_that_confirms_another_message_than_its_own_is_found()
+      throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("ConfirmationRounds$Round", "requireQuorum", "forgetSupport");
+    requireFound(bug, "violationOfDeposedLeader", 1, BroughtSupportTest.MAX_DELAY, "L1");
+  }
+
+  @Test
   void a_reader_that_takes_the_id_from_its_entity_is_found() throws ReflectiveOperationException {
     requireFound(
         new OmittedCall("Events", "claim", "isOfGuest"), "violationOfReaders", 1, 30, "I63");

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.junit.jupiter.api.Test;
 
 /** A node confirms its leaders without a message between their replicas. */
@@ -33,8 +34,11 @@ class SharedRoundTest {
         .run();
   }
 
+  /** Sends each message on its leader's node: from another node it would need no round. */
   private static void tellAll(StoreWorld world) {
-    Counters.IDS.forEach(id -> world.tell(id, id));
+    Counters.IDS.forEach(
+        id -> world.life(world.leaderOf(id)).part().tell(new ShardingEnvelope<>(id, id)));
+    world.runAll();
   }
 
   /** Returns the list to which the parcels between replicas are added from now on. */

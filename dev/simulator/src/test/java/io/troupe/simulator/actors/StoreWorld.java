@@ -6,15 +6,18 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -37,6 +40,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private final Function<EntityContext<String>, Behavior<String>> entities;
   private final Consumer<StoreWorld> test;
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
+  private final Set<NodeId> isolated = new HashSet<>();
   private Predicate<Parcel> isLost = parcel -> false;
 
   /**
@@ -105,9 +109,14 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
     isLost = which;
   }
 
+  /** Loses all parcels from and to a node from now on. Nobody is told. */
+  void isolate(int node) {
+    isolated.add(nodes().get(node));
+  }
+
   @Override
   void post(NodeId from, NodeId to, Parcel parcel) {
-    if (!isLost.test(parcel)) {
+    if (!isLost.test(parcel) && !isolated.contains(from) && !isolated.contains(to)) {
       super.post(from, to, parcel);
     }
   }
@@ -119,6 +128,12 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   /** Returns the shards as a node sees them. */
   List<Shard> shardsAt(int node) {
     return StoreNode.get(life(node).system()).shards().placedNow().orElseThrow().all();
+  }
+
+  /** Returns the node that leads an entity's shard, as the first node sees it. */
+  int leaderOf(String entityId) {
+    Shards shards = StoreNode.get(life(0).system()).shards().placedNow().orElseThrow();
+    return nodes().indexOf(shards.of(TYPE.name() + "|" + entityId).leader().orElseThrow());
   }
 
   /** Returns whether a node sees each shard led by the node that the table prefers. */

@@ -142,7 +142,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
       envelope.setHost(found.host()).setHasType(found.hasType());
       found.leader().map(NodeId::value).ifPresent(envelope::setLeader);
     } else if (object instanceof ToHost sent) {
-      write(sent.message(), envelope.setHost(sent.host()));
+      write(sent.message(), envelope.setHost(sent.host()).setSupport(sent.support()));
     } else if (object instanceof Returned returned) {
       write(returned.message(), envelope);
     }
@@ -250,7 +250,7 @@ public final class EntityMessageSerializer extends SerializerWithStringManifest 
     return switch (manifest) {
       case "F" -> new FindHost(origin(read));
       case "H" -> new HostFound(origin(read), read.getHost(), read.getHasType(), leader(read));
-      case "T" -> new ToHost(origin(read), read.getHost(), message(read));
+      case "T" -> new ToHost(origin(read), read.getHost(), message(read), read.getSupport());
       case "R" -> new Returned(origin(read), message(read));
       default ->
           throw new IllegalArgumentException(

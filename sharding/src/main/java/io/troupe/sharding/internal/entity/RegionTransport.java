@@ -58,6 +58,7 @@ final class RegionTransport {
   private record Region(ActorRef<Object> actor, boolean isLarge) {}
 
   private static final int BATCHES_LEVEL = 2;
+  private static final int SUPPORT_LEVEL = 5;
   private static final String INSTRUMENTS = "pekko.remote.artery.advanced.instruments";
 
   private record Destination(String address, boolean isLarge) {}
@@ -109,10 +110,17 @@ final class RegionTransport {
     Region region = regions.get(message.origin().type());
     boolean isLarge = region != null && region.isLarge();
     if (!isLarge && !isInstrumented && compatibility.level() >= BATCHES_LEVEL) {
-      return batches.send(node, message);
+      return batches.send(node, withSupport(message, node));
     }
-    senderTo(new Destination(peer.address(), isLarge)).accept(message);
+    senderTo(new Destination(peer.address(), isLarge)).accept(withSupport(message, node));
     return Optional.empty();
+  }
+
+  /** The number is read as the message leaves, and so after its sender has sent it. */
+  private RegionMessage withSupport(RegionMessage message, NodeId node) {
+    return message instanceof ToHost sent && compatibility.level() >= SUPPORT_LEVEL
+        ? sent.withSupport(host.supportFor(node))
+        : message;
   }
 
   private Consumer<Object> senderTo(Destination destination) {

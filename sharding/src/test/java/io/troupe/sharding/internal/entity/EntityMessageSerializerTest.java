@@ -61,6 +61,11 @@ class EntityMessageSerializerTest {
               "0a0174120165201432016d380142016e490200000000000000510300000000000000"
                   + "6004690500000000000000"),
           new Golden(
+              SENT.withSupport(6),
+              "T",
+              "0a0174120165201432016d380142016e490200000000000000510300000000000000"
+                  + "6004690500000000000000b00106"),
+          new Golden(
               SENT.returned(),
               "R",
               "0a0174120165201432016d380142016e4902000000000000006004690500000000000000"));
@@ -72,7 +77,8 @@ class EntityMessageSerializerTest {
       EntityMessageSerializer serializer =
           new EntityMessageSerializer((ExtendedActorSystem) Adapter.toClassic(kit.system()));
 
-      assertThat(GOLDEN).hasSameSizeAs(RegionMessage.class.getPermittedSubclasses());
+      assertThat(GOLDEN.stream().map(Golden::manifest).distinct())
+          .hasSameSizeAs(RegionMessage.class.getPermittedSubclasses());
       for (Golden golden : GOLDEN) {
         byte[] bytes = HexFormat.of().parseHex(golden.hex());
         assertThat(serializer.manifest(golden.message())).isEqualTo(golden.manifest());

@@ -87,8 +87,14 @@ public sealed interface ClientCommand extends ReplicaCommand
    * Confirm that this replica leads in {@code term}.
    *
    * @param byQuorum whether a quorum must be asked also by a leader with a lease
+   * @param brought support that replaces the quorum's answers, if each of its entries confirms the
+   *     leader by itself
    */
-  record ConfirmLeader(long term, boolean byQuorum, CompletableFuture<LeaderConfirmation> result)
+  record ConfirmLeader(
+      long term,
+      boolean byQuorum,
+      Map<NodeId, Long> brought,
+      CompletableFuture<LeaderConfirmation> result)
       implements ClientCommand {
     @Override
     public void giveUp(String why) {

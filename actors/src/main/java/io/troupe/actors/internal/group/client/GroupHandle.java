@@ -189,17 +189,23 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
 
   @Override
   public CompletionStage<LeaderConfirmation> confirmLeader(long term) {
-    return confirmLeader(term, /* byQuorum= */ true);
+    return confirmLeader(term, Map.of());
+  }
+
+  @Override
+  public CompletionStage<LeaderConfirmation> confirmLeader(long term, Map<NodeId, Long> brought) {
+    return confirmLeader(term, /* byQuorum= */ true, Map.copyOf(brought));
   }
 
   @Override
   public CompletionStage<LeaderConfirmation> claimLease(long term) {
-    return confirmLeader(term, /* byQuorum= */ false);
+    return confirmLeader(term, /* byQuorum= */ false, Map.of());
   }
 
-  private CompletionStage<LeaderConfirmation> confirmLeader(long term, boolean byQuorum) {
+  private CompletionStage<LeaderConfirmation> confirmLeader(
+      long term, boolean byQuorum, Map<NodeId, Long> brought) {
     CompletableFuture<LeaderConfirmation> result = new CompletableFuture<>();
-    callers.tell(new ClientCommand.ConfirmLeader(term, byQuorum, result));
+    callers.tell(new ClientCommand.ConfirmLeader(term, byQuorum, brought, result));
     return result;
   }
 

@@ -75,10 +75,21 @@ final class LeaderReads {
   void add(ClientCommand.ConfirmLeader confirm) {
     if (confirm.term() == raft.term()) {
       queued.confirms.add(confirm);
-      queued.byQuorum |= confirm.byQuorum();
+      queued.byQuorum |= confirm.byQuorum() && !isConfirmedByEach(confirm.brought());
     } else {
       confirm.result().complete(LeaderConfirmation.NO);
     }
+  }
+
+  /**
+   * The numbers were read at different times, each for its own node's messages. So they must not
+   * add up to a quorum.
+   */
+  private boolean isConfirmedByEach(Map<NodeId, Long> brought) {
+    long now = context.now();
+    return !brought.isEmpty()
+        && brought.entrySet().stream()
+            .allMatch(support -> raft.isConfirmedBy(support.getKey(), support.getValue(), now));
   }
 
   boolean hasQueued() {

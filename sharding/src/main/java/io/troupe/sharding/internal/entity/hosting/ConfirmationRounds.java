@@ -1,20 +1,26 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.actors.LeaderConfirmation;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
 /**
- * Holds each message until a quorum has confirmed, since the message came, that this node still
+ * Holds each message until a quorum has confirmed, since the message was sent, that this node still
  * leads. So an entity that answers from memory answers with what was true after the question was
  * asked, also on a node that was cut off or frozen and does not know yet that it was replaced.
  * Messages that wait at the same time share a round.
+ *
+ * <p>A message from another node brings that node's support. If all messages of a round do, and
+ * each of their nodes is a quorum with this one, only this node's replica is asked.
  *
  * <p>A message under the lease needs no round while the lease lasts, unless an earlier one for its
  * entity waits. A round that has only such messages asks for the lease, not for a quorum. Belongs
@@ -23,8 +29,14 @@ import java.util.function.LongSupplier;
 final class ConfirmationRounds {
   /** The host's part in a round. */
   interface Host {
-    /** Asks whether this node leads: a quorum, or else its own replica, for the lease. */
-    CompletionStage<LeaderConfirmation> confirm(List<ToHost> messages, boolean byQuorum);
+    /**
+     * Asks whether this node leads: a quorum, or else its own replica, for the lease.
+     *
+     * @param brought the support of each node whose messages need a quorum; empty unless each of
+     *     these messages has brought it
+     */
+    CompletionStage<LeaderConfirmation> confirm(
+        List<ToHost> messages, boolean byQuorum, Map<NodeId, Long> brought);
 
     /** Takes the messages of a round that has succeeded, and how long the first has waited. */
     void deliver(List<ToHost> messages, long waitedNanos);
@@ -42,8 +54,29 @@ final class ConfirmationRounds {
     private long sinceNanos;
     private boolean needsQuorum;
 
+    /** Empty once a message needs a quorum, and has not brought its own node's entry. */
+    private Map<NodeId, Long> brought = Map.of();
+
     /** Whether messages were added after the question was asked, so that its answer is too old. */
     private boolean isOutdated;
+
+    /** Support confirms only the message that has brought it: a later one may be too late. */
+    private void requireQuorum(ToHost message) {
+      if (message.support() == 0) {
+        forgetSupport();
+      } else if (!needsQuorum) {
+        brought = new HashMap<>(Map.of(message.origin().node(), message.support()));
+      } else if (!brought.isEmpty()
+          && brought.computeIfAbsent(message.origin().node(), node -> message.support())
+              != message.support()) {
+        forgetSupport();
+      }
+      needsQuorum = true;
+    }
+
+    private void forgetSupport() {
+      brought = Map.of();
+    }
 
     private boolean hasMessageFor(String entityId) {
       for (; indexed < messages.size(); indexed++) {
@@ -87,7 +120,9 @@ final class ConfirmationRounds {
       next.sinceNanos = clock.getAsLong();
     }
     next.messages.add(message);
-    next.needsQuorum |= needsQuorum;
+    if (needsQuorum) {
+      next.requireQuorum(message);
+    }
     if (current.messages.isEmpty()) {
       beginRound();
     }
@@ -118,7 +153,8 @@ final class ConfirmationRounds {
 
   private void ask() {
     current.isOutdated = false;
-    tasks.whenDone(host.confirm(current.messages, current.needsQuorum), this::onAnswer);
+    tasks.whenDone(
+        host.confirm(current.messages, current.needsQuorum, current.brought), this::onAnswer);
   }
 
   /** If this node does not lead any more, the region hears that and has the host leave. */

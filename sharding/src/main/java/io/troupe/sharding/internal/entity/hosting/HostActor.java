@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.LeaderConfirmation;
 import io.troupe.persistence.Printable;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.hosting.EntityActors.Ending;
@@ -19,6 +20,7 @@ import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -145,7 +147,9 @@ final class HostActor implements ConfirmationRounds.Host {
             tasks, setup.lease(), settings.maxUnconfirmed(), setup.run().clock(), this);
     this.starts =
         new EntityStarts(
-            tasks, () -> confirmLeader(true).thenApply(setup.lease()::extend), entities::start);
+            tasks,
+            () -> confirmLeader(true, Map.of()).thenApply(setup.lease()::extend),
+            entities::start);
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.run().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
@@ -261,11 +265,14 @@ final class HostActor implements ConfirmationRounds.Host {
    * New entities are remembered before the leader is confirmed, as that answer must be the last.
    */
   @Override
-  public CompletionStage<LeaderConfirmation> confirm(List<ToHost> messages, boolean byQuorum) {
+  public CompletionStage<LeaderConfirmation> confirm(
+      List<ToHost> messages, boolean byQuorum, Map<NodeId, Long> brought) {
     CompletionStage<LeaderConfirmation> answer =
         setup.settings().remembersEntities()
-            ? remembered.add(inactiveAmong(messages)).thenCompose(done -> confirmLeader(byQuorum))
-            : confirmLeader(byQuorum);
+            ? remembered
+                .add(inactiveAmong(messages))
+                .thenCompose(done -> confirmLeader(byQuorum, brought))
+            : confirmLeader(byQuorum, brought);
     answer = keyed.withLookUp(messages, answer);
     return byQuorum ? setup.shards().activity().count(answer) : answer;
   }
@@ -277,9 +284,10 @@ final class HostActor implements ConfirmationRounds.Host {
         .collect(Collectors.toSet());
   }
 
-  private CompletionStage<LeaderConfirmation> confirmLeader(boolean byQuorum) {
+  private CompletionStage<LeaderConfirmation> confirmLeader(
+      boolean byQuorum, Map<NodeId, Long> brought) {
     return byQuorum
-        ? setup.shard().group().confirmLeader(setup.term())
+        ? setup.shard().group().confirmLeader(setup.term(), brought)
         : setup.shard().group().claimLease(setup.term());
   }
 

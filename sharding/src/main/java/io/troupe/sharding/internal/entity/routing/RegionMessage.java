@@ -34,16 +34,29 @@ public sealed interface RegionMessage {
   record HostFound(Origin origin, long host, boolean hasType, Optional<NodeId> leader)
       implements RegionMessage {}
 
-  /** A message that only this host may deliver. */
-  record ToHost(Origin origin, long host, EntityMessage message)
+  /**
+   * A message that only this host may deliver.
+   *
+   * @param support the number of the support that the route's node gave the host's node when this
+   *     message left; 0 if it brings none
+   */
+  record ToHost(Origin origin, long host, EntityMessage message, long support)
       implements RegionMessage, WrappedMessage {
+    public ToHost(Origin origin, long host, EntityMessage message) {
+      this(origin, host, message, 0);
+    }
+
+    public ToHost withSupport(long number) {
+      return new ToHost(origin, host, message, number);
+    }
+
     public Returned returned() {
       return new Returned(origin, message);
     }
 
     /** Returns the same with what was found in its envelope. */
     public ToHost withContent(Object content) {
-      return new ToHost(origin, host, message.withContent(content));
+      return new ToHost(origin, host, message.withContent(content), support);
     }
   }
 

@@ -12,12 +12,15 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The test plays the host, its clock and its replica. */
 class ConfirmationRoundsTest implements ConfirmationRounds.Host, HostTasks {
@@ -64,6 +67,30 @@ class ConfirmationRoundsTest implements ConfirmationRounds.Host, HostTasks {
     assertThat(delivered).containsExactly("late");
   }
 
+  @ParameterizedTest
+  @CsvSource({"7, 7, {n=7}", "7, 8, quorum", "7, 0, quorum", "0, 7, quorum"})
+  void a_round_relies_on_support_only_if_each_message_has_brought_it(
+      long first, long second, String question) {
+    rounds.add(message("a", "alone").withSupport(6), true);
+    rounds.add(message("a", "first").withSupport(first), true);
+    rounds.add(message("b", "under the lease"), false);
+    rounds.add(message("b", "second").withSupport(second), true);
+    rounds.add(message("c", "third").withSupport(first), true);
+    answers.remove().complete(new LeaderConfirmation(true, 10));
+
+    assertThat(asked).containsExactly("{n=6}", question);
+  }
+
+  @Test
+  void messages_that_go_to_their_entity_again_take_a_round_with_a_quorum() {
+    rounds.add(message("a", "new").withSupport(7), true);
+    rounds.addFirst(List.of(message("a", "again").withSupport(7)));
+    answers.remove().complete(new LeaderConfirmation(true, 10));
+
+    assertThat(asked).containsExactly("{n=7}", "quorum");
+    assertThat(delivered).isEmpty();
+  }
+
   private static ToHost message(String entityId, String content) {
     return new ToHost(
         new Origin("type", 0, new NodeId("n"), 1),
@@ -72,8 +99,9 @@ class ConfirmationRoundsTest implements ConfirmationRounds.Host, HostTasks {
   }
 
   @Override
-  public CompletionStage<LeaderConfirmation> confirm(List<ToHost> messages, boolean byQuorum) {
-    asked.add(byQuorum ? "quorum" : "lease");
+  public CompletionStage<LeaderConfirmation> confirm(
+      List<ToHost> messages, boolean byQuorum, Map<NodeId, Long> brought) {
+    asked.add(!brought.isEmpty() ? brought.toString() : byQuorum ? "quorum" : "lease");
     CompletableFuture<LeaderConfirmation> answer = new CompletableFuture<>();
     answers.add(answer);
     return answer;
