@@ -7,6 +7,7 @@ import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -45,6 +46,14 @@ public final class Troupe implements Extension {
    */
   public static Troupe get(ActorSystem<?> system) {
     return Id.INSTANCE.apply(system);
+  }
+
+  /**
+   * Returns the time of day that durable timers, keys and the timestamps of events follow, in UTC.
+   * It is the system's clock, unless a {@code TestCluster} was started at an instant.
+   */
+  public Clock clock() {
+    return node.surroundings().testClock().orElseGet(Clock::systemUTC);
   }
 
   /**

@@ -13,7 +13,9 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Address;
@@ -32,6 +34,15 @@ public interface Surroundings {
    * The time of day, as {@link System#currentTimeMillis}. It numbers the incarnations of a node.
    */
   long currentTimeMillis();
+
+  /**
+   * Returns the clock of a test, which stands still until the test moves it, and never goes back.
+   * It takes the place of {@link #currentTimeMillis} for the application and its data: timestamps,
+   * timers and keys. Incarnations and backups keep the machine's time.
+   */
+  default Optional<Clock> testClock() {
+    return Optional.empty();
+  }
 
   /**
    * Returns a source of randomness for one incarnation of a replica or role. Elections, and

@@ -72,6 +72,7 @@ public final class ProjectionWorkers {
         workers,
         number -> worker(name, number, projection),
         ProjectionBehavior.stopMessage());
+    store.noteWorkers(name, workers);
   }
 
   /**
@@ -82,10 +83,13 @@ public final class ProjectionWorkers {
     ProjectionSlot unstarted = store.slot(name, "unstarted-worker-" + number);
     try {
       Projection<?> made = StoredProjection.require(UsersCode.call(() -> projection.apply(number)));
+      ProjectionId id = made.projectionId();
+      store.noteWorker(name, number, store.slot(id.name(), id.key()));
       unstarted.removeIfOnlyFailed();
       return ProjectionBehavior.create(made);
     } catch (Exception failure) { // Scala code throws checked exceptions, too
       unstarted.fail(failure);
+      store.noteWorker(name, number, unstarted);
       throw failure;
     }
   }
@@ -115,6 +119,7 @@ public final class ProjectionWorkers {
         RangeHost.COUNT,
         number -> RangeHost.create(setup, number),
         RangeHost.STOP);
+    store.noteRanges(name);
   }
 
   /**

@@ -42,6 +42,10 @@ public final class ProjectionSlot {
     StoredOffsets.require(offset);
   }
 
+  Slot slot() {
+    return slot;
+  }
+
   public String key() {
     return slot.key();
   }
@@ -106,8 +110,11 @@ public final class ProjectionSlot {
             .thenApply(read -> warnIfRowsStayed(read, offset::equals)));
   }
 
-  private static boolean isOfOtherJournal(Object offset) {
-    return offset instanceof Offset it && CopiedOffsets.mayBeOfOtherJournal(it);
+  /** Under a test's clock that is in the past, the store's own offsets are small too. */
+  private boolean isOfOtherJournal(Object offset) {
+    return !positions.states().run().hasTestClock()
+        && offset instanceof Offset it
+        && CopiedOffsets.mayBeOfOtherJournal(it);
   }
 
   /**
@@ -206,9 +213,7 @@ public final class ProjectionSlot {
                   ? next.build()
                   : next.setOwner(owner).setNode(node).build();
             })
-        .thenApply(
-            read ->
-                feed.isPresent() ? warnIfRowsStayed(read, ProjectionSlot::isOfOtherJournal) : read)
+        .thenApply(read -> feed.isPresent() ? warnIfRowsStayed(read, this::isOfOtherJournal) : read)
         .thenApply(read -> new ProjectionClaim(positions, read, owner));
   }
 

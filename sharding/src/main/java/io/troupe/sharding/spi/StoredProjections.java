@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.plugins.projection.Layouts;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
 import io.troupe.sharding.internal.plugins.projection.Slot;
+import io.troupe.sharding.internal.plugins.projection.StartedProjections;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
 import io.troupe.sharding.internal.proto.projection.Import;
 import io.troupe.sharding.internal.proto.projection.Layout;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
@@ -44,6 +46,7 @@ public final class StoredProjections {
   private final StoreNode node;
   private final Positions positions;
   private final Layouts layouts;
+  private final StartedProjections started;
 
   /** Starts the store of {@code system} if need be. */
   public StoredProjections(ActorSystem<?> system) {
@@ -52,6 +55,7 @@ public final class StoredProjections {
     this.positions =
         new Positions(new ProjectionStates(node.shards(), node.run()), Steps.of(system));
     this.layouts = new Layouts(positions);
+    this.started = StartedProjections.get(system);
   }
 
   /** The slice ranges of a projection, at one moment. */
@@ -110,6 +114,37 @@ public final class StoredProjections {
             Optional.of(stopMessage),
             Optional.empty())
         .startWithQuickTakeover(system);
+  }
+
+  /** Returns whether the time of day is a test's, which waits for the projections noted here. */
+  public boolean hasTestClock() {
+    return node.run().hasTestClock();
+  }
+
+  /** Notes that a projection has a worker for each of its slice ranges. */
+  public void noteRanges(String name) {
+    started.addBySlices(name);
+  }
+
+  /** Notes that a projection has a fixed number of workers. */
+  public void noteWorkers(String name, int count) {
+    for (int number = 0; number < count; number++) {
+      started.add(new StartedProjections.Worker(name, number));
+    }
+  }
+
+  /** Notes the slot of one of those workers, when it starts on this node. */
+  public void noteWorker(String name, int number, ProjectionSlot slot) {
+    started.put(new StartedProjections.Worker(name, number), slot.slot());
+  }
+
+  /**
+   * Notes that a projection runs on this node, until the result is called.
+   *
+   * @param isHandling whether an envelope is not handled yet, although its offset may be stored
+   */
+  public Runnable noteRun(ProjectionSlot slot, BooleanSupplier isHandling) {
+    return started.add(new StartedProjections.Run(slot.slot(), isHandling));
   }
 
   public ProjectionSlot slot(String name, String key) {

@@ -120,7 +120,9 @@ class ArchitectureTest {
       throws IOException {
     Set<String> lines = new HashSet<>();
     for (String root :
-        new String[] {"src", "../dev/simulator/src/main", "../dev/system/store/src"}) {
+        new String[] {
+          "src", "../testkit/src/main", "../dev/simulator/src/main", "../dev/system/store/src"
+        }) {
       try (Stream<Path> files = Files.walk(Path.of(root))) {
         for (Path file : files.filter(it -> it.toString().matches(".*\\.(java|conf)")).toList()) {
           Files.readAllLines(file).stream()

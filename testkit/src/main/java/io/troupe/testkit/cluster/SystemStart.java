@@ -2,8 +2,11 @@ package io.troupe.testkit.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.troupe.actors.spi.TestClockSetup;
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -30,12 +33,16 @@ final class SystemStart extends Setup implements Extension {
 
   /** Creates an ActorSystem from a configuration that is complete and resolved. */
   static ActorSystem<?> create(
-      String name, Config config, Consumer<ActorSystem<?>> beforeExtensions) {
+      String name,
+      Config config,
+      Optional<? extends Clock> clock,
+      Consumer<ActorSystem<?>> beforeExtensions) {
     List<String> extensions = new ArrayList<>(config.getStringList(EXTENSIONS));
     extensions.add(0, Id.class.getName());
     Config extended = config.withValue(EXTENSIONS, ConfigValueFactory.fromIterable(extensions));
     ActorSystemSetup setup = BootstrapSetup.create(extended).and(new SystemStart(beforeExtensions));
-    return ActorSystem.create(Behaviors.empty(), name, setup);
+    return ActorSystem.create(
+        Behaviors.empty(), name, clock.map(it -> setup.and(new TestClockSetup(it))).orElse(setup));
   }
 
   /** Pekko finds this class by its name. */

@@ -9,6 +9,9 @@ import io.troupe.testkit.multijvm.ProxiedNetwork;
 import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,6 +52,7 @@ public final class TestCluster implements AutoCloseable {
   private final Consumer<ActorSystem<?>> onStart;
   private final List<String> founders;
   private final @Nullable ProxiedNetwork proxies;
+  private final @Nullable TestClock clock;
 
   /** Guarded by this. Has the founding nodes first, and then the others as they were added. */
   private final Map<String, Integer> ports = new LinkedHashMap<>();
@@ -65,6 +69,7 @@ public final class TestCluster implements AutoCloseable {
     private Config settings = ConfigFactory.empty();
     private Consumer<ActorSystem<?>> onStart = system -> {};
     private boolean hasProxies;
+    private @Nullable Instant startTime;
 
     private Builder(Path directory) {
       this.directory = directory;
@@ -115,6 +120,20 @@ public final class TestCluster implements AutoCloseable {
       return this;
     }
 
+    /**
+     * Gives all nodes one clock, which stands at an instant until {@link TestCluster#timePasses}
+     * moves it. Durable timers, the pauses of failed sends and timers, keys and the timestamps of
+     * events follow that clock, and the application gets it from {@link Troupe#clock}. Leases,
+     * elections, backups, timeouts and Pekko's own timers stay in real time.
+     *
+     * @param start from 1971 to 9998, and cut to milliseconds. For a directory that has data, give
+     *     no earlier instant than the last cluster has reached
+     */
+    public Builder at(Instant start) {
+      this.startTime = TestClock.requireStart(start);
+      return this;
+    }
+
     /** Returns the cluster with no node running yet. */
     public TestCluster build() {
       return new TestCluster(this);
@@ -143,6 +162,7 @@ public final class TestCluster implements AutoCloseable {
     onStart = builder.onStart;
     founders = IntStream.rangeClosed(1, builder.size).mapToObj(number -> "node-" + number).toList();
     proxies = builder.hasProxies ? ProxiedNetwork.between(founders) : null;
+    clock = builder.startTime == null ? null : new TestClock(builder.startTime);
     founders.forEach(this::portOf);
   }
 
@@ -225,7 +245,9 @@ public final class TestCluster implements AutoCloseable {
     // A wrong setting can end Pekko Cluster first, and then the start fails without naming it.
     Troupe.check(systemName, config);
     try {
-      ActorSystem<?> system = SystemStart.create(systemName, config, early -> note(node, early));
+      ActorSystem<?> system =
+          SystemStart.create(
+              systemName, config, Optional.ofNullable(clock), early -> note(node, early));
       note(node, system);
       onStart.accept(system);
       return system;
@@ -319,6 +341,36 @@ public final class TestCluster implements AutoCloseable {
     return proxies()
         .orElseThrow(
             () -> new IllegalStateException("this cluster has no proxies: build it withProxies()"));
+  }
+
+  /** Returns the time of day of the nodes, as {@link Troupe#clock} does. */
+  public Clock clock() {
+    return clock == null ? Clock.systemUTC() : clock;
+  }
+
+  /**
+   * Moves the clock forward. It stops at the present time, at each time at which a send or a timer
+   * is due, and at the end. At each stop it waits until the store is at rest: views are built, all
+   * that is due is delivered, keys have expired, and projections have handled all events. It does
+   * not wait for plain messages and futures of the application, nor for a paused projection.
+   *
+   * <p>A failed send or timer is tried again when its pause has passed on this clock. One that an
+   * entity keeps stashed for a second of real time lets the clock go on. While no node runs, the
+   * clock just moves. Start and end no node during this call.
+   *
+   * @param time rounded up to milliseconds; zero only waits for the store
+   * @throws TrialFailure naming what does not come to rest: a send or a timer that fails 20 times
+   *     in this call, a timer that fires more than 1,000 times at one instant, a projection or a
+   *     view that keeps failing, or any work that lasts {@link Waiting#PATIENCE} at one stop. The
+   *     clock stays at that stop
+   * @throws IllegalStateException unless the cluster was built {@link Builder#at} an instant
+   * @throws IllegalArgumentException if the time is negative, or leads beyond the year 9998
+   */
+  public void timePasses(Duration time) {
+    if (clock == null) {
+      throw new IllegalStateException("this cluster has the system's clock: build it at(instant)");
+    }
+    clock.pass(time, systems());
   }
 
   /** Kills all running nodes, which is quicker than {@link #stopAll}, and closes the proxies. */

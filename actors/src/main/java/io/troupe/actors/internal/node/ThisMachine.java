@@ -3,6 +3,8 @@ package io.troupe.actors.internal.node;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.spi.Surroundings;
+import io.troupe.actors.spi.TestClockSetup;
+import java.time.Clock;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
@@ -32,6 +34,7 @@ final class ThisMachine implements Surroundings {
   private final Address address;
   private final ActorRefResolver resolver;
   private final @Nullable ArteryStreams artery;
+  private final @Nullable Clock testClock;
 
   ThisMachine(ActorSystem<?> system) {
     this.system = Adapter.toClassic(system);
@@ -39,6 +42,8 @@ final class ThisMachine implements Surroundings {
     this.resolver = ActorRefResolver.get(system);
     this.artery =
         address.hasGlobalScope() ? NodeContract.arteryStreams(this.system).orElse(null) : null;
+    this.testClock =
+        system.settings().setup().get(TestClockSetup.class).map(TestClockSetup::clock).orElse(null);
   }
 
   /** Returns the streams of Artery, if they can be replaced. */
@@ -54,6 +59,11 @@ final class ThisMachine implements Surroundings {
   @Override
   public long currentTimeMillis() {
     return System.currentTimeMillis();
+  }
+
+  @Override
+  public Optional<Clock> testClock() {
+    return Optional.ofNullable(testClock);
   }
 
   @Override

@@ -4,11 +4,13 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.spi.JobList;
+import java.time.Clock;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.Scheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a node, from the start of its ActorSystem to the end: its ids, its time and its
@@ -20,6 +22,7 @@ public final class NodeRun {
   private final AtomicLong lastRequest;
   private final Surroundings surroundings;
   private final LongSupplier clock;
+  private final @Nullable Clock testClock;
   private final Scheduler scheduler;
   private final Measurements measurements = new Measurements();
   private final JobList jobs;
@@ -28,6 +31,7 @@ public final class NodeRun {
     this.self = self;
     this.surroundings = host.surroundings();
     this.clock = surroundings::nanoTime;
+    this.testClock = surroundings.testClock().orElse(null);
     this.scheduler = host.scheduler();
     RandomGenerator random = surroundings.newRandom();
     this.id = random.nextLong();
@@ -52,12 +56,23 @@ public final class NodeRun {
 
   /** Returns the time of day, in microseconds since 1970. */
   public long currentMicros() {
-    return TimeUnit.MILLISECONDS.toMicros(surroundings.currentTimeMillis());
+    return TimeUnit.MILLISECONDS.toMicros(currentMillis());
   }
 
   /** Returns the time of day, in milliseconds since 1970. */
   public long currentMillis() {
-    return surroundings.currentTimeMillis();
+    return testClock == null ? surroundings.currentTimeMillis() : testClock.millis();
+  }
+
+  /** Returns whether the time of day stands still until a test moves it. It is then never wrong. */
+  public boolean hasTestClock() {
+    return testClock != null;
+  }
+
+  /** Returns a monotonic clock that also counts the time that a test lets pass, in nanoseconds. */
+  public LongSupplier clockWithSkips() {
+    // The product may overflow, as only differences count.
+    return hasTestClock() ? () -> clock.getAsLong() + currentMillis() * 1_000_000 : clock;
   }
 
   /** Returns a monotonic clock, as {@link System#nanoTime}. */

@@ -263,6 +263,7 @@ public final class StoreNode implements Extension {
         ShardingDispatcher.SELECTOR);
     maintenance.start(
         system,
+        run,
         ring.client(),
         shards.leaderWork(),
         groups.shards(),

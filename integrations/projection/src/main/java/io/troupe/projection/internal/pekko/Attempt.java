@@ -94,6 +94,11 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
     }
   }
 
+  /** Returns whether an envelope is not handled yet, although its offset may be stored. */
+  boolean isHandling() {
+    return !isEnding && handled.isAwaited();
+  }
+
   private boolean isAtMostOnce() {
     return plan.offsets() instanceof AtMostOnce;
   }
@@ -186,6 +191,8 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   public Future<Done> saveOffset(ProjectionId id, O offset) {
     if (abort().isCompleted() && handled.isFailing()) {
       return Future.successful(Done.getInstance());
+    } else if (isAtMostOnce()) {
+      handled.expect();
     }
     return Futures.toScala(claim.thenCompose(own -> own.save(offset)));
   }

@@ -16,6 +16,7 @@ final class LastHandled<E> extends StatusObserver<E> {
   private final StatusObserver<E> observer;
   private volatile @Nullable E last;
   private volatile boolean isFailing;
+  private volatile boolean isAwaited;
   private volatile @Nullable Throwable ofSource;
   private volatile boolean hasToldFailure;
 
@@ -32,6 +33,16 @@ final class LastHandled<E> extends StatusObserver<E> {
     return isFailing;
   }
 
+  /** Notes that the handler is about to get an envelope whose offset is stored first. */
+  void expect() {
+    isAwaited = true;
+  }
+
+  /** Returns whether the handler has yet to complete that envelope. */
+  boolean isAwaited() {
+    return isAwaited;
+  }
+
   /** Notes a failure that Pekko does not see, as {@link ClaimedSource} completes instead. */
   void sourceFailed(Throwable failure) {
     ofSource = failure;
@@ -45,6 +56,7 @@ final class LastHandled<E> extends StatusObserver<E> {
   public void afterProcess(ProjectionId id, E envelope) {
     last = envelope;
     isFailing = false;
+    isAwaited = false;
     observer.afterProcess(id, envelope);
   }
 
@@ -82,6 +94,7 @@ final class LastHandled<E> extends StatusObserver<E> {
   public void error(
       ProjectionId id, E envelope, Throwable cause, HandlerRecoveryStrategy strategy) {
     isFailing = true;
+    isAwaited = false;
     observer.error(id, envelope, cause, strategy);
   }
 }

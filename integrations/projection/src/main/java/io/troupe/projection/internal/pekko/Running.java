@@ -1,5 +1,6 @@
 package io.troupe.projection.internal.pekko;
 
+import io.troupe.sharding.spi.StoredProjections;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +32,7 @@ final class Running<O, E> implements RunningProjection, RunningProjectionManagem
   private @Nullable Attempt<O, E> attempt;
   private CompletionStage<Boolean> ended = CompletableFuture.completedStage(false);
   private boolean isStopped;
+  private volatile Runnable onStop = () -> {};
 
   Running(Plan<O, E> plan, ActorSystem<?> system) {
     this.plan = plan;
@@ -38,11 +40,19 @@ final class Running<O, E> implements RunningProjection, RunningProjectionManagem
   }
 
   void start() {
+    StoredProjections store = new StoredProjections(system);
+    if (store.hasTestClock()) {
+      onStop = store.noteRun(plan.slot(), this::isHandling);
+    }
     RestartSource.onFailuresWithBackoff(
             plan.settings().restartBackoff(), () -> Source.unfoldAsync(true, this::runNext))
         .via(restarts.flow())
         .to(Sink.ignore())
         .run(system);
+  }
+
+  private synchronized boolean isHandling() {
+    return attempt != null && attempt.isHandling();
   }
 
   /** Runs an attempt, unless the source of the one before has ended by itself. */
@@ -58,6 +68,7 @@ final class Running<O, E> implements RunningProjection, RunningProjectionManagem
   @Override
   public synchronized Future<Done> stop() {
     isStopped = true;
+    onStop.run();
     restarts.shutdown();
     if (attempt != null) {
       attempt.end();

@@ -68,6 +68,8 @@ public final class StoredProjection<O, E>
       new AtLeastOnce(Option.apply(1), Option.apply(FiniteDuration.fromNanos(0)), Option.empty());
   private static final OffsetStrategy AT_MOST_ONCE = new AtMostOnce(Option.empty());
 
+  private static final Duration MOMENT = Duration.ofMillis(10);
+
   private final ProjectionId id;
   private final SourceProvider<O, E> source;
   private @Nullable ProjectionFeed feed;
@@ -223,9 +225,39 @@ public final class StoredProjection<O, E>
             all.recoveryStrategy()));
   }
 
+  /**
+   * Returns this projection without the waits that Pekko measures in real time. A test's clock
+   * would stand still for them at each due time.
+   */
+  private StoredProjection<O, E> hurried() {
+    return with(
+        copy -> {
+          Duration longest = Duration.ofSeconds(3);
+          copy.backoff =
+              RestartSettings.create(MOMENT, longest, 0)
+                  .withMaxRestarts(
+                      backoff == null ? Integer.MAX_VALUE : backoff.maxRestarts(), longest);
+          if (offsets instanceof AtLeastOnce own) {
+            copy.offsets =
+                new AtLeastOnce(
+                    Option.apply(1),
+                    Option.apply(FiniteDuration.fromNanos(0)),
+                    own.recoveryStrategy());
+          }
+          if (handler instanceof GroupedHandlerStrategy<?> grouped) {
+            copy.handler =
+                new GroupedHandlerStrategy<>(
+                    grouped.handlerFactory(),
+                    grouped.afterEnvelopes(),
+                    Option.apply(DurationConverters.toScala(MOMENT)));
+          }
+        });
+  }
+
   @Override
   public RunningProjection run(ActorSystem<?> system) {
-    Running<O, E> running = new Running<>(plan(system), system);
+    boolean hasTestClock = new StoredProjections(system).hasTestClock();
+    Running<O, E> running = new Running<>((hasTestClock ? hurried() : this).plan(system), system);
     running.start();
     return running;
   }

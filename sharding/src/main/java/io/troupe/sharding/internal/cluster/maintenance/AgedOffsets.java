@@ -44,6 +44,11 @@ final class AgedOffsets {
     }
   }
 
+  /** Takes the receipts up to an offset for old enough, in place of {@link #observe}. */
+  void trust(long offset) {
+    aged = offset;
+  }
+
   /** Returns an offset up to which all receipts are old enough; 0 if none is known to be. */
   long upTo() {
     return aged;

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,14 @@ public final class LeaderWork implements Executor {
   public interface Duty {
     /** Begins what can begin. Called at the start, and after each task, answer and alarm. */
     void advance();
+
+    /**
+     * Begins all that is due, without the pauses that only save work, and returns what is left.
+     * Called only while a test lets time pass.
+     */
+    default Rest hurry() {
+      return Rest.IDLE;
+    }
 
     /** The term is over. No further task of this duty runs. */
     default void end() {}
@@ -84,6 +93,23 @@ public final class LeaderWork implements Executor {
   /** Has all duties look for work. */
   public void wakeAll() {
     execute(() -> terms.values().forEach(term -> term.leads().forEach(Lead::wake)));
+  }
+
+  /** Has all duties {@link Duty#hurry}. The result has each shard that this node leads. */
+  public CompletionStage<Map<Shard, Rest>> hurry() {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          Map<Shard, Rest> rests = new LinkedHashMap<>();
+          terms.forEach(
+              (shard, term) ->
+                  rests.put(
+                      shard,
+                      term.leads().stream()
+                          .map(lead -> Objects.requireNonNull(lead.duty).hurry())
+                          .reduce(Rest.IDLE, Rest::plus)));
+          return rests;
+        },
+        this);
   }
 
   /** Runs a task where the duties run, whichever shards this node leads. */

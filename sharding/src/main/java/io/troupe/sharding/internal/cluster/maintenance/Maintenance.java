@@ -5,6 +5,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -59,6 +60,7 @@ public final class Maintenance {
    */
   public void start(
       ActorSystem<?> system,
+      NodeRun run,
       RingClient ring,
       LeaderWork leaderWork,
       List<Shard> shards,
@@ -81,13 +83,7 @@ public final class Maintenance {
         system,
         MaintenanceActor.create(
             new MaintenanceActor.Setup(
-                shared,
-                shards,
-                links,
-                largeItems,
-                this::raiseLevel,
-                leaderWork,
-                host.surroundings())),
+                shared, shards, links, largeItems, this::raiseLevel, leaderWork, run)),
         "troupe-maintenance",
         ShardingDispatcher.SELECTOR);
     SystemActors.start(

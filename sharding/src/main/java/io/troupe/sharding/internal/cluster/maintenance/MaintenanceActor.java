@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.Outcome;
-import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.store.Checkpoint;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DigestReport;
@@ -64,7 +64,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
       LargeItems largeItems,
       Runnable raiseLevel,
       LeaderWork leaderWork,
-      Surroundings surroundings) {}
+      NodeRun run) {}
 
   private final Setup setup;
   private final TimerScheduler<Event> timers;
@@ -84,25 +84,13 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     this.isWriting = new boolean[setup.shards().size()];
     this.ticksPerCheckpoint = setup.shared().settings().compareInterval().dividedBy(INTERVAL);
     this.ages = setup.shards().stream().map(shard -> new AgedOffsets()).toList();
-    setup.leaderWork().add(lead -> expiryOf(lead, setup, ages.get(lead.shard().number())));
+    setup
+        .leaderWork()
+        .add(
+            lead ->
+                new ExpiryDuty(lead, setup.shards(), setup.run(), ages.get(lead.shard().number())));
     this.leases = setup.shards().stream().map(LeaseExpiry::new).toList();
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
-  }
-
-  private static LeaderWork.Duty expiryOf(LeaderWork.Lead lead, Setup setup, AgedOffsets aged) {
-    Shard shard = lead.shard();
-    ReceiptExpiry expiry =
-        new ReceiptExpiry(
-            new ReceiptExpiry.Setup(
-                shard.number(),
-                setup.surroundings()::nanoTime,
-                setup.surroundings()::currentTimeMillis,
-                shard.link()::receipts,
-                aged,
-                (number, query) -> setup.shards().get(number).readRows(query),
-                shard::write,
-                lead));
-    return () -> lead.wakeWithin(expiry.tick().toNanos());
   }
 
   static Behavior<Event> create(Setup setup) {
@@ -129,7 +117,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     setup.shards().forEach(this::compareDigests);
     for (Shard shard : setup.shards()) {
       ages.get(shard.number())
-          .observe(shard.link().receipts().newestOffset(), setup.surroundings().nanoTime());
+          .observe(shard.link().receipts().newestOffset(), setup.run().clock().getAsLong());
     }
     leases.forEach(expiry -> expiry.tick(INTERVAL));
     return isPurging ? this : onPurge(new PurgeRound(0, false));

@@ -68,6 +68,9 @@ final class ReceiptExpiry {
   private Duration pause = PAUSES.first();
   private long nextRoundNanos;
 
+  /** The time of day up to which the last round has looked. */
+  private long roundMillis;
+
   ReceiptExpiry(Setup setup) {
     this.setup = setup;
     this.nextRoundNanos = setup.nanos().getAsLong();
@@ -83,10 +86,27 @@ final class ReceiptExpiry {
     } else if (setup.aged().upTo() > 0
         && nowNanos - nextRoundNanos >= 0
         && receipts.firstExpiry() <= setup.wallMillis().getAsLong()) {
-      round = new Round();
-      round.readPage();
+      beginRound();
     }
     return receipts.count() == 0 ? PAUSES.longest() : Duration.ofNanos(ANSWER_NANOS);
+  }
+
+  /**
+   * Begins a round without a pause, if receipts may expire that the last round has not seen.
+   * Returns whether a round is under way.
+   */
+  boolean hurry() {
+    long now = setup.wallMillis().getAsLong();
+    if (round == null && roundMillis < now && setup.receipts().get().firstExpiry() <= now) {
+      beginRound();
+    }
+    return round != null;
+  }
+
+  private void beginRound() {
+    round = new Round();
+    roundMillis = round.query.getNow();
+    round.readPage();
   }
 
   private final class Round {

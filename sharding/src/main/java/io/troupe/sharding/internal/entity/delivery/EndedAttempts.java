@@ -52,6 +52,10 @@ final class EndedAttempts {
         FailedAttempt.newBuilder().setId(id).setNextAttempt(nextAttempt).setWhy(why).build());
   }
 
+  boolean isWritten() {
+    return !isWriting && delivered.isEmpty() && failed.isEmpty();
+  }
+
   boolean isFull() {
     return delivered.size() + failed.size() >= TOO_MANY;
   }

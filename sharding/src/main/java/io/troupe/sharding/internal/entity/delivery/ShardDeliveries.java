@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
+import io.troupe.sharding.internal.cluster.maintenance.Rest;
 import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.delivery.ReceiverQueue.Item;
@@ -20,9 +21,11 @@ import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorRef;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +80,9 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   private final Queue<Pause> pauses =
       new PriorityQueue<>(Comparator.comparingLong(Pause::untilMillis));
 
+  /** The attempts that are under way, which {@link Turns} bounds. */
+  private final Map<Turns.Turn, Item> underWay = new HashMap<>();
+
   /** From here on, failed deliveries may have a next attempt that a wrong clock has set. */
   private DuePlace unchecked = DuePlace.BEFORE_ALL;
 
@@ -86,6 +93,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
 
   private long noReadBeforeMillis;
   private boolean isReading;
+  private long begun;
 
   /**
    * Has this node deliver the sends and timers of the shards that it leads.
@@ -153,7 +161,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
     long before = nowMillis;
     long monotonicMillis = TimeUnit.NANOSECONDS.toMillis(setup.run().clock().getAsLong());
     nowMillis = setup.run().currentMillis();
-    long ahead = nowMillis - monotonicMillis;
+    long ahead = setup.run().hasTestClock() ? 0 : nowMillis - monotonicMillis;
     if (nowMillis < before || ahead + CLOCK_SLACK_MILLIS < aheadMillis) {
       aheadMillis = ahead;
       startOver();
@@ -180,6 +188,28 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
       lead.wakeWithin(
           TimeUnit.MILLISECONDS.toNanos(Math.min(next - nowMillis, LONGEST_SLEEP_MILLIS)));
     }
+  }
+
+  @Override
+  public Rest hurry() {
+    noReadBeforeMillis = 0;
+    advance();
+    ended.write(/* hasFollowers= */ true); // so that it gathers nothing
+    long until =
+        shard.link().deliveries().oldestDue() == WaitingDeliveries.NEVER
+            ? Long.MAX_VALUE
+            : LongStream.concat(
+                    queues.values().stream().mapToLong(DueQueues::nextReadMillis),
+                    pauses.stream()
+                        .filter(pause -> pause.queue().has(pause.item()))
+                        .mapToLong(Pause::untilMillis))
+                .min()
+                .orElseThrow();
+    List<Delivery> attempts = new ArrayList<>();
+    List<Delivery> stashed = new ArrayList<>();
+    underWay.values().forEach(item -> (item.isStashed ? stashed : attempts).add(item.delivery));
+    boolean isBusy = isReading || !ended.isWritten() || !attempts.isEmpty() || until <= nowMillis;
+    return new Rest(isBusy, attempts, stashed, begun, until);
   }
 
   private void take(DueFeed.Item item) {
@@ -273,6 +303,8 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   @Override
   public void attempt(ReceiverQueue queue, Item item, Turns.Turn turn) {
     queuesOf(queue.name().kind()).change(queue, () -> queue.begin(item));
+    underWay.put(turn, item);
+    begun += item.isStashed ? 0 : 1;
     Attempts.Manner manner = mannerOf(queue, item, turn);
     SendSeen seen = SendSeen.newBuilder().setShard(shard.number()).setPassed(feed.passed()).build();
     withCommand(item.delivery)
@@ -318,6 +350,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   /** The turn ends also if the term is over, or the delivery has gone meanwhile. */
   private void onResult(ReceiverQueue queue, Item item, Turns.Turn turn, Attempts.Result result) {
     readClock();
+    underWay.remove(turn);
     queue.ended(item, result.end());
     if (queue.has(item)) {
       conclude(queue, item, result, holdsOthersUp(queue, turn));

@@ -53,7 +53,10 @@ final class KeyedCommands {
                         setup.shard(),
                         setup.term(),
                         new Tickets(
-                            setup.run().clock(), setup.settings().maxUnconfirmed(), askForResend)))
+                            setup.run().clock(),
+                            setup.run().clockWithSkips(),
+                            setup.settings().maxUnconfirmed(),
+                            askForResend)))
             .orElse(null);
   }
 

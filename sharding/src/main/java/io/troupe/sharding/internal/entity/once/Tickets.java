@@ -39,13 +39,26 @@ public final class Tickets {
    *     the host's thread
    */
   public Tickets(LongSupplier clock, int maxCommands, Consumer<String> askForResend) {
+    this(clock, clock, maxCommands, askForResend);
+  }
+
+  /**
+   * Makes them with a second monotonic clock.
+   *
+   * @param clockOfRetries keeps step with the pauses between a sender's attempts
+   */
+  public Tickets(
+      LongSupplier clock,
+      LongSupplier clockOfRetries,
+      int maxCommands,
+      Consumer<String> askForResend) {
     this.setup =
         new EntityTickets.Setup(
             this,
             clock,
             new HostRoom(maxCommands),
             new FirstAttempts(clock.getAsLong()),
-            new HostTrials(clock),
+            new HostTrials(clockOfRetries),
             askForResend,
             entities::remove);
   }

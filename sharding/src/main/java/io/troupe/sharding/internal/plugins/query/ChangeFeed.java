@@ -41,6 +41,7 @@ final class ChangeFeed {
   private final Function<Integer, Set<Subscription>> subscribersOf;
   private final PromiseRounds promises;
   private final NodeRun run;
+  private final Duration passInterval;
   private final Set<Cursor> cursors = new LinkedHashSet<>();
 
   /** At most one for each live query. */
@@ -67,7 +68,8 @@ final class ChangeFeed {
     this.subscribersOf = subscribersOf;
     this.promises = promises;
     this.run = run;
-    this.movedAtNanos = run.clock().getAsLong() - PASS_INTERVAL.toNanos();
+    this.passInterval = run.hasTestClock() ? Duration.ofNanos(1) : PASS_INTERVAL;
+    this.movedAtNanos = run.clock().getAsLong() - passInterval.toNanos();
   }
 
   /** The progress of one query in this shard. Its fields are guarded by the feed's lock. */
@@ -275,7 +277,7 @@ final class ChangeFeed {
         return waiter.passed();
       }
       isPassing = true;
-      pauseNanos = movedAtNanos + PASS_INTERVAL.toNanos() - run.clock().getAsLong();
+      pauseNanos = movedAtNanos + passInterval.toNanos() - run.clock().getAsLong();
     }
     if (pauseNanos > 0) {
       shard.schedule(Duration.ofNanos(pauseNanos), this::pass);
@@ -303,7 +305,7 @@ final class ChangeFeed {
                 failWaiters(failure);
               }
               if (goesOnPassing()) {
-                shard.schedule(PASS_INTERVAL, this::pass);
+                shard.schedule(passInterval, this::pass);
               }
             });
   }

@@ -1,0 +1,42 @@
+package io.troupe.sharding.internal.cluster.maintenance;
+
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.shard.client.Shard;
+import java.util.List;
+
+/**
+ * Drives the {@link ReceiptExpiry} of a shard that this node leads. A test's clock is never ahead,
+ * so under that clock a receipt needs no age by the monotonic one.
+ */
+final class ExpiryDuty implements LeaderWork.Duty {
+  private final LeaderWork.Lead lead;
+  private final AgedOffsets trusted = new AgedOffsets();
+  private final ReceiptExpiry expiry;
+
+  ExpiryDuty(LeaderWork.Lead lead, List<Shard> shards, NodeRun run, AgedOffsets measured) {
+    Shard shard = lead.shard();
+    this.lead = lead;
+    this.expiry =
+        new ReceiptExpiry(
+            new ReceiptExpiry.Setup(
+                shard.number(),
+                run.clock(),
+                run::currentMillis,
+                shard.link()::receipts,
+                run.hasTestClock() ? trusted : measured,
+                (number, query) -> shards.get(number).readRows(query),
+                shard::write,
+                lead));
+  }
+
+  @Override
+  public void advance() {
+    lead.wakeWithin(expiry.tick().toNanos());
+  }
+
+  @Override
+  public Rest hurry() {
+    trusted.trust(lead.shard().link().receipts().newestOffset());
+    return expiry.hurry() ? Rest.BUSY : Rest.IDLE;
+  }
+}
