@@ -5,7 +5,6 @@ import io.troupe.actors.internal.common.JournallingActor;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.upgrade.LogWithoutMembers;
-import io.troupe.protocols.Frame;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
 import io.troupe.protocols.raft.LogEvent.LogCompacted;
@@ -74,7 +73,7 @@ final class LogActor {
 
   /** Inner, because Pekko asks for its ids and configuration while it is being constructed. */
   private final class Persistent extends JournallingActor {
-    private final ArrayDeque<Stored> frames = new ArrayDeque<>();
+    private final FramePlaces frames = new FramePlaces();
     private final JournalQueue.Writer writer =
         queue.join(() -> getSelf().tell(new Turn(), getSelf()));
 
@@ -157,18 +156,12 @@ final class LogActor {
     /** Keeps count of where the frames lie in the journal, to know what a compaction frees. */
     private void place(LogEvent event, long sequenceNr) {
       if (event instanceof FrameAppended appended) {
-        Frame frame = appended.frame();
-        frames.add(new Stored(frame.firstIndex(), frame.lastIndex(), sequenceNr));
+        frames.add(appended.frame().lastIndex(), sequenceNr);
       } else if (event instanceof SuffixTruncated truncated) {
-        while (!frames.isEmpty() && frames.getLast().firstIndex >= truncated.fromIndex()) {
-          frames.removeLast();
-        }
+        frames.removeFrom(truncated.fromIndex());
       } else if (event instanceof LogCompacted compacted) {
-        while (!frames.isEmpty() && frames.element().lastIndex <= compacted.start().index()) {
-          frames.remove();
-        }
-        free(
-            compacted.start().index(), frames.isEmpty() ? sequenceNr : frames.element().sequenceNr);
+        frames.removeUpTo(compacted.start().index());
+        free(compacted.start().index(), frames.oldestOr(sequenceNr));
       } else if (event instanceof SnapshotInstalled installed) {
         frames.clear();
         free(installed.snapshot().index(), sequenceNr);
@@ -210,6 +203,4 @@ final class LogActor {
 
   /** The arguments of the last deletion. */
   private record Freed(long index, long first) {}
-
-  private record Stored(long firstIndex, long lastIndex, long sequenceNr) {}
 }

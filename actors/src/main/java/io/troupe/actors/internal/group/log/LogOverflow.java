@@ -14,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,7 +101,7 @@ final class LogOverflow {
       for (Frame frame : frames) {
         if (frame.kind() == Frame.Kind.COMMANDS) {
           Place place = file.append(frame.commands().sharedArray());
-          frame.commands().moveTo(() -> read(file, place));
+          frame.commands().moveTo(new Moved(file, place.offset(), place.size(), place.checksum()));
         }
       }
     } catch (IOException failed) {
@@ -123,11 +124,16 @@ final class LogOverflow {
     return file;
   }
 
-  private static byte[] read(ScratchFile file, Place place) {
-    try {
-      return file.read(place);
-    } catch (IOException failed) {
-      throw new UncheckedIOException(failed);
+  /** Reads commands that have moved. Each old frame has one, so it holds no further object. */
+  private record Moved(ScratchFile file, long offset, int size, int checksum)
+      implements Supplier<byte[]> {
+    @Override
+    public byte[] get() {
+      try {
+        return file.read(new Place(offset, size, checksum));
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
     }
   }
 
