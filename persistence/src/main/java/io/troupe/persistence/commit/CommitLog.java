@@ -48,10 +48,10 @@ final class CommitLog implements AutoCloseable {
   private static final String SUFFIX = ".log";
 
   /**
-   * A file gets no more entries than this. Each takes some 120 bytes of heap as long as it is
-   * young.
+   * A start keeps the entries of so many full files in the heap, and gives older ones to LevelDB at
+   * once. It finds more after a run with a larger heap.
    */
-  private static final int MAX_ENTRIES = 16 << 10;
+  private static final int FILES_AT_START = 32;
 
   /**
    * Zeros that are written ahead of the log's end in a new file. A write over them changes nothing
@@ -70,6 +70,7 @@ final class CommitLog implements AutoCloseable {
   private final HighWater highWater;
   private final boolean fsync;
   private final long fileBytes;
+  private final int fileEntries;
   private final RecentEntries recent;
   private final Mover mover;
   private final LogWriter writer;
@@ -119,6 +120,7 @@ final class CommitLog implements AutoCloseable {
     this.highWater = highWater;
     this.fsync = settings.fsync();
     this.fileBytes = settings.logFileBytes();
+    this.fileEntries = settings.inHeap().fileEntries();
     this.recent = database.recent();
     this.mover = new Mover(database, highWater, settings);
     this.lastNumber = found.lastNumber();
@@ -142,6 +144,7 @@ final class CommitLog implements AutoCloseable {
       } else {
         recent.begin(LogPart.open(files.get(i), file));
         found.read(file, inTables, recent);
+        mover.moveBeyond((long) FILES_AT_START * fileEntries);
       }
     }
     if (isBehind) {
@@ -213,12 +216,12 @@ final class CommitLog implements AutoCloseable {
   void append(List<Puts> changes, int entries, long logBytes) throws IOException {
     mover.requireSound();
     mover.keepPace(
-        Math.max((double) logBytes / fileBytes, (double) entries / MAX_ENTRIES), logBytes);
+        Math.max((double) logBytes / fileBytes, (double) entries / fileEntries), logBytes);
     CompletableFuture<Long> wanted = wantedFile;
     if (!wanted.isDone() && lastNumber >= first) {
       beginNext();
       wanted.complete(first);
-    } else if (end >= fileBytes || lastNumber - first >= MAX_ENTRIES) {
+    } else if (end >= fileBytes || lastNumber - first >= fileEntries) {
       beginNext();
     }
     long at = writer.begin(LogFile.BATCH_HEADER_BYTES + logBytes);

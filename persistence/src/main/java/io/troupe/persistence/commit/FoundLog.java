@@ -35,6 +35,8 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
    */
   static final long MAX_ENTRIES = 1L << 40;
 
+  private static final int PIECE_BYTES = 1 << 20;
+
   private static final int NEWEST_ENTRY_BYTES =
       CheckedValue.ofNumbers(CommitLog.NEWEST_ENTRY, 0).length;
 
@@ -144,10 +146,14 @@ record FoundLog(Path directory, HighWater.Mark mark, SortedMap<Long, Path> files
    * would be missing after a power loss.
    */
   private static void writeAgain(Path file) throws IOException {
-    ByteBuffer bytes = ByteBuffer.wrap(Files.readAllBytes(file));
-    try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      while (bytes.hasRemaining()) {
-        channel.write(bytes, bytes.position());
+    ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      for (long at = 0; channel.read(piece.clear(), at) > 0; ) {
+        piece.flip();
+        while (piece.hasRemaining()) {
+          at += channel.write(piece, at);
+        }
       }
       channel.force(true);
     }

@@ -181,8 +181,8 @@ public final class GroupCommit {
   /** Returns about how much of the queue's bounds the changes take: 1 for all of them. */
   public double shareOf(Puts puts) {
     return Math.max(
-        (double) puts.bytes() / settings.maxQueuedBytes(),
-        (double) puts.size() / settings.maxQueuedEvents());
+        (double) puts.bytes() / settings.inHeap().queuedBytes(),
+        (double) puts.size() / settings.inHeap().queuedEvents());
   }
 
   /** Returns whether a write has failed: no other one will succeed. */
@@ -236,6 +236,15 @@ public final class GroupCommit {
               puts.bytes(),
               puts.size(),
               bytes ? "max-queued-bytes" : "max-queued-events"));
+    }
+    JournalSettings.InHeap room = settings.inHeap();
+    if (queuedBytes >= room.queuedBytes() || queuedEntries >= room.queuedEvents()) {
+      throw new JournalException.Overloaded(
+          String.format(
+              "journal %s: %d bytes in %d entries are not yet durable, and the heap has no room for"
+                  + " a further write; nothing of it was written. Send less at once, raise -Xmx, or"
+                  + " set max-queued-bytes and max-queued-events",
+              settings.directory(), queuedBytes, queuedEntries));
     }
   }
 

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.database.DatabaseOptions;
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.internal.settings.Section;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.Set;
  * @param maxQueuedEvents how many entries may wait to become durable
  * @param writeBufferBytes about so many bytes of the newest entries are read from the log that made
  *     them durable
+ * @param inHeap what the heap has room for
  */
 public record JournalSettings(
     Path directory,
@@ -31,7 +33,21 @@ public record JournalSettings(
     int maxBatchBytes,
     int maxQueuedBytes,
     int maxQueuedEvents,
-    int writeBufferBytes) {
+    int writeBufferBytes,
+    InHeap inHeap) {
+
+  /**
+   * The bounds that follow the heap.
+   *
+   * @param queuedBytes no further write is taken while so many bytes wait. The last write may have
+   *     any size within {@code maxQueuedBytes}
+   * @param queuedEvents the same for entries
+   * @param fileEntries a file of the commit log gets no more entries than this
+   */
+  record InHeap(int queuedBytes, int queuedEvents, int fileEntries) {}
+
+  /** A young entry takes some 120 bytes of heap, and a young deletion twice as much. */
+  private static final int FILE_ENTRIES = Heap.ofJvm().budget(16 << 10);
 
   /** The number of full files of the commit log that are kept for reading. */
   static final int YOUNG_FILES = 8;
@@ -43,6 +59,28 @@ public record JournalSettings(
   private static final int DATABASE_BUFFER_MOST = 64 << 20;
 
   private static final String SECTION = "troupe.persistence.leveldb.journal";
+
+  /** Makes settings whose queue has the given bounds in any heap. */
+  public JournalSettings(
+      Path directory,
+      boolean fsync,
+      boolean verifyChecksums,
+      boolean useNative,
+      int maxBatchBytes,
+      int maxQueuedBytes,
+      int maxQueuedEvents,
+      int writeBufferBytes) {
+    this(
+        directory,
+        fsync,
+        verifyChecksums,
+        useNative,
+        maxBatchBytes,
+        maxQueuedBytes,
+        maxQueuedEvents,
+        writeBufferBytes,
+        new InHeap(maxQueuedBytes, maxQueuedEvents, FILE_ENTRIES));
+  }
 
   /** Returns default settings for a journal that is used outside an application. */
   public static JournalSettings of(Path directory) {
@@ -66,15 +104,21 @@ public record JournalSettings(
         Set.of("fail", "off").contains(journal.text("replay-filter.mode")),
         "replay-filter.mode",
         "that could drop acknowledged events silently. Use fail (or off)");
+    int queuedBytes = journal.bytes("max-queued-bytes", 1 << 10, 1 << 30);
+    int queuedEvents = journal.count("max-queued-events");
     return new JournalSettings(
         journal.directory("dir"),
         journal.flag("fsync"),
         journal.flag("verify-checksums"),
         journal.flag("native"),
         journal.bytes("max-batch-bytes", 1 << 10, 1 << 30),
-        journal.bytes("max-queued-bytes", 1 << 10, 1 << 30),
-        journal.count("max-queued-events"),
-        journal.bytes("write-buffer-size", 64 << 10, 1 << 30));
+        queuedBytes,
+        queuedEvents,
+        journal.budget("write-buffer-size", 64 << 10, 1 << 30),
+        new InHeap(
+            journal.heapFor("max-queued-bytes").queue(queuedBytes),
+            journal.heapFor("max-queued-events").queue(queuedEvents),
+            FILE_ENTRIES));
   }
 
   /** Returns how large a file of the commit log gets. Space is freed by whole files. */

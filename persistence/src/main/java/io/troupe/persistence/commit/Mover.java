@@ -108,6 +108,16 @@ final class Mover {
   }
 
   /**
+   * Moves the oldest files on the calling thread, while the log has more entries than this. The
+   * newest file stays. Call this only before {@link #catchUp}.
+   */
+  void moveBeyond(long entries) throws IOException {
+    while (recent.files() > 1 && recent.last() - recent.oldest().first() >= entries) {
+      move(recent.oldest());
+    }
+  }
+
+  /**
    * Moves the files that are not young at a start. LevelDB has lost what was in no table, and a
    * stop leaves moves undone. Call this once, before the log goes on.
    */

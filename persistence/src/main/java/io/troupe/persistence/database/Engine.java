@@ -2,6 +2,7 @@ package io.troupe.persistence.database;
 
 import io.troupe.persistence.engine.JavaLeveldb;
 import io.troupe.persistence.engine.Leveldb;
+import io.troupe.persistence.internal.settings.Heap;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ enum Engine {
   JAVA {
     @Override
     Leveldb open(Path directory, DatabaseOptions options) throws IOException {
-      long share = Runtime.getRuntime().maxMemory() / SHARE_OF_HEAP;
+      long share = Heap.ofJvm().bytes() / SHARE_OF_HEAP;
       int bufferBytes = (int) Math.min(options.writeBufferBytes(), share);
       return JavaLeveldb.open(directory, bufferBytes, options.verifyChecksums());
     }

@@ -89,6 +89,27 @@ class GroupCommitTest {
   }
 
   @Test
+  void a_small_heap_takes_one_more_write_of_any_legal_size_and_none_after_it() throws Exception {
+    commits.close();
+    JournalSettings.InHeap small = new JournalSettings.InHeap(500, 1_000, 1_000);
+    commits =
+        new GroupCommit(
+            this::write,
+            new JournalSettings(directory, true, true, true, 1_000, 3_000, 1_000, 1 << 20, small));
+    commits.start();
+    append(1, 10);
+    Future<Boolean> large = append(2, 2_500);
+
+    assertThatThrownBy(() -> append(3, 10))
+        .isInstanceOf(JournalException.Overloaded.class)
+        .hasMessageContaining("-Xmx");
+
+    disk.release(3);
+    await(large);
+    await(append(3, 10));
+  }
+
+  @Test
   void the_writer_and_the_closing_wait_for_a_batch_of_another_thread() throws Exception {
     Future<Boolean> first = appendOnAnotherThread();
     Future<Boolean> second = append(2, 10);

@@ -2,11 +2,13 @@ package io.troupe.actors.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.settings.Section;
 
 /**
  * The bounds that all groups of a node share.
  *
+ * @param heap that they follow
  * @param logBytes of their logs
  * @param requestBytes of the requests that wait for their outcome
  * @param snapshotBytes of the snapshots that are on their way to other nodes
@@ -14,7 +16,12 @@ import io.troupe.persistence.internal.settings.Section;
  * @param journalEvents that the journal takes at once
  */
 record BudgetSettings(
-    long logBytes, long requestBytes, long snapshotBytes, long journalBytes, int journalEvents) {
+    Heap heap,
+    long logBytes,
+    long requestBytes,
+    long snapshotBytes,
+    long journalBytes,
+    int journalEvents) {
   private static final String JOURNAL = "troupe.persistence.leveldb.journal";
 
   /**
@@ -26,10 +33,11 @@ record BudgetSettings(
     Section budget = Section.of(system, "troupe.budget", TroupeConfigurationException::new);
     Section journal = Section.of(system, JOURNAL, TroupeConfigurationException::new);
     return new BudgetSettings(
-        budget.bytes("log-bytes", 1),
-        budget.bytes("request-bytes", 1),
-        budget.bytes("snapshot-bytes", 1),
-        journal.bytes("max-queued-bytes", 1),
-        journal.count("max-queued-events"));
+        Heap.of(system),
+        budget.budget("log-bytes", 1),
+        budget.budget("request-bytes", 1),
+        budget.budget("snapshot-bytes", 1),
+        journal.budget("max-queued-bytes", 1),
+        journal.heapFor("max-queued-events").budget(journal.count("max-queued-events")));
   }
 }

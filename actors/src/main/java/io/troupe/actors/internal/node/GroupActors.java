@@ -39,9 +39,6 @@ final class GroupActors {
   /** The directory in the data directory that has one for each replica. */
   static final String SNAPSHOTS = "snapshots";
 
-  /** The logs of all replicas take at most the heap divided by this. */
-  private static final int SHARE_OF_LOGS = 16;
-
   /** Creates the actor that the supervisor starts for a group, and starts again after a failure. */
   interface Factory {
     Behavior<ReplicaCommand> behavior(
@@ -54,11 +51,10 @@ final class GroupActors {
   GroupActors(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
-    long logMemory = Runtime.getRuntime().maxMemory() / SHARE_OF_LOGS;
     this.resources =
         new NodeResources(
             new LogBudget(
-                budget.logBytes(), logMemory, budget.journalBytes(), budget.journalEvents()),
+                budget.logBytes(), budget.heap(), budget.journalBytes(), budget.journalEvents()),
             new ByteBudget(budget.snapshotBytes()),
             new CatchUpPermits(),
             new Deadlines(scheduler, surroundings::nanoTime),

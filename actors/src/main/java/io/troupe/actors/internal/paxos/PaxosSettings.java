@@ -45,7 +45,7 @@ public record PaxosSettings(
             paxos.count("max-keys"),
             paxos.bytes("max-total-bytes", 1)),
         maxPending,
-        paxos.bytes("max-pending-bytes", 1),
+        paxos.budget("max-pending-bytes", 1),
         paxos.count("compact-after-events"));
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.backup.format.Targets;
@@ -81,6 +82,11 @@ final class SteppedRestore implements Destination {
   @Override
   public int shardOf(String persistenceId) {
     return real.shardOf(persistenceId);
+  }
+
+  @Override
+  public Heap heap() {
+    return Heap.USUAL;
   }
 
   @Override

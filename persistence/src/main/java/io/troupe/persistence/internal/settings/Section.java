@@ -146,6 +146,25 @@ public final class Section {
     return within(key, fix, config::getBytes, (long) least, (long) most).intValue();
   }
 
+  /** Returns a size as {@link #bytes(String, long)} does. Its default follows the heap. */
+  public long budget(String key, long least) {
+    return Math.max(least, heapFor(key).budget(bytes(key, least)));
+  }
+
+  /** Returns a size as {@link #bytes(String, int, int)} does. Its default follows the heap. */
+  public int budget(String key, int least, int most) {
+    return Math.max(least, heapFor(key).budget(bytes(key, least, most)));
+  }
+
+  /**
+   * Returns the heap that the value of a key follows. A value that the application has set is kept,
+   * even if it equals the default: it gets a heap in which nothing shrinks.
+   */
+  public Heap heapFor(String key) {
+    String source = read(key, "give a value", config::getValue).origin().resource();
+    return "reference.conf".equals(source) ? Heap.of(config) : Heap.USUAL;
+  }
+
   /** Returns a duration of 1 ms or more, in nanoseconds. */
   public long nanos(String key) {
     return duration(key, SHORTEST).toNanos();

@@ -54,7 +54,9 @@ public record EntitySettings(
         "entities.under-lease",
         "turn " + store.pathOf("raft.leases") + " on, on all nodes, or leave the list empty");
     return new EntitySettings(
-        store.number("entities.max-held-messages"),
+        store
+            .heapFor("entities.max-held-messages")
+            .queue(store.number("entities.max-held-messages")),
         store.duration("entities.max-held-time"),
         store.duration("entities.stop-timeout"),
         store.flag("entities.refuse-hopeless-asks"),

@@ -5,6 +5,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.persistence.database.StateEngines;
 import io.troupe.persistence.database.StateOptions;
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.settings.Section;
 import java.time.Duration;
 import java.util.Optional;
@@ -13,17 +14,21 @@ import java.util.OptionalInt;
 /**
  * The settings by which this node keeps and reaches shards, from {@code troupe.sharding}.
  *
+ * @param heap that the budgets follow
  * @param holdTimeout how long a request is tried again before it fails
  * @param compareInterval how often the replicas of a busy shard compare their digests
  * @param maxObjectBytes the largest command
+ * @param uploadBytesInHeap no further large write is taken while so many bytes of them wait
  * @param cacheBytes of heap for what all shards together know of their persistence ids
  * @param refills whether a damaged database is replaced, and filled from other replicas
  * @param scanBytesPerSecond 0 if the database is not verified in the background
  */
 public record StoreSettings(
+    Heap heap,
     Duration holdTimeout,
     Duration compareInterval,
     int maxObjectBytes,
+    int uploadBytesInHeap,
     StateOptions stateOptions,
     int cacheBytes,
     boolean refills,
@@ -47,6 +52,9 @@ public record StoreSettings(
   /** The shards' changes that wait to be written take at most the write buffer divided by this. */
   private static final int SHARE_OF_UNWRITTEN = 8;
 
+  /** The live heap of a node with the default shards and a few entities is 18 to 20 MiB. */
+  private static final int LEAST_HEAP_MEBIBYTES = 24;
+
   /** Pieces of writes and queries with the longest id need this, whatever other groups may have. */
   private static final int MAX_COMMAND_BYTES = 128 << 10;
 
@@ -59,12 +67,15 @@ public record StoreSettings(
 
   public static StoreSettings read(Config system) {
     Section store = section(system);
+    int maxObjectBytes = bytes(store, "max-object-bytes");
     return new StoreSettings(
+        Heap.of(system),
         store.duration("hold-timeout"),
         store.duration("state.compare-interval", MIN_COMPARE_INTERVAL),
-        bytes(store, "max-object-bytes"),
+        maxObjectBytes,
+        store.heapFor("max-object-bytes").budget(uploadBytes(maxObjectBytes)),
         readStateOptions(store),
-        bytes(store, "state.cache-size"),
+        budget(store, "state.cache-size"),
         store.flag("state.refill"),
         store.bytes("state.scan-rate", 0) == 0 ? 0 : bytes(store, "state.scan-rate"),
         store.duration("state.scan-interval", Duration.ofSeconds(1), Duration.ofDays(100)));
@@ -75,8 +86,8 @@ public record StoreSettings(
     return new StateOptions(
         store.checked("state.engine", () -> StateEngines.named(engine).name()),
         store.flag("state.native"),
-        bytes(store, "state.write-buffer-size"),
-        store.bytes("state.rocksdb-memory", 32 << 20));
+        budget(store, "state.write-buffer-size"),
+        store.budget("state.rocksdb-memory", 32 << 20));
   }
 
   /** Returns the keys below {@code troupe.sharding}. */
@@ -100,13 +111,26 @@ public record StoreSettings(
     return downAfter;
   }
 
+  /** Throws {@link TroupeConfigurationException} if no node with shards could run in the heap. */
+  public void requireHeapForShards() {
+    heap.require(LEAST_HEAP_MEBIBYTES, "a node with shards", TroupeConfigurationException::new);
+  }
+
   public int maxUploadBytes() {
+    return uploadBytes(maxObjectBytes);
+  }
+
+  private static int uploadBytes(int maxObjectBytes) {
     return (int) Math.min(Integer.MAX_VALUE, (long) MAX_LARGE_WRITES * maxObjectBytes);
   }
 
   /** Returns how many bytes of all shards may wait in memory to be written to the database. */
   public int unwrittenBytes() {
     return stateOptions.writeBufferBytes() / SHARE_OF_UNWRITTEN;
+  }
+
+  private static int budget(Section store, String key) {
+    return store.budget(key, 64 << 10, 1 << 30);
   }
 
   private static int bytes(Section store, String key) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.Cycle;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Measurements;
@@ -43,6 +44,9 @@ final class BatchedTraffic {
   private static final String NOT_SERIALIZABLE = "they cannot be serialized";
   private static final String TOO_LARGE = "they are too large";
   private static final int MAX_BATCH_BYTES = 64 << 10;
+
+  /** The usual bound of the batches that wait for one node, or from one node. */
+  private static final int QUEUE_BYTES = 32 << 20;
 
   /** Bounds the cache of addresses: a node without shards may get a new one at each start. */
   private static final int MAX_ADDRESSES = 4096;
@@ -90,6 +94,7 @@ final class BatchedTraffic {
                 flush -> dispatcher.execute(() -> Cycle.atEnd(flush)),
                 this::atNextTick,
                 batchBytes,
+                Heap.of(config).queue(QUEUE_BYTES),
                 config.getInt(ARTERY + "outbound-message-queue-size"),
                 this::open,
                 this::countDropped),

@@ -37,7 +37,9 @@ public final class ShardAccess {
   ShardAccess(ActorSystem<?> system, Shard.Shared shared, RestoreGate restoreGate) {
     this.shared = shared;
     this.restoreGate = restoreGate;
-    this.largeItems = new LargeItems(shared.settings().maxUploadBytes());
+    this.largeItems =
+        new LargeItems(
+            Math.max(shared.settings().uploadBytesInHeap(), shared.settings().maxObjectBytes()));
     this.promises = new PromiseRounds(system, shared, this::placedNow);
     this.leaderWork = new LeaderWork(system, shared);
     open().thenAccept(shards -> leaderWork.follow(shards.all()));

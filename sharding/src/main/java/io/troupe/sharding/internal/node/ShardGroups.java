@@ -40,7 +40,10 @@ record ShardGroups(
     List<ReplicaLink> links = new ArrayList<>();
     int count = first.table().keys().shards();
     ShardMemory memory =
-        new ShardMemory(shared.settings().unwrittenBytes(), shared.settings().cacheBytes());
+        new ShardMemory(
+            shared.settings().unwrittenBytes(),
+            shared.settings().cacheBytes(),
+            shared.settings().heap().bytes());
     for (int number = 0; number < count; number++) {
       ReplicaLink link = new ReplicaLink(largeItems, shared.offsetClock(), shared.clock());
       LocalReplica<Command, Query, Reply> replica =

@@ -80,6 +80,9 @@ public final class StoreNode implements Extension {
     StoreSettings settings = StoreSettings.read(system.settings().config());
     RestoreGate restoreGate = new RestoreGate(system.settings().config());
     this.self = LocalNode.join(system);
+    if (self.holds()) {
+      settings.requireHeapForShards();
+    }
     this.run = new NodeRun(self.node(), host);
     AskNames.startAt(system.classicSystem(), run.id());
     ExecutionContextExecutor executor = system.dispatchers().lookup(ShardingDispatcher.SELECTOR);

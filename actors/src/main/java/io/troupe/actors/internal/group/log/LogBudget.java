@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.group.log;
 
+import io.troupe.persistence.internal.settings.Heap;
 import java.util.Comparator;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,7 +26,10 @@ public final class LogBudget {
   /** The same where the state is on disk, and shortening costs no snapshot. */
   private static final double KEPT_ON_DISK = 0.8;
 
-  /** The heap that a frame takes beyond its commands, also when these have moved to a file. */
+  /**
+   * The most heap that a frame takes beyond its commands, also when these have moved to a file.
+   * With compressed references, it takes about 120 bytes.
+   */
   static final int FRAME_BYTES = 200;
 
   /** A snapshot costs several syncs, so a log below this fraction of the budget is left alone. */
@@ -36,12 +40,16 @@ public final class LogBudget {
           Comparator.<Share>comparingLong(share -> share.counted)
               .thenComparingLong(share -> share.number));
 
-  /** Memory for the frames that are on their way, however many logs there are. */
+  /** The commands of all logs take at most the heap divided by this. */
+  private static final int SHARE_OF_COMMANDS = 16;
+
+  /** The usual memory for a log's frames that are on their way, however many logs there are. */
   private static final long MIN_MEMORY_BYTES = 256 << 10;
 
   private final long budgetBytes;
   private final long minBytes;
   private final long memoryBytes;
+  private final long minMemoryBytes;
   private final JournalQueue journalQueue;
   private final AtomicInteger openLogs = new AtomicInteger();
   private long countedBytes;
@@ -51,14 +59,15 @@ public final class LogBudget {
    * Creates the budget of a node.
    *
    * @param budgetBytes the length of all logs
-   * @param memoryBytes for the commands of all logs, unless that is less than 256 KiB for each
+   * @param heap of which the commands get a share
    * @param journalBytes that the journal takes at once
    * @param journalEvents that the journal takes at once
    */
-  public LogBudget(long budgetBytes, long memoryBytes, long journalBytes, int journalEvents) {
+  public LogBudget(long budgetBytes, Heap heap, long journalBytes, int journalEvents) {
     this.budgetBytes = budgetBytes;
     this.minBytes = budgetBytes / MIN_FRACTION;
-    this.memoryBytes = memoryBytes;
+    this.memoryBytes = heap.bytes() / SHARE_OF_COMMANDS;
+    this.minMemoryBytes = heap.budget(MIN_MEMORY_BYTES);
     this.journalQueue = new JournalQueue(journalBytes, journalEvents);
   }
 
@@ -80,7 +89,7 @@ public final class LogBudget {
 
   /** Returns how many bytes of commands each log may have in memory now. */
   long memoryBytesPerLog() {
-    return Math.max(MIN_MEMORY_BYTES, memoryBytes / Math.max(1, openLogs.get()));
+    return Math.max(minMemoryBytes, memoryBytes / Math.max(1, openLogs.get()));
   }
 
   /** One log's share of the budget. Its methods belong to its replica. */

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.transport.direct;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
 import io.troupe.actors.internal.wire.DirectAccess;
+import io.troupe.persistence.internal.settings.Heap;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,7 @@ final class Dialer {
   private static final Logger LOG = LoggerFactory.getLogger(Dialer.class);
 
   /** The most bytes that may wait for one node that does not read. More is lost. */
-  private static final int MAX_WAITING_BYTES = 32 << 20;
+  private static final int MAX_WAITING_BYTES = Heap.ofJvm().budget(32 << 20);
 
   /** A name server may be cut off too. After this time, the name's last address is taken. */
   private static final int RESOLVE_MILLIS = 200;

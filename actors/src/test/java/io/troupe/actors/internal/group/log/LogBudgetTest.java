@@ -2,6 +2,7 @@ package io.troupe.actors.internal.group.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.internal.settings.Heap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,7 +15,8 @@ class LogBudgetTest {
   private static final int BUDGET_FRAMES = 10_000;
   private static final long MEBIBYTE = 1 << 20;
 
-  private final LogBudget budget = new LogBudget(1_000L * BUDGET_FRAMES, 8 * MEBIBYTE, 1, 1);
+  private final LogBudget budget =
+      new LogBudget(1_000L * BUDGET_FRAMES, new Heap(128 * MEBIBYTE), 1, 1);
 
   private final class Log {
     final List<Long> toldToKeep = new ArrayList<>();
@@ -146,10 +148,13 @@ class LogBudgetTest {
 
   @Test
   void no_log_gets_less_memory_than_it_needs_for_what_is_on_its_way() {
-    for (int i = 0; i < 100; i++) {
+    LogBudget usual = new LogBudget(1, Heap.USUAL, 1, 1);
+    for (int i = 0; i < 1_000; i++) {
       new Log(false);
+      usual.join(false, kept -> {});
     }
 
-    assertThat(budget.memoryBytesPerLog()).isEqualTo(MEBIBYTE / 4);
+    assertThat(usual.memoryBytesPerLog()).isEqualTo(MEBIBYTE / 4);
+    assertThat(budget.memoryBytesPerLog()).isEqualTo(MEBIBYTE / 32);
   }
 }

@@ -7,6 +7,7 @@ import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.database.Manifest;
+import io.troupe.persistence.database.RecentEntries;
 import io.troupe.persistence.store.EventStore;
 import io.troupe.persistence.store.PersistentReprCodec;
 import io.troupe.persistence.tools.JournalFiles;
@@ -147,6 +148,37 @@ class CommitLogTest {
 
     assertThat(files(journal)).hasSizeLessThan(35);
     assertSound(journal);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void a_start_with_a_smaller_heap_indexes_only_what_it_has_room_for(boolean useNative)
+      throws Exception {
+    Path journal = newJournal();
+    EventStore store = EventStore.open(withFileEntries(journal, useNative, 100));
+    write(store, "id", 1, 700);
+    Await.result(store.delete("id", 250), TIMEOUT);
+    store.close();
+
+    try (StoreDirectory small = StoreDirectory.open(withFileEntries(journal, useNative, 10))) {
+      RecentEntries young = small.database().recent();
+      assertThat(young.files() == 1 || young.last() - young.oldest().first() < 320).isTrue();
+    }
+
+    store = EventStore.open(withFileEntries(journal, useNative, 10));
+    try {
+      write(store, "id", 701, 900);
+      assertThat(numbers(store, "id")).isEqualTo(LongStream.rangeClosed(251, 900).boxed().toList());
+    } finally {
+      store.close();
+    }
+    assertSound(journal);
+  }
+
+  private static JournalSettings withFileEntries(Path journal, boolean useNative, int entries) {
+    int much = 8 << 20;
+    JournalSettings.InHeap room = new JournalSettings.InHeap(much, much, entries);
+    return new JournalSettings(journal, true, true, useNative, much, much, much, much, room);
   }
 
   /** LevelDB makes a table when its buffer is full, and hardly gets anything here. */

@@ -61,6 +61,7 @@ final class Batches implements ChainReader.Sink {
   private final BlockingQueue<Sent> answered;
   private final int batchBytes;
   private final long maxWaitingBytes;
+  private final int maxWaitingRecords;
   private long waitingBytes;
   private int waitingRecords;
   private long sentBytes;
@@ -74,7 +75,9 @@ final class Batches implements ChainReader.Sink {
     this.answered = new ArrayBlockingQueue<>(statuses.size());
     this.batchBytes = Math.min(MAX_BATCH_BYTES, destination.maxCommandBytes() - BYTES_OF_REQUEST);
     // A node takes large writes of four times the largest size at once.
-    this.maxWaitingBytes = Math.min(MAX_WAITING_BYTES, 2L * destination.maxCommandBytes());
+    this.maxWaitingBytes =
+        Math.min(destination.heap().budget(MAX_WAITING_BYTES), 2L * destination.maxCommandBytes());
+    this.maxWaitingRecords = destination.heap().budget(MAX_WAITING_RECORDS);
     statuses.forEach(status -> queues.add(new ShardQueue(queues.size(), status.getRecords())));
   }
 
@@ -85,7 +88,7 @@ final class Batches implements ChainReader.Sink {
     while (!answered.isEmpty()) {
       takeAnswer();
     }
-    while (waitingBytes > maxWaitingBytes || waitingRecords > MAX_WAITING_RECORDS) {
+    while (waitingBytes > maxWaitingBytes || waitingRecords > maxWaitingRecords) {
       if (sentBytes == 0) {
         queues.forEach(ShardQueue::send);
       }

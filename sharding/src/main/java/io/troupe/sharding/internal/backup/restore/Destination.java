@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.restore;
 
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import java.util.concurrent.CompletionStage;
@@ -18,6 +19,11 @@ public interface Destination {
    * Returns the compatibility level of the shards. That is known once they have told their status.
    */
   int level();
+
+  /** Returns the heap in which records wait for their shards. */
+  default Heap heap() {
+    return Heap.ofJvm();
+  }
 
   CompletionStage<LoadStatus> status(int shard);
 

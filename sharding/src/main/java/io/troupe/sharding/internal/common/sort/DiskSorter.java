@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.common.sort;
 
+import io.troupe.persistence.internal.settings.Heap;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,11 +37,11 @@ public final class DiskSorter implements Closeable {
   private long spills;
 
   /**
-   * @param memoryBytes so many are sorted in memory at a time
+   * @param memoryBytes so many are sorted in memory at a time, and fewer in a small heap
    */
   public DiskSorter(Path directory, int memoryBytes) {
     this.directory = directory;
-    this.memoryBytes = memoryBytes;
+    this.memoryBytes = Heap.ofJvm().budget(memoryBytes);
   }
 
   public void add(long key, byte[] value) throws IOException {

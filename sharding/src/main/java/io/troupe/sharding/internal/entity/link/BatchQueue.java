@@ -7,9 +7,8 @@ import java.util.Queue;
 
 /** Batches in the order of their numbers, with a bound. Not thread-safe. */
 final class BatchQueue {
-  static final long MAX_BYTES = 32 << 20;
-
   private final Queue<RegionBatch> batches = new ArrayDeque<>();
+  private final int maxBytes;
   private final int minMessages;
   private long bytes;
   private long messages;
@@ -17,7 +16,8 @@ final class BatchQueue {
   /**
    * @param minMessages for which there is room however large they are, as in Artery's queue
    */
-  BatchQueue(int minMessages) {
+  BatchQueue(int maxBytes, int minMessages) {
+    this.maxBytes = maxBytes;
     this.minMessages = minMessages;
   }
 
@@ -26,7 +26,7 @@ final class BatchQueue {
   }
 
   boolean isFull() {
-    return bytes >= MAX_BYTES && messages >= minMessages;
+    return bytes >= maxBytes && messages >= minMessages;
   }
 
   void add(RegionBatch batch) {

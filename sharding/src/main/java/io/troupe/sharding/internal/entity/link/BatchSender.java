@@ -44,11 +44,12 @@ final class BatchSender {
       Supplier<Optional<Connection>> connections,
       Consumer<RegionBatch> artery,
       int batchBytes,
+      int queueBytes,
       int minMessages) {
     this.batchBytes = batchBytes;
     this.connections = connections;
     this.artery = artery;
-    this.unacknowledged = new BatchQueue(minMessages);
+    this.unacknowledged = new BatchQueue(queueBytes, minMessages);
   }
 
   boolean isFull() {

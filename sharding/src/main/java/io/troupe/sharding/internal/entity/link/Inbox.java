@@ -14,8 +14,8 @@ final class Inbox {
   private final Consumer<RegionBatch> open;
   private boolean isRunning;
 
-  Inbox(int minMessages, Executor executor, Consumer<RegionBatch> open) {
-    this.waiting = new BatchQueue(minMessages);
+  Inbox(int maxBytes, int minMessages, Executor executor, Consumer<RegionBatch> open) {
+    this.waiting = new BatchQueue(maxBytes, minMessages);
     this.executor = executor;
     this.open = open;
   }

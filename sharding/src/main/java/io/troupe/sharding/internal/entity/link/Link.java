@@ -44,6 +44,7 @@ public final class Link {
    * @param whenIdle runs a task when that executor has no other work; never on the calling thread
    * @param nextTick runs a task after {@link #TICK}
    * @param batchBytes which only a batch of one message exceeds
+   * @param queueBytes of the batches that wait, in each direction
    * @param minMessages for which a queue has room however large they are
    * @param open takes a batch that has arrived; may block
    * @param dropped takes a batch that has arrived and is not opened; must not block
@@ -55,6 +56,7 @@ public final class Link {
       Executor whenIdle,
       Executor nextTick,
       int batchBytes,
+      int queueBytes,
       int minMessages,
       Consumer<RegionBatch> open,
       Consumer<RegionBatch> dropped) {}
@@ -86,8 +88,9 @@ public final class Link {
             () -> peer().connection(),
             batch -> artery.accept(new Batch(batch)),
             setup.batchBytes(),
+            setup.queueBytes(),
             setup.minMessages());
-    this.inbox = new Inbox(setup.minMessages(), setup.executor(), setup.open());
+    this.inbox = new Inbox(setup.queueBytes(), setup.minMessages(), setup.executor(), setup.open());
   }
 
   public PeerLink peer() {

@@ -32,6 +32,7 @@ final class LargeWrites {
 
   private final Function<Command, CompletionStage<Reply>> send;
   private final Semaphore waitingBytes;
+  private final StoreSettings settings;
   private final ConcurrencyLimit limit;
 
   /** The random id of this node's run, and a number, make the id of an upload. */
@@ -47,24 +48,33 @@ final class LargeWrites {
       long run,
       Function<Command, CompletionStage<Reply>> send,
       Semaphore waitingBytes,
+      StoreSettings settings,
       Executor executor) {
     this.run = run;
     this.send = send;
     this.waitingBytes = waitingBytes;
+    this.settings = settings;
     this.limit = new ConcurrencyLimit(MAX_UNDER_WAY, executor);
   }
 
   /** Fails with {@link JournalException.Overloaded}, at once, if too many bytes wait already. */
   CompletionStage<Reply> write(Command command) {
     int bytes = command.getSerializedSize();
-    if (!waitingBytes.tryAcquire(bytes)) {
+    int waiting = settings.maxUploadBytes() - waitingBytes.availablePermits();
+    boolean isHeapFull =
+        waiting < settings.maxUploadBytes() && waiting >= settings.uploadBytesInHeap();
+    if (isHeapFull || !waitingBytes.tryAcquire(bytes)) {
+      String limit =
+          isHeapFull
+              ? "a quarter of the heap"
+              : StoreSettings.MAX_LARGE_WRITES + " times troupe.sharding.max-object-bytes";
       return CompletableFuture.failedFuture(
           new JournalException.Overloaded(
               "a write of "
                   + bytes
                   + " bytes is refused: the large writes that wait on this node take "
-                  + StoreSettings.MAX_LARGE_WRITES
-                  + " times troupe.sharding.max-object-bytes already"));
+                  + limit
+                  + " already"));
     }
     ByteString encoded = command.toByteString();
     return limit

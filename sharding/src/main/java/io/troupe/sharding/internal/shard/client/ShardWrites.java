@@ -57,7 +57,12 @@ final class ShardWrites {
     this.shared = shared;
     this.requests = new RequestNumbers(shared.run());
     this.largeWrites =
-        new LargeWrites(shared.run(), this::sendPiece, shared.uploadBytes(), shared.executor());
+        new LargeWrites(
+            shared.run(),
+            this::sendPiece,
+            shared.uploadBytes(),
+            shared.settings(),
+            shared.executor());
     this.heldWrites = new HeldWrites(group, shared::schedule);
   }
 

@@ -134,7 +134,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     this.digest = new Digest(keys, overlay);
     this.sessions = new Sessions(keys, overlay);
     this.reservation = new Reservation(keys, shards, overlay, counters);
-    this.recent = new RecentChanges(counters, shards);
+    this.recent = new RecentChanges(counters, shards, memory.heap());
     StateIndex stateIndex = new StateIndex(keys, overlay, database);
     this.changes = new ChangeIndex(keys, overlay);
     this.holds = new Holds(keys, overlay, counters, changes, link.cuts());

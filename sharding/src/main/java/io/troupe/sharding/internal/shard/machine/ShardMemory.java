@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine;
 
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.shard.machine.rows.FilterMemory;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -12,6 +13,7 @@ public final class ShardMemory {
   /** The filters of receipts, sends and timers may grow to one part in so many of the heap. */
   private static final int SHARE_OF_FILTERS = 4;
 
+  private final Heap heap;
   private final int allUnwrittenBytes;
   private final int allCacheBytes;
   private final FilterMemory filters;
@@ -19,7 +21,7 @@ public final class ShardMemory {
 
   /** Takes the limit of the heap from this JVM. */
   public ShardMemory(int unwrittenBytes, int cacheBytes) {
-    this(unwrittenBytes, cacheBytes, Runtime.getRuntime().maxMemory());
+    this(unwrittenBytes, cacheBytes, Heap.ofJvm().bytes());
   }
 
   /**
@@ -27,7 +29,8 @@ public final class ShardMemory {
    *
    * @param heapBytes the limit of the whole heap
    */
-  ShardMemory(int unwrittenBytes, int cacheBytes, long heapBytes) {
+  public ShardMemory(int unwrittenBytes, int cacheBytes, long heapBytes) {
+    this.heap = new Heap(heapBytes);
     this.filters = new FilterMemory(Math.max(cacheBytes, heapBytes / SHARE_OF_FILTERS));
     this.allUnwrittenBytes = unwrittenBytes;
     this.allCacheBytes = cacheBytes;
@@ -49,6 +52,10 @@ public final class ShardMemory {
   /** Returns the bytes for what a shard knows of its persistence ids. */
   int cacheBytes() {
     return shareOf(allCacheBytes);
+  }
+
+  Heap heap() {
+    return heap;
   }
 
   FilterMemory filters() {

@@ -108,6 +108,7 @@ class LinkTest {
             tasks::add,
             ticks::add,
             256,
+            32 << 20,
             MIN_MESSAGES,
             batch ->
                 batch.getEnvelopesList().forEach(it -> got.add(Integer.valueOf(it.toStringUtf8()))),

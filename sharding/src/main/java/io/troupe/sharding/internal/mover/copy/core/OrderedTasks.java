@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.copy.core;
 
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import java.util.Collection;
 import java.util.HashMap;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderedTasks implements AutoCloseable {
   private static final int THREADS = 16;
-  private static final int MAX_WAITING_BYTES = 16 << 20;
+  private static final int MAX_WAITING_BYTES = Heap.ofJvm().budget(16 << 20);
   private static final int MIN_TASK_BYTES = 32 << 10;
 
   private final ExecutorService threads =

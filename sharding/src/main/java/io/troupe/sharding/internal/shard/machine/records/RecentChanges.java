@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Event;
@@ -32,9 +33,10 @@ public final class RecentChanges {
   /**
    * @param shards how many there are in all
    */
-  public RecentChanges(Counters counters, int shards) {
+  public RecentChanges(Counters counters, int shards, Heap heap) {
     this.counters = counters;
-    this.capacity = Math.max(MIN_ENTRIES, Math.min(ENTRIES_OF_NODE / shards, MAX_ENTRIES));
+    this.capacity =
+        Math.max(MIN_ENTRIES, Math.min(heap.budget(ENTRIES_OF_NODE) / shards, MAX_ENTRIES));
   }
 
   /** Notes that events were written, and that the shard has passed {@code offset} with them. */

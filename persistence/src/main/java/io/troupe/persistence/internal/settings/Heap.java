@@ -1,0 +1,77 @@
+package io.troupe.persistence.internal.settings;
+
+import com.typesafe.config.Config;
+import java.util.function.Function;
+
+/**
+ * The limit of a heap, and the rule by which all budgets of memory follow it. Each budget has a
+ * usual size, which suits a heap of 1 GiB. In a smaller heap it shrinks in proportion.
+ */
+public record Heap(long bytes) {
+  /** A heap in which all budgets have their usual sizes. */
+  public static final Heap USUAL = new Heap(1L << 30);
+
+  /**
+   * The path at which a simulation or a test gives a heap in the place of the JVM's. It is no
+   * setting for users, and the embedded journal does not read it.
+   */
+  public static final String SIMULATED = "troupe-simulation.heap";
+
+  /** Queues are empty most of the time, so they keep their usual sizes down to this heap. */
+  private static final long FULL_QUEUES_BYTES = 256L << 20;
+
+  public static Heap ofJvm() {
+    return new Heap(Runtime.getRuntime().maxMemory());
+  }
+
+  /** Returns the heap of the node that has this configuration. */
+  public static Heap of(Config system) {
+    return system.hasPath(SIMULATED) ? new Heap(system.getBytes(SIMULATED)) : ofJvm();
+  }
+
+  /** Returns the size of a cache or a buffer, or of a bound at which work waits or is repeated. */
+  public long budget(long usual) {
+    return shrunk(usual, USUAL.bytes);
+  }
+
+  /** Returns the same for a size that fits into an {@code int}. */
+  public int budget(int usual) {
+    return (int) shrunk(usual, USUAL.bytes);
+  }
+
+  /** Returns the size of a queue whose overflow fails a write or drops a message. */
+  public int queue(int usual) {
+    return (int) shrunk(usual, FULL_QUEUES_BYTES);
+  }
+
+  /**
+   * Refuses a heap that is too small.
+   *
+   * @param user of the heap, as in "a node with shards"
+   * @param exception makes the error from its message
+   */
+  public void require(
+      int leastMebibytes, String user, Function<String, RuntimeException> exception) {
+    if (nominalBytes() < (long) leastMebibytes << 20) {
+      throw exception.apply(
+          ("the JVM's heap is limited to %d MiB, and %s needs at least %d MiB. Raise -Xmx; without"
+                  + " that flag, a JVM takes a quarter of its container's memory")
+              .formatted(bytes >> 20, user, leastMebibytes));
+    }
+  }
+
+  private long shrunk(long usual, long fullBytes) {
+    long nominal = nominalBytes();
+    return nominal >= fullBytes ? usual : (long) Math.ceil((double) usual * nominal / fullBytes);
+  }
+
+  /**
+   * Returns about what {@code -Xmx} says, up to the usual heap. Some collectors report up to a
+   * ninth less, so this rounds up to an eighth of the next power of two.
+   */
+  private long nominalBytes() {
+    long known = Math.min(bytes, USUAL.bytes);
+    long step = Math.max(1, Long.highestOneBit(known) / 4);
+    return (known + step - 1) / step * step;
+  }
+}
