@@ -65,7 +65,15 @@ public final class TroupeCommand implements Program {
 
   /** The commands that take ids of entities, which may begin with @. */
   private static final Set<String> WITH_IDS =
-      Set.of("entity", "deliveries", "drop-delivery", "drop-stuck", "erase", "export", "leave-out");
+      Set.of(
+          "entity",
+          "deliveries",
+          "drop-delivery",
+          "drop-stuck",
+          "erase",
+          "export",
+          "leave-out",
+          "mend");
 
   private final InputStream valuesIn;
   private final OutputStream valuesOut;

@@ -23,6 +23,8 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code troupe entities --failing} and {@code troupe top}. */
 class FailingAndBusyTest {
@@ -112,24 +114,32 @@ class FailingAndBusyTest {
                   "Cart bad 100: after event 0, on node-",
                   "IllegalStateException: \\u001b[2J",
                   "50 more");
-          assertThat(file).hasContent(String.join("\n", ids));
+          assertThat(file)
+              .hasContent("persistence_id\n\"Cart|" + String.join("\"\n\"Cart|", ids) + "\"");
         });
   }
 
-  @Test
-  void a_file_gets_no_id_that_would_name_another_entity_and_replaces_no_file(
-      @TempDir Path directory) {
+  @ParameterizedTest
+  @ValueSource(strings = {"'Smith, John'", "'Cart|a','b ','c\\nd','Total'"})
+  void a_mend_gets_exactly_the_ids_that_were_written_and_no_file_is_replaced(
+      String ids, @TempDir Path directory) {
     String file = directory.resolve("ids").toString();
     try (ScriptedServer server = new ScriptedServer()) {
-      server.on(
-          "/entities/failing",
-          200,
-          "{'total': 3, 'entities': [{'id': 'Cart|a'}, {'id': 'b '}, {'id': 'c\\nd'}]}");
+      server
+          .on(
+              "/entities/failing",
+              200,
+              "{'entities': [{'id': %s}]}".formatted(ids.replace("','", "'}, {'id': '")))
+          .on("/jobs", 200, "[]")
+          .on("/mend/plan", 202, "{'id': 'j1', 'state': 'done', 'result': {}}");
       String[] command = {"entities", "Cart", "--failing", "--write-ids", file};
 
-      assertThat(Ran.at(server.address(), command).failed(1)).contains("lacks 2 of the ids");
+      Ran.at(server.address(), command).done();
       assertThat(Ran.at(server.address(), command).failed(2)).contains("exists");
-      assertThat(Path.of(file)).hasContent("Cart|Cart|a");
+      Ran.at(server.address(), "mend", "Cart", "--ids", file, "--undo", "--plan").done();
+
+      assertThat(String.join("\n", server.requests()))
+          .contains("\"ids\":[" + ids.replace('\'', '"') + "]");
     }
   }
 

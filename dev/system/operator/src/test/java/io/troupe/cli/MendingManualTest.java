@@ -107,7 +107,9 @@ class MendingManualTest {
         .isSubsetOf(page);
     assertThat(run(commands.next()).done()).contains("1 mended");
     listFailing(
-        nodes, commands.next(), out -> read(directory.resolve("failing.txt")).lines().count() == 9);
+        nodes,
+        commands.next(),
+        out -> read(directory.resolve("failing.txt")).lines().skip(1).count() == 9);
     assertThat(run(commands.next()).done()).contains("9 mended");
     assertThat(run("troupe entities account --failing").out()).doesNotContain("unknown currency");
     assertThat(order(nodes, "node-3", "read failing")).isEqualTo("{100=9, 4100=1}");

@@ -120,6 +120,8 @@ public final class CopyCommand implements Callable<Integer> {
               + " one on each line or in a column of a table.")
   private @Nullable Path idFile;
 
+  @Mixin private IdFile idReader = new IdFile();
+
   @Option(
       names = "--leave-unlisted-ids",
       description = "With --from: copy without --ids, although the source is known to hide ids.")
@@ -187,7 +189,7 @@ public final class CopyCommand implements Callable<Integer> {
     if (leavesUnlistedIds) {
       body.put("leaveUnlistedIds", true);
     }
-    List<String> ids = idFile == null ? List.of() : IdFile.read(idFile);
+    List<String> ids = idFile == null ? List.of() : idReader.persistenceIds(idFile, out::warning);
     CopyRounds rounds = new CopyRounds(connection.client(), body, ids, out);
     if (follows) {
       rounds.follow(isOnlyChanges);

@@ -1,15 +1,13 @@
 package io.troupe.cli.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.cli.console.CommandFailure;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
 import io.troupe.persistence.FileAccess;
+import io.troupe.sharding.spi.IdListFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
@@ -60,15 +58,11 @@ record FailingList(JsonNode json) {
 
   /** Writes a new file that {@link IdFile} reads, and returns the number of its ids. */
   int writeIds(String type, Path file) throws CommandFailure {
-    String prefix = type + "|"; // a mend takes it off each line that has it
     List<String> ids =
-        json.path("entities").findValuesAsText("id").stream()
-            .filter(FailingList::fitsOnLine)
-            .map(id -> id.startsWith(prefix) ? prefix + id : id)
-            .toList();
+        json.path("entities").findValuesAsText("id").stream().map(id -> type + "|" + id).toList();
     try {
       FileAccess.OWNER.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE).close();
-      Files.write(file, ids);
+      IdListFile.write(file, ids);
       return ids.size();
     } catch (FileAlreadyExistsException e) {
       throw CommandFailure.usage(file + " exists: give --write-ids the name of a new file");
@@ -77,23 +71,9 @@ record FailingList(JsonNode json) {
     }
   }
 
-  /** Any other id would be read back as the id of another entity. */
-  private static boolean fitsOnLine(String id) {
-    return id.lines().count() == 1
-        && id.equals(id.strip())
-        && !id.startsWith("\uFEFF")
-        && id.indexOf('\0') < 0
-        && UTF_8.newEncoder().canEncode(id);
-  }
-
   /** Fails if more entities fail than a file has. */
   void requireAllIn(Path file, int written) throws CommandFailure {
-    if (written < json.path("entities").size()) {
-      throw new CommandFailure(
-          ExitCode.NO,
-          "%s lacks %d of the ids, as they have a line break or white space at an end: mend each by its id"
-              .formatted(file, json.path("entities").size() - written));
-    } else if (written < json.path("total").asInt() || json.path("full").asBoolean()) {
+    if (written < json.path("total").asInt() || json.path("full").asBoolean()) {
       throw new CommandFailure(
           ExitCode.NO,
           "more entities fail than %s has: mend these, and list again".formatted(file));

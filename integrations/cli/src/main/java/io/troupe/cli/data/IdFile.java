@@ -1,140 +1,153 @@
 package io.troupe.cli.data;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.data.TextRow.Cell;
+import io.troupe.sharding.spi.IdListFile;
+import io.troupe.sharding.spi.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
 
 /**
- * Reads a file of ids, as editors, spreadsheets, {@code psql} and {@code cqlsh} save it. The file
- * is UTF-8, or UTF-16 with a byte order mark. It has one id on each line, or is a table. Line ends,
- * empty lines, and quotes or white space around an id do not matter.
+ * Reads the file of {@code --ids}, and has the options that settle an ambiguous file. It reads back
+ * exactly what {@link IdListFile} writes. Its methods return each id once, in the order of the
+ * file, and give a notice for each line that they pass over although it could be an id.
  */
 final class IdFile {
   private static final int MAX_BYTES = 128 << 20;
-  private static final int MAX_TITLE_LINES = 10;
 
-  /** The names of the column with the ids, best first, as {@link #nameOf} spells them. */
-  private static final List<String> HEADERS =
-      List.of("persistenceid", "persistenceids", "entityid", "entityids", "id", "ids");
+  @Option(
+      names = "--ids-as",
+      paramLabel = "lines|list",
+      description =
+          "With --ids: each line is one id, exactly as it is written; or commas, semicolons or tabs"
+              + " stand between ids.")
+  private @Nullable String form;
 
-  /** Ids have a bar of their own, so a bar divides columns only with a space before it. */
-  private static final List<String> SEPARATORS = List.of("\t", " |", ";", ",");
+  @Option(
+      names = "--ids-column",
+      paramLabel = "COLUMN",
+      description = "With --ids: the file is a table. The column's name, or its number from 1.")
+  private @Nullable String column;
 
-  private static final Pattern RULE = Pattern.compile("-[-+]{2,}");
+  @Option(
+      names = "--ids-last-row",
+      paramLabel = "id|totals",
+      description = "With --ids: the meaning of a last row such as Total.")
+  private @Nullable String lastRow;
 
-  /** An empty row, the count below a query's result, or a hint for a spreadsheet. */
-  private static final Pattern NO_ROW = Pattern.compile("[\\s,;\"]*|\\(\\d+ rows?\\)|sep=.");
+  /**
+   * @param header as {@link IdColumn#name} returns it
+   */
+  private record Ids(List<String> all, String header) {}
 
-  private IdFile() {}
+  List<String> persistenceIds(Path file, Consumer<String> notices) throws CommandFailure {
+    return read(file, id -> id.contains("|"), notices).all();
+  }
 
-  /** Returns each id once, in the order of the file. */
-  static List<String> read(Path file) throws CommandFailure {
-    List<String> lines =
-        textOf(file)
-            .lines()
-            // Files that were joined have a byte order mark in the middle.
-            .map(line -> line.startsWith("\uFEFF") ? line.substring(1) : line)
-            .filter(line -> !NO_ROW.matcher(line).matches())
-            .toList();
-    if (lines.size() == 1
-        && cells(lines.get(0), separatorOf(lines)).stream().filter(it -> it.contains("|")).count()
-            > 1) {
-      throw CommandFailure.usage(
-          file + " has several ids on its only line: write one id on each line");
+  /** Returns the ids of a type's entities. The file may have them with {@code TYPE|} before. */
+  List<String> entityIds(Path file, String type, Consumer<String> notices) throws CommandFailure {
+    String prefix = type + "|";
+    Predicate<String> hasType = id -> id.startsWith(prefix);
+    Ids ids = read(file, hasType, notices);
+    List<String> others = ids.all().stream().filter(hasType.negate()).toList();
+    if (ids.header().startsWith("entity") && !others.isEmpty()) {
+      return ids.all();
     }
-    List<String> ids = idsIn(lines).filter(id -> !id.isEmpty()).distinct().toList();
-    if (ids.isEmpty()) {
+    boolean hasOtherTypes =
+        ids.header().startsWith("persistence") && column == null && !others.isEmpty();
+    if (hasOtherTypes && others.size() == ids.all().size()) {
+      throw CommandFailure.usage(
+          "%s has no persistence id that begins with %s. Check the type; if '%s' is the id of an entity, add --ids-column %s"
+              .formatted(file, prefix, others.get(0), ids.header()));
+    } else if (hasOtherTypes) {
+      notices.accept(
+          "in %s, persistence ids of other types are left out: %d, such as '%s'"
+              .formatted(file, others.size(), others.get(0)));
+    }
+    return ids.all().stream()
+        .filter(id -> !hasOtherTypes || hasType.test(id))
+        .map(id -> hasType.test(id) ? id.substring(prefix.length()) : id)
+        .distinct()
+        .toList();
+  }
+
+  private Ids read(Path file, Predicate<String> isPersistenceId, Consumer<String> notices)
+      throws CommandFailure {
+    if (form != null && (column != null || !List.of("lines", "list").contains(form))) {
+      throw CommandFailure.usage("give one of --ids-as lines, --ids-as list and --ids-column");
+    } else if (lastRow != null && !List.of("id", "totals").contains(lastRow)) {
+      throw CommandFailure.usage("--ids-last-row is '" + lastRow + "': give id or totals");
+    }
+    String text = textOf(file);
+    String where = "in " + file + ", ";
+    Ids ids;
+    try {
+      ids = idsIn(text, isPersistenceId, notice -> notices.accept(where + notice));
+    } catch (CommandFailure e) {
+      throw CommandFailure.usage(where + e.getMessage());
+    }
+    if (ids.all().isEmpty()) {
       throw CommandFailure.usage(file + " has no ids: write one id on each line");
     }
-    return ids;
+    return new Ids(ids.all().stream().distinct().toList(), ids.header());
   }
 
-  private static Stream<String> idsIn(List<String> lines) {
-    for (int at = 0; at < Math.min(lines.size(), MAX_TITLE_LINES); at++) {
-      String line = lines.get(at);
-      String separator = separatorOf(List.of(line));
-      List<String> names = cells(line, separator).stream().map(IdFile::nameOf).toList();
-      Optional<Integer> named =
-          HEADERS.stream().filter(names::contains).findFirst().map(names::indexOf);
-      boolean hasRule = at + 1 < lines.size() && RULE.matcher(lines.get(at + 1)).matches();
-      if (hasRule || (named.isPresent() && (at == 0 || names.size() > 1))) {
-        List<String> rows =
-            lines.stream()
-                .skip(at)
-                .filter(row -> !row.equals(line) && !RULE.matcher(row).matches())
-                .toList();
-        return column(rows, separator, named);
-      } else if (line.contains("|")) {
-        break; // an id, which must not be taken for a title
-      }
+  private Ids idsIn(String text, Predicate<String> isPersistenceId, Consumer<String> notices)
+      throws CommandFailure {
+    if ("lines".equals(form)) {
+      return new Ids(text.lines().filter(line -> !line.isEmpty()).toList(), "");
     }
-    return column(lines, separatorOf(lines), Optional.empty());
-  }
-
-  private static String nameOf(String header) {
-    return header.toLowerCase(Locale.ROOT).replaceAll("[ _-]", "");
-  }
-
-  /** Returns a separator that divides each line; otherwise one that divides none. */
-  private static String separatorOf(List<String> lines) {
-    return SEPARATORS.stream()
-        .filter(it -> lines.stream().allMatch(line -> cells(line, it).size() > 1))
-        .findFirst()
-        .orElse("\n");
-  }
-
-  /** Takes the named column, or else the first that begins with a type's id, or else the first. */
-  private static Stream<String> column(
-      List<String> rows, String separator, Optional<Integer> named) {
-    List<String> first = rows.isEmpty() ? List.of() : cells(rows.get(0), separator);
-    int column =
-        named
-            .or(() -> first.stream().filter(it -> it.contains("|")).findFirst().map(first::indexOf))
-            .orElse(0);
-    return rows.stream()
-        .map(row -> cells(row, separator))
-        .map(cells -> cells.get(column < cells.size() ? column : 0));
-  }
-
-  /** Divides a line. Within quotes, a separator is text, and a quote is written twice. */
-  private static List<String> cells(String line, String separator) {
-    List<String> cells = new ArrayList<>();
-    for (int from = 0, to; from <= line.length(); from = to + separator.length()) {
-      to = line.indexOf(separator, from);
-      while (to >= 0 && hasOpenQuote(line.substring(from, to).strip())) {
-        to = line.indexOf(separator, to + 1);
-      }
-      to = to < 0 ? line.length() : to;
-      cells.add(unquoted(line.substring(from, to).strip()));
+    IdLayout layout = new IdLayout(text, isPersistenceId, notices);
+    if (form != null) {
+      return new Ids(idsIn(layout.list()), "");
     }
-    return cells;
-  }
-
-  private static boolean hasOpenQuote(String cell) {
-    return cell.startsWith("\"") && cell.chars().filter(it -> it == '"').count() % 2 == 1;
-  }
-
-  private static String unquoted(String cell) {
-    for (String quote : List.of("\"", "'")) {
-      if (cell.length() > 1 && cell.startsWith(quote) && cell.endsWith(quote)) {
-        return cell.substring(1, cell.length() - 1).replace(quote + quote, quote);
-      }
+    IdColumn found = column == null ? layout.find() : layout.find(column);
+    if (endsWithTotals(found, isPersistenceId)) {
+      notices.accept(found.rows().get(found.rows().size() - 1).shown() + " is taken as totals");
+      found = found.withoutLastRow();
     }
-    return cell;
+    found.requireWholeRows();
+    if (column == null) {
+      found.requireSameQuotes();
+    }
+    return new Ids(idsIn(found.cells()), found.name());
+  }
+
+  private static List<String> idsIn(List<Cell> cells) {
+    return cells.stream().map(cell -> IdListFile.idIn(cell.value())).toList();
+  }
+
+  private boolean endsWithTotals(IdColumn found, Predicate<String> isPersistenceId)
+      throws CommandFailure {
+    if (found.rows().size() < 2 || lastRow != null) {
+      return !found.rows().isEmpty() && "totals".equals(lastRow);
+    }
+    IdColumn above = found.withoutLastRow();
+    TextRow last = found.rows().get(above.rows().size());
+    Cell cell = last.cell(found.index());
+    boolean isWrittenByTroupe =
+        cell.isQuoted()
+            && found.header().filter(it -> it.text().equals(IdListFile.HEADER)).isPresent();
+    if (cell.value().isEmpty()) {
+      return last.cells().stream().anyMatch(TotalsRow::isLabel)
+          || TotalsRow.addsUp(last, cell, above.rows());
+    } else if (isWrittenByTroupe || !TotalsRow.isLabel(cell)) {
+      return false;
+    } else if (TotalsRow.addsUp(last, cell, above.rows())
+        || above.cells().stream().map(Cell::value).allMatch(isPersistenceId)) {
+      return true;
+    }
+    throw CommandFailure.usage(
+        last.shown()
+            + " may be a row of totals or an id: add --ids-last-row totals, or --ids-last-row id");
   }
 
   private static String textOf(Path file) throws CommandFailure {
@@ -144,27 +157,14 @@ final class IdFile {
         throw CommandFailure.usage(
             file + " is larger than 128 MiB: for so many ids, use CopySource.withIds in Java");
       }
-      String text =
-          (isUtf16(bytes) ? UTF_16 : UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      if (text.indexOf('\0') >= 0) {
-        throw noText(file);
-      }
-      return text;
-    } catch (CharacterCodingException e) {
-      throw noText(file);
+      return SavedText.exactly(bytes)
+          .orElseThrow(
+              () ->
+                  CommandFailure.usage(file + " is not text in UTF-8: save it with that encoding"));
     } catch (NoSuchFileException e) {
       throw CommandFailure.usage(file + " does not exist: --ids names a file on this machine");
     } catch (IOException e) {
       throw CommandFailure.usage("the ids in " + file + " cannot be read: " + e);
     }
-  }
-
-  private static boolean isUtf16(byte[] bytes) {
-    char mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-    return mark == 0xFEFF || mark == 0xFFFE;
-  }
-
-  private static CommandFailure noText(Path file) {
-    return CommandFailure.usage(file + " is not text in UTF-8: save it with that encoding");
   }
 }

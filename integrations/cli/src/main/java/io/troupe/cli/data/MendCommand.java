@@ -50,6 +50,8 @@ public final class MendCommand implements Callable<Integer> {
       description = "A file on this machine, with an id on each line.")
   private @Nullable Path idFile;
 
+  @Mixin private IdFile idReader = new IdFile();
+
   @Option(names = "--all", description = "All entities of the type.")
   private boolean isAll;
 
@@ -148,11 +150,9 @@ public final class MendCommand implements Callable<Integer> {
     } else if (id != null) {
       return List.of(Arguments.decoded(id));
     } else if (idFile != null) {
-      String prefix = type + "|";
-      return IdFile.read(idFile).stream()
-          .map(it -> it.startsWith(prefix) ? it.substring(prefix.length()) : it)
-          .distinct()
-          .toList();
+      try (Printer out = new Printer(spec)) {
+        return idReader.entityIds(idFile, type, out::warning);
+      }
     }
     String route = "/entities?limit=1000&type=" + Request.encoded(type);
     JsonNode page = client.send(Request.get(route));
