@@ -144,7 +144,7 @@ public final class AuditTrail {
 
   private static SecretKeySpec readKey(Section section, Path file) {
     try (InputStream in = Files.newInputStream(file)) {
-      String text = new String(in.readNBytes(MAX_KEY_FILE_BYTES), UTF_8).strip();
+      String text = SavedText.ofAscii(in.readNBytes(MAX_KEY_FILE_BYTES)).strip();
       section.require(
           text.matches("[!-~]{32,1024}"),
           KEY_FILE,

@@ -52,6 +52,17 @@ class CredentialsTest {
     }
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE"})
+  void a_token_file_may_be_utf_16(String charset) throws IOException {
+    Path file = Files.write(directory.resolve("token"), "from-file\r\n".getBytes(charset));
+    try (ScriptedServer node = new ScriptedServer().on("/groups", 200, "[]")) {
+      Ran.at(node.address(), "group", "--token-file", file.toString(), "status").done();
+
+      assertThat(node.requests()).containsExactly("GET /troupe/groups  Bearer from-file");
+    }
+  }
+
   @Test
   void a_client_certificate_is_pem_or_pkcs12_and_an_unknown_server_gets_no_request()
       throws Exception {

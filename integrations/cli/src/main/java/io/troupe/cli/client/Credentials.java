@@ -1,6 +1,7 @@
 package io.troupe.cli.client;
 
 import io.troupe.cli.console.CommandFailure;
+import io.troupe.sharding.spi.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -53,7 +54,7 @@ public final class Credentials {
 
   /** Returns a token without a byte order mark and the line end that editors add. */
   private static String checked(String text, String source) throws CommandFailure {
-    String token = text.replaceFirst("^\uFEFF", "").strip();
+    String token = SavedText.withoutMark(text).strip();
     if (!token.matches("[!-~]+")) {
       throw CommandFailure.usage(
           source + " holds no token: expected one line of ASCII characters without blanks");
@@ -86,7 +87,7 @@ public final class Credentials {
    */
   static KeyManager[] showing(String file, String keyFile, String password) throws CommandFailure {
     byte[] bytes = read("--cert", file);
-    String text = new String(bytes, StandardCharsets.UTF_8);
+    String text = SavedText.ofAscii(bytes);
     try {
       KeyStore store = emptyStore();
       if (text.contains("-----BEGIN ")) {
@@ -146,7 +147,7 @@ public final class Credentials {
   }
 
   private static String text(String option, String file) throws CommandFailure {
-    return new String(read(option, file), StandardCharsets.UTF_8);
+    return SavedText.ofAscii(read(option, file));
   }
 
   private static byte[] read(String option, String file) throws CommandFailure {

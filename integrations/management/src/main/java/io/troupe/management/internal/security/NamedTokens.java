@@ -1,8 +1,7 @@
 package io.troupe.management.internal.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.troupe.persistence.internal.settings.Section;
+import io.troupe.sharding.spi.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -67,7 +66,7 @@ final class NamedTokens {
       byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
       return bytes.length > MAX_FILE_BYTES
           ? new Content(Map.of(), List.of("keep the file within 64 KiB"))
-          : parse(new String(bytes, UTF_8).replace("\uFEFF", "").lines().toList());
+          : parse(SavedText.ofAscii(bytes).lines().toList());
     } catch (IOException e) {
       return new Content(Map.of(), List.of("name a file that this process can read"));
     }

@@ -3,6 +3,7 @@ package io.troupe.management.internal.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.internal.settings.Section;
+import io.troupe.sharding.spi.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -75,7 +76,7 @@ final class Token {
 
   private static String contentOf(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
-      return new String(in.readNBytes(MAX_FILE_BYTES), UTF_8).replace("\uFEFF", "").strip();
+      return SavedText.ofAscii(in.readNBytes(MAX_FILE_BYTES)).strip();
     }
   }
 

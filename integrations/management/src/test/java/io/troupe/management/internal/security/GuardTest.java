@@ -231,4 +231,16 @@ class GuardTest {
   private static InetAddress address(String literal) {
     return new InetSocketAddress(literal, 0).getAddress();
   }
+
+  @Test
+  void files_of_tokens_may_be_utf_16(@TempDir Path directory) throws IOException {
+    Path one = Files.write(directory.resolve("one"), (TOKEN + "\r\n").getBytes("x-UTF-16LE-BOM"));
+    Path named =
+        Files.write(
+            directory.resolve("named"), ("anna read a-" + TOKEN).getBytes("x-UTF-16LE-BOM"));
+    Guard guard = guard("token-file = \"%s\", named-tokens-file = \"%s\"".formatted(one, named));
+
+    assertThat(statusWith(guard, "Bearer " + TOKEN)).isEqualTo(200);
+    assertThat(statusWith(guard, "Bearer a-" + TOKEN)).isNotEqualTo(401);
+  }
 }
