@@ -194,8 +194,9 @@ public final class ShardingAdmin implements Extension {
    * offsets.
    *
    * <p>If the result is unknown, or this node dies, call it again on any node: it goes on with the
-   * backup that it began. Refused if the target has backups of several clusters, or a later backup
-   * without its manifest: name one by its id then.
+   * backup that it began. Refused if the target has backups of several clusters, or if the newest
+   * backup is damaged: name one by its id then. A later backup that has no manifest, as after a
+   * crash, is passed over. The log then has a warning, and so has a step of the progress.
    *
    * @param source such as {@code file:///var/backups}; only this node reads it
    * @return the backup that was restored

@@ -12,4 +12,7 @@ public record JobSummary(
     String action, String state, long startMillis, String step, long done, long total) {
   /** The state of a job that has not ended. */
   public static final String RUNNING = "running";
+
+  /** The beginning of a step that is no work, but a warning for the operator. */
+  public static final String WARNING = "warning: ";
 }

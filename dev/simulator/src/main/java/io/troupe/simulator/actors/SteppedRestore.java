@@ -3,6 +3,7 @@ package io.troupe.simulator.actors;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.backup.restore.ClusterShards;
 import io.troupe.sharding.internal.backup.restore.Destination;
 import io.troupe.sharding.internal.backup.restore.Restore;
@@ -14,7 +15,6 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.time.Instant;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -52,9 +52,7 @@ final class SteppedRestore implements Destination {
               target,
               () -> world.timeOfDayMillis(at.node()),
               new Job(JobKind.RESTORE, "restore", progress -> {}, Runnable::run))
-          .run(
-              (catalog, begun) -> catalog.lastBefore(Instant.MAX),
-              access.restoreGate().isEnabled());
+          .run(BackupChoice.newest(), access.restoreGate().isEnabled());
       return true;
     } catch (CancellationException givenUp) {
       return false;

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Load a backup into a new, empty cluster.",
       "",
-      "Without options, the newest one. A cluster that has data refuses."
+      "Without options, the newest whole one. A cluster that has data refuses."
     })
 public final class RestoreCommand extends JobCommand {
   @Parameters(paramLabel = "SOURCE", description = Arguments.ON_NODE)

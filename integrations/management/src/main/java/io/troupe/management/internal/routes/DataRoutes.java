@@ -10,6 +10,7 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.spi.JobSummary;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -27,10 +29,23 @@ public final class DataRoutes {
   private final Jobs jobs;
   private final Locations locations;
 
-  record BackupView(String id, boolean full, String time, int shards, long records, long bytes) {
-    static BackupView of(Backup it) {
+  record BackupView(
+      String id,
+      boolean full,
+      String time,
+      int shards,
+      long records,
+      long bytes,
+      List<String> warnings) {
+    static BackupView of(Backup it, List<String> warnings) {
       return new BackupView(
-          it.id(), it.isFull(), it.time().toString(), it.shards(), it.records(), it.bytes());
+          it.id(),
+          it.isFull(),
+          it.time().toString(),
+          it.shards(),
+          it.records(),
+          it.bytes(),
+          List.copyOf(warnings));
     }
   }
 
@@ -42,7 +57,7 @@ public final class DataRoutes {
 
   public void addTo(Router router) {
     // Takes `{target, full?}`. Starts a job with the result `{id, full, time, shards, records,
-    // bytes}`.
+    // bytes, warnings[]}`.
     router.post("/troupe/backup", this::backup);
     // Takes `{source, backup?, before?}`: `backup` is an id, and `before` a time such as
     // `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
@@ -62,7 +77,13 @@ public final class DataRoutes {
     URI target = locations.require(body.text("target"));
     boolean isFull = body.flag("full");
     ShardingAdmin admin = store.admin();
-    return startBackup(call, "backup", target, progress -> admin.backup(target, isFull, progress));
+    return JobRoutes.begun(
+        call,
+        jobs.start(
+            "backup",
+            target.toString(),
+            progress -> admin.backup(target, isFull, progress),
+            backup -> BackupView.of(backup, List.of())));
   }
 
   private CompletionStage<HttpResponse> restore(Call call) {
@@ -74,18 +95,28 @@ public final class DataRoutes {
       return Problem.badRequest("Give either \"backup\" or \"before\".").toStage();
     }
     ShardingAdmin admin = store.admin();
-    return startBackup(
+    List<String> warnings = new CopyOnWriteArrayList<>();
+    return JobRoutes.begun(
         call,
-        "restore",
-        source,
-        progress -> {
-          if (id.isPresent()) {
-            return admin.restore(source, id.get(), progress);
-          }
-          return before.isPresent()
-              ? admin.restore(source, before.get(), progress)
-              : admin.restore(source, progress);
-        });
+        jobs.start(
+            "restore",
+            source.toString(),
+            shown -> {
+              Consumer<Progress> progress = shown.andThen(now -> addWarning(now, warnings));
+              if (id.isPresent()) {
+                return admin.restore(source, id.get(), progress);
+              }
+              return before.isPresent()
+                  ? admin.restore(source, before.get(), progress)
+                  : admin.restore(source, progress);
+            },
+            backup -> BackupView.of(backup, warnings)));
+  }
+
+  private static void addWarning(Progress now, List<String> warnings) {
+    if (now.step().startsWith(JobSummary.WARNING)) {
+      warnings.add(now.step().substring(JobSummary.WARNING.length()));
+    }
   }
 
   private CompletionStage<HttpResponse> export(Call call) {
@@ -134,14 +165,6 @@ public final class DataRoutes {
                     ? admin.erase(type, id, persistenceIds.get(), progress)
                     : admin.erase(type, id, progress),
             away -> Map.of("away", GroupView.names(away))));
-  }
-
-  private CompletionStage<HttpResponse> startBackup(
-      Call call,
-      String kind,
-      URI location,
-      Function<Consumer<Progress>, CompletionStage<AdminResult<Backup>>> work) {
-    return JobRoutes.begun(call, jobs.start(kind, location.toString(), work, BackupView::of));
   }
 
   private CompletionStage<HttpResponse> startCopy(

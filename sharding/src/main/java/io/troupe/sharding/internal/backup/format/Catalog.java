@@ -117,27 +117,38 @@ public final class Catalog {
   }
 
   /**
-   * Fails if a backup without a manifest may be later than {@code chosen}, and still before {@code
-   * time}. Nothing tells whether that backup was interrupted, or was complete once.
+   * A backup that has pieces but no manifest.
+   *
+   * @param wasWhole whether a later backup builds on it. Nothing else tells a backup that has lost
+   *     its manifest from one that was interrupted
+   */
+  public record Incomplete(String id, boolean wasWhole) {}
+
+  /**
+   * Returns the backups without a manifest that may be later than {@code chosen}, and still before
+   * {@code time}; the latest first.
    *
    * @param chosen the result of {@link #lastBefore} for that time
    */
-  public void requireNoneLostAfter(Manifest chosen, Instant time) throws IOException {
+  public List<Incomplete> incompleteAfter(Manifest chosen, Instant time) throws IOException {
     BackupId id = BackupId.of(chosen);
     List<BackupTarget.Entry> entries = target.list("");
-    NavigableSet<BackupId> later = takenAfter(chosen, idsIn(entries));
+    NavigableSet<BackupId> whole = idsIn(entries);
+    NavigableSet<BackupId> later = takenAfter(chosen, whole);
+    List<Incomplete> found = new ArrayList<>();
     for (BackupId lost : takenAfter(chosen, incompleteIn(entries)).descendingSet()) {
       boolean isTooLate =
           hasBackupFrom(time, later.headSet(lost, false), lost.store())
               || (lost.store() != id.store() && !Instant.ofEpochMilli(lost.store()).isBefore(time));
       if (!isTooLate && !wasTakenDuring(chosen, lost, entries)) {
-        throw new IOException(
-            ("backup %s in %s has pieces but no manifest: it is being taken, was interrupted, or"
-                    + " has lost its manifest. To restore the earlier backup of %s, add --backup"
-                    + " %s, or give that id")
-                .formatted(lost, target, Manifests.describe(chosen).time(), id));
+        found.add(new Incomplete(lost.toString(), /* wasWhole= */ false));
+        BackupId parent = lost.withNumber(Math.max(0, lost.number() - 1));
+        if (!parent.equals(lost) && !whole.contains(parent)) {
+          found.add(new Incomplete(parent.toString(), /* wasWhole= */ true));
+        }
       }
     }
+    return found;
   }
 
   /** Returns the backups that may have been taken after one. */

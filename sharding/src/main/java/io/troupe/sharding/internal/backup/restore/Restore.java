@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.restore;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
+import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
@@ -17,6 +18,7 @@ import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
 import io.troupe.sharding.internal.proto.restore.Opening;
 import io.troupe.sharding.internal.shard.machine.backup.RestoredOffsets;
 import io.troupe.sharding.spi.BackupTarget;
+import io.troupe.sharding.spi.JobSummary;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +29,8 @@ import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One call of a restore. It verifies the backup, closes all shards, loads them, compares what they
@@ -34,6 +38,8 @@ import java.util.stream.Stream;
  * two calls at once do no harm. Blocks.
  */
 public final class Restore {
+  private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
+
   private static final String START_AGAIN =
       "start a new cluster, with empty data directories and "
           + RestoreGate.KEY
@@ -72,7 +78,10 @@ public final class Restore {
       throw new Refusal(
           "the application on this node may have seen the store empty: " + START_AGAIN);
     }
-    Manifest backup = choice.in(catalog, begun.map(LoadStatus::getBackupId));
+    BackupChoice.Chosen chosen = choice.choose(catalog, begun.map(LoadStatus::getBackupId));
+    chosen.requireNoneThat(it -> it.wasWhole() && begun.isEmpty());
+    chosen.notice().ifPresent(this::warn);
+    Manifest backup = chosen.backup();
     if (begun.isPresent()) {
       requireSame(backup, begun.get());
     }
@@ -100,6 +109,11 @@ public final class Restore {
     }
     open(backup, opening(backup, later));
     return Manifests.describe(backup);
+  }
+
+  private void warn(String notice) {
+    LOG.warn("The restore passes over a backup: {}", notice);
+    job.report(new Progress(JobSummary.WARNING + notice, 0, 0));
   }
 
   private void requireRows(Manifest backup) {

@@ -164,17 +164,39 @@ class LoadingTest {
   }
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void a_backup_without_its_manifest_is_passed_over_only_by_naming_another(boolean isFull)
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void an_interrupted_backup_is_passed_over_with_a_notice(boolean isFull, boolean hasTime)
       throws IOException {
     Manifest earlier = backUp();
     old.write("a|0", WRITER.append("a|0", 3, 3));
-    Manifest lost = old.backUp(target, isFull, NOW + 1, random);
+    Manifest interrupted = old.backUp(target, isFull, NOW + 1, random);
     target.delete(isFull ? "1-2/000000000.manifest" : "1-1/000000001.manifest");
+    BackupChoice choice =
+        hasTime ? BackupChoice.lastBefore(Instant.ofEpochMilli(NOW + 2)) : BackupChoice.newest();
+    List<String> steps = new ArrayList<>();
 
+    assertThat(fresh.restore(target, choice, NOW, now -> steps.add(now.step())))
+        .isEqualTo(done(earlier));
+    assertThat(steps.get(0))
+        .startsWith("warning: backup " + Manifests.describe(interrupted).id())
+        .contains("The newest whole backup is 1-1.0");
+  }
+
+  @Test
+  void a_backup_that_was_whole_is_passed_over_only_by_naming_another() throws IOException {
+    Manifest earlier = backUp();
+    for (int number = 3; number <= 4; number++) {
+      old.write("a|0", WRITER.append("a|0", number, number));
+      old.backUp(target, false, NOW + number, random);
+    }
+    Files.write(backups.resolve("1-1/000000002.manifest"), new byte[0]);
+    assertRefused(restore(BackupChoice.newest())).contains("000000002.manifest");
+
+    target.delete("1-1/000000002.manifest");
+    target.delete("1-1/000000001.manifest");
     for (BackupChoice choice :
-        List.of(BackupChoice.newest(), BackupChoice.lastBefore(Instant.ofEpochMilli(NOW + 2)))) {
-      assertRefused(restore(choice)).contains(Manifests.describe(lost).id(), "--backup 1-1.0");
+        List.of(BackupChoice.newest(), BackupChoice.lastBefore(Instant.ofEpochMilli(NOW + 9)))) {
+      assertRefused(restore(choice)).contains("1-1.1 was whole", "--backup 1-1.0");
     }
     assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
     assertThat(restore(BackupChoice.withId("1-1.0"))).isEqualTo(done(earlier));
