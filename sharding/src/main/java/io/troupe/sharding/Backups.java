@@ -114,11 +114,45 @@ public final class Backups {
 
   /**
    * Adds a key to a key file, for all further backups. The earlier keys stay, and so do the file's
-   * owner and permissions. A reader sees the old file or the new one.
+   * owner and permissions. A reader sees the old file or the new one. A node that still has the old
+   * file cannot go on with such backups, so unless all nodes read one file, call {@link #addKey}.
    *
    * @return the id of the new key
    */
   public static long rotateKey(Path keyFile) throws IOException {
     return KeyFile.rotate(keyFile);
+  }
+
+  /**
+   * Adds a key as {@link #rotateKey} does, but the key encrypts nothing yet. Give the file to all
+   * nodes, and then call {@link #activateKey}.
+   *
+   * @return the id of the new key
+   */
+  public static long addKey(Path keyFile) throws IOException {
+    return KeyFile.add(keyFile);
+  }
+
+  /**
+   * Has a key of the file encrypt all further backups. Call it when all nodes have that key.
+   *
+   * @throws IOException also if the file has no such key
+   */
+  public static void activateKey(Path keyFile, long key) throws IOException {
+    KeyFile.activate(keyFile, key);
+  }
+
+  /**
+   * Removes a key from the file for good.
+   *
+   * @param targets all that have backups with keys of this file; at least one
+   * @throws IOException also if the key encrypts new backups, if a backup in a target needs it, or
+   *     if a target has no backup. The file is then unchanged
+   */
+  public static void retireKey(Path keyFile, long key, List<URI> targets) throws IOException {
+    if (targets.isEmpty()) {
+      throw new IllegalArgumentException("targets is empty: name those that have the backups");
+    }
+    KeyFile.retire(keyFile, key, List.copyOf(targets));
   }
 }

@@ -116,7 +116,26 @@ public final class Mend {
 
   private static Mend fromBackup(String type, URI source, BackupChoice choice, String which) {
     return new Mend(
-        type, new MendRequest.FromBackup(Objects.requireNonNull(source, "source"), choice, which));
+        type,
+        new MendRequest.FromBackup(
+            Objects.requireNonNull(source, "source"), choice, which, /* trustsClear= */ false));
+  }
+
+  /**
+   * Returns a mend that also takes a backup from before the encryption. A node with a key file
+   * otherwise refuses such a backup, because anybody who can write to the target could have made
+   * it.
+   *
+   * @throws IllegalStateException if this is no mend from a backup
+   */
+  public Mend trustingUnencrypted() {
+    if (!(request instanceof MendRequest.FromBackup from)) {
+      throw new IllegalStateException("this mend reads no backup: begin with Mend.fromBackup");
+    }
+    return new Mend(
+        type,
+        new MendRequest.FromBackup(
+            from.source(), from.choice(), from.which(), /* trustsClear= */ true));
   }
 
   /**

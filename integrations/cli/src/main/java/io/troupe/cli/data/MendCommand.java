@@ -85,6 +85,11 @@ public final class MendCommand implements Callable<Integer> {
       description = "One that `troupe backup list TARGET` shows.")
   private @Nullable String backup;
 
+  @Option(
+      names = "--trust-unencrypted",
+      description = "With --from-backup: also take a backup from before the encryption.")
+  private boolean trustsUnencrypted;
+
   @Option(names = "--undo", description = "Bring back what the last mend has replaced.")
   private boolean isUndo;
 
@@ -129,6 +134,9 @@ public final class MendCommand implements Callable<Integer> {
     Map<String, Object> body = new HashMap<>(Map.of("type", Arguments.decoded(type)));
     if (source != null) {
       body.put("source", Arguments.onNode(source));
+      if (trustsUnencrypted) {
+        body.put("trustUnencrypted", true);
+      }
     }
     if (since != null) {
       body.put("dropSnapshotsSince", Arguments.time("--since", since).toString());

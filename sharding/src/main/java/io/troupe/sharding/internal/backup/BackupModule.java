@@ -29,6 +29,11 @@ public final class BackupModule implements NodeModule {
     return Targets.open(target, BackupSettings.read(config).keyFile());
   }
 
+  /** Does the same, but also reads backups that are not encrypted. */
+  public static BackupTarget openTrustingClear(URI target, Config config) throws IOException {
+    return Targets.openTrustingClear(target, BackupSettings.read(config).keyFile());
+  }
+
   @Override
   public List<String> check(Config config) {
     BackupSettings.read(config).checkKeyFile();

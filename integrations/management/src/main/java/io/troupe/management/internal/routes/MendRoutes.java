@@ -28,7 +28,16 @@ public final class MendRoutes {
   private static final Duration RESULT_TIME = Duration.ofMinutes(1);
 
   private static final List<String> FIELDS =
-      List.of("type", "ids", "dropSnapshotsSince", "toEvent", "source", "before", "backup", "undo");
+      List.of(
+          "type",
+          "ids",
+          "dropSnapshotsSince",
+          "toEvent",
+          "source",
+          "before",
+          "backup",
+          "trustUnencrypted",
+          "undo");
 
   private final ActorSystem<?> system;
   private final Store store;
@@ -43,7 +52,8 @@ public final class MendRoutes {
   }
 
   public void addTo(Router router) {
-    // Takes `{type, ids[], dropSnapshotsSince?, toEvent?, source?, before?, backup?, undo?}`.
+    // Takes `{type, ids[], dropSnapshotsSince?, toEvent?, source?, before?, backup?,
+    // trustUnencrypted?, undo?}`.
     // Starts a job with the result `{changes[{id, version, before, after, notes[]}], unchanged{},
     // refused{}}`. After a minute the result is `{expired}`. See docs/operate/mending.md.
     router.postToRead("/troupe/mend/plan", this::plan);
@@ -110,7 +120,9 @@ public final class MendRoutes {
                   + " \"backup\"; \"undo\".")
           .raised();
     }
-    return asked.get(0);
+    return body.flag("trustUnencrypted") && body.has("source")
+        ? asked.get(0).trustingUnencrypted()
+        : asked.get(0);
   }
 
   /** Jackson shows the content of the reference. */

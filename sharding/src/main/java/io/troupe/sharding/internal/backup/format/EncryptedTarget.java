@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Encrypts each object of another target, and reads no object that is not encrypted. An object is
- * bound to its name. Listings have the sizes before encryption.
+ * Encrypts each object of another target, and reads no object that is not encrypted unless it is
+ * told to trust those. An object is bound to its name. Listings have the sizes before encryption.
  *
  * <p>A stream fails with an {@link UnreadableBackupException} if its object is at fault. It gives
  * only authentic bytes, but only its end shows that the object is whole.
@@ -25,6 +25,7 @@ final class EncryptedTarget implements BackupTarget {
 
   private final BackupTarget target;
   private final KeyFile keys;
+  private final boolean trustsClear;
 
   /** All objects use one array, for the reason that {@link BackupWriter} gives. */
   private final Buffer buffer = new Buffer();
@@ -36,8 +37,36 @@ final class EncryptedTarget implements BackupTarget {
   }
 
   EncryptedTarget(BackupTarget target, KeyFile keys) {
+    this(target, keys, /* trustsClear= */ false);
+  }
+
+  EncryptedTarget(BackupTarget target, KeyFile keys, boolean trustsClear) {
     this.target = target;
     this.keys = keys;
+    this.trustsClear = trustsClear;
+  }
+
+  /** Returns the id of the key that an object names; empty if the object is clear or missing. */
+  static Optional<Integer> keyOf(BackupTarget target, String name) throws IOException {
+    Optional<InputStream> object = target.read(name);
+    if (object.isEmpty()) {
+      return Optional.empty();
+    }
+    try (EnvelopeStream stored = new EnvelopeStream(name, object.get())) {
+      int version = stored.readHeader();
+      if (version != Envelope.VERSION_OF_ENCRYPTION) {
+        Envelope.requireKnown(name, version);
+        return Optional.empty();
+      }
+      return Optional.of(keyIdIn(name, stored.readNBytes(KEY_ID_BYTES)));
+    }
+  }
+
+  private static int keyIdIn(String name, byte[] id) throws UnreadableBackupException {
+    if (id.length < KEY_ID_BYTES) {
+      throw new UnreadableBackupException(name, "is damaged: it names no key");
+    }
+    return ByteBuffer.wrap(id).getInt();
   }
 
   private static byte[] associatedData(int keyId, String name) {
@@ -63,6 +92,9 @@ final class EncryptedTarget implements BackupTarget {
 
   @Override
   public Optional<InputStream> read(String name) throws IOException {
+    if (trustsClear && keyOf(target, name).isEmpty()) {
+      return target.read(name);
+    }
     return target.read(name).map(stored -> new Plaintext(name, new EnvelopeStream(name, stored)));
   }
 
@@ -132,10 +164,8 @@ final class EncryptedTarget implements BackupTarget {
         stored.requireIntact();
         Envelope.requireKnown(name, version);
         throw new UnreadableBackupException.NotEncrypted(name);
-      } else if (id.length < KEY_ID_BYTES) {
-        throw new UnreadableBackupException(name, "is damaged: it names no key");
       }
-      int keyId = ByteBuffer.wrap(id).getInt();
+      int keyId = keyIdIn(name, id);
       if (!keys.has(keyId)) {
         stored.requireIntact();
         throw new UnreadableBackupException.MissingKey(

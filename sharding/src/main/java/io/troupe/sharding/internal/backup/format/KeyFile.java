@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.backup.format;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.FreeNames;
+import io.troupe.sharding.spi.SavedText;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -18,6 +18,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,7 +64,7 @@ public final class KeyFile {
   public static KeyFile read(Path file) throws IOException {
     String json;
     try (InputStream in = Files.newInputStream(file)) {
-      json = new String(in.readNBytes(MAX_FILE_BYTES), UTF_8);
+      json = SavedText.ofAscii(in.readNBytes(MAX_FILE_BYTES));
     } catch (IOException e) {
       throw failure("read", file, e);
     }
@@ -77,8 +78,9 @@ public final class KeyFile {
       throw new IOException(
           "the key file "
               + file
-              + " is no JSON keyset with keys of the type AES256_GCM_HKDF_4KB: give a file that"
-              + " `troupe backup key create FILE` has made");
+              + " is no JSON keyset with keys of the type AES256_GCM_HKDF_4KB: "
+              + KeyFileFault.in(json)
+              + ". Give an unchanged copy of a file that `troupe backup key create FILE` has made");
     }
   }
 
@@ -86,10 +88,10 @@ public final class KeyFile {
   public static long create(Path file) throws IOException {
     Path next = reserveNext(file);
     try {
-      long id = writeWithNewKey(KeysetHandle.newBuilder(), next);
+      long id = write(KeysetHandle.newBuilder().addEntry(newKey().makePrimary()), next);
       if (!FreeNames.give(next, file)) {
         throw new IOException(
-            file + " exists already: `troupe backup key rotate FILE` adds a key to a key file");
+            file + " exists already: `troupe backup key add FILE` adds a key to a key file");
       }
       Directories.sync(Objects.requireNonNull(next.getParent()));
       return id;
@@ -98,13 +100,70 @@ public final class KeyFile {
     }
   }
 
-  /** Adds a new primary key to a file, at once or not at all, and returns the key's id. */
+  /** Adds a new primary key to a file, and returns the key's id. */
   public static long rotate(Path file) throws IOException {
+    return change(file, now -> KeysetHandle.newBuilder(now.keys).addEntry(newKey().makePrimary()));
+  }
+
+  /** Adds a key that encrypts nothing yet, and returns its id. */
+  public static long add(Path file) throws IOException {
+    return change(file, now -> KeysetHandle.newBuilder(now.keys).addEntry(newKey()));
+  }
+
+  /** Makes a key of a file its primary key. */
+  public static void activate(Path file, long id) throws IOException {
+    change(
+        file,
+        now -> {
+          KeysetHandle.Builder next = KeysetHandle.newBuilder(now.keys);
+          next.getAt(now.indexOf(id)).makePrimary();
+          return next;
+        });
+  }
+
+  /** Removes a key, unless it is the primary key, or a backup in one of the targets needs it. */
+  public static void retire(Path file, long id, List<URI> targets) throws IOException {
+    change(
+        file,
+        now -> {
+          int index = now.indexOf(id);
+          if (now.keys.getAt(index).isPrimary()) {
+            throw new IOException(
+                "key %s encrypts new backups: first activate another key".formatted(id));
+          }
+          for (URI target : targets) {
+            KeyUse.requireNone(target, now.keys.getAt(index).getId());
+          }
+          return KeysetHandle.newBuilder(now.keys).deleteAt(index);
+        });
+  }
+
+  private int indexOf(long id) throws IOException {
+    List<Long> ids =
+        IntStream.range(0, keys.size())
+            .mapToObj(index -> Integer.toUnsignedLong(keys.getAt(index).getId()))
+            .toList();
+    if (!ids.contains(id)) {
+      throw new IOException("%s has no key %s, but the keys %s".formatted(this, id, ids));
+    }
+    return ids.indexOf(id);
+  }
+
+  private static KeysetHandle.Builder.Entry newKey() {
+    return KeysetHandle.generateEntryFromParameters(TYPE).withRandomId();
+  }
+
+  private interface Change {
+    KeysetHandle.Builder of(KeyFile now) throws IOException;
+  }
+
+  /** Replaces a file at once or not at all, and returns the id of its last key. */
+  private static long change(Path file, Change change) throws IOException {
     Path real = Files.exists(file) ? file.toRealPath() : file;
     Path next = reserveNext(real);
     long id;
     try {
-      id = writeWithNewKey(KeysetHandle.newBuilder(read(real).keys), next);
+      id = write(change.of(read(real)), next);
       copyOwnerAndMode(real, next);
       Files.move(next, real, StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException | RuntimeException e) {
@@ -141,20 +200,17 @@ public final class KeyFile {
     }
   }
 
-  private static long writeWithNewKey(KeysetHandle.Builder others, Path file) throws IOException {
+  private static long write(KeysetHandle.Builder keys, Path file) throws IOException {
     try {
       StreamingAeadConfig.register();
-      KeysetHandle all =
-          others
-              .addEntry(KeysetHandle.generateEntryFromParameters(TYPE).withRandomId().makePrimary())
-              .build();
+      KeysetHandle all = keys.build();
       String json =
           TinkJsonProtoKeysetFormat.serializeKeyset(
               all, RegistryConfiguration.get(), InsecureSecretKeyAccess.get());
       Files.writeString(file, json, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-      return Integer.toUnsignedLong(all.getPrimary().getId());
+      return Integer.toUnsignedLong(all.getAt(all.size() - 1).getId());
     } catch (GeneralSecurityException e) {
-      throw new IOException("this JVM cannot make a key: " + e.getMessage(), e);
+      throw new IOException("the keys cannot be written: " + e.getMessage(), e);
     }
   }
 

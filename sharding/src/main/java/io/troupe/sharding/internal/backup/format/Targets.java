@@ -38,6 +38,16 @@ public final class Targets {
     return new EncryptedTarget(openWithoutKeys(target, access), keys);
   }
 
+  /** Opens a target to read both its encrypted backups and those from before the encryption. */
+  public static BackupTarget openTrustingClear(URI target, Optional<Path> keyFile)
+      throws IOException {
+    if (keyFile.isEmpty()) {
+      return open(target);
+    }
+    KeyFile keys = KeyFile.read(keyFile.get());
+    return new EncryptedTarget(open(target), keys, /* trustsClear= */ true);
+  }
+
   /** Opens a target without keys. A URI without a scheme is a directory. */
   public static BackupTarget open(URI target) throws IOException {
     return openWithoutKeys(target, FileAccess.OWNER);

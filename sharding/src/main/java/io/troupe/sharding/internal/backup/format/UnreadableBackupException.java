@@ -32,7 +32,8 @@ sealed class UnreadableBackupException extends IOException {
       super(
           object,
           "is not encrypted, but a key file is given: it was replaced, or is older than the"
-              + " encryption. If you trust it, read it without a key file");
+              + " encryption. If you trust it, read it without a key file, or give a mend"
+              + " --trust-unencrypted");
     }
   }
 }

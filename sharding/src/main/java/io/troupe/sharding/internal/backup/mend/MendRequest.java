@@ -1,6 +1,10 @@
 package io.troupe.sharding.internal.backup.mend;
 
+import com.typesafe.config.Config;
+import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
+import io.troupe.sharding.spi.BackupTarget;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 
@@ -26,7 +30,15 @@ public sealed interface MendRequest {
   }
 
   /** The source is no part of the text, as it may hold a secret. */
-  record FromBackup(URI source, BackupChoice choice, String which) implements MendRequest {
+  record FromBackup(URI source, BackupChoice choice, String which, boolean trustsClear)
+      implements MendRequest {
+    /** Opens the source with the keys of a configuration. Blocks. */
+    BackupTarget open(Config config) throws IOException {
+      return trustsClear
+          ? BackupModule.openTrustingClear(source, config)
+          : BackupModule.open(source, config);
+    }
+
     @Override
     public String text() {
       return "from backup " + which;

@@ -9,7 +9,6 @@ import io.troupe.sharding.Mend;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
-import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.mend.EntityPlan.Planned;
 import io.troupe.sharding.internal.common.ScratchSpace;
@@ -219,7 +218,7 @@ public final class MendRun {
     }
     long founded = store.ring().client().newestState().getFoundedMillis();
     return using(
-            () -> BackupModule.open(from.source(), system.settings().config()),
+            () -> from.open(system.settings().config()),
             target ->
                 BackedUpEntities.read(
                     new Catalog(target),

@@ -16,6 +16,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.SequenceInputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -199,6 +201,74 @@ class EncryptedBackupsTest {
     assertThat(problems(backups)).singleElement().asString().contains("key " + secondKey);
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(keys)))
         .isEqualTo("r--r-----");
+  }
+
+  @Test
+  void a_node_that_is_one_step_behind_in_a_rotation_goes_on_with_the_chain() throws IOException {
+    Path behind = Files.copy(keys, keys.resolveSibling("behind.json"));
+    long secondKey = Backups.addKey(keys);
+    Manifest full = with(keys).full(1);
+    assertThat(WrittenBackups.newestIn(with(behind).target)).contains(full);
+
+    Files.write(behind, Files.readAllBytes(keys));
+    Backups.activateKey(keys, secondKey);
+    Manifest increment = with(keys).increment(full, 2);
+
+    assertThat(WrittenBackups.newestIn(with(behind).target)).contains(increment);
+    assertThat(problems(backups)).singleElement().asString().contains("key " + secondKey);
+  }
+
+  @Test
+  void a_key_is_retired_only_when_no_backup_needs_it() throws IOException {
+    List<URI> targets = List.of(directory.toUri());
+    Manifest old = backups.full(1);
+    long secondKey = Backups.rotateKey(keys);
+    with(keys).full(2);
+
+    assertThatThrownBy(() -> Backups.retireKey(keys, secondKey, targets))
+        .hasMessageContaining("encrypts new backups");
+    assertThatThrownBy(() -> Backups.retireKey(keys, -1, targets))
+        .hasMessageContaining("but the keys [" + firstKey);
+    assertThatThrownBy(() -> Backups.retireKey(keys, firstKey, targets))
+        .hasMessageContainingAll(id(old), "needs key " + firstKey);
+    assertThatThrownBy(
+            () -> Backups.retireKey(keys, firstKey, List.of(directory.resolve("typo").toUri())))
+        .hasMessageContaining("has no backup");
+
+    Retention.apply(with(keys).target, STORE, Duration.ZERO, Long.MAX_VALUE);
+    Backups.retireKey(keys, firstKey, targets);
+
+    assertThat(KeyFile.read(keys).has((int) firstKey)).isFalse();
+    assertThat(problems(with(keys))).isEmpty();
+  }
+
+  @Test
+  void a_key_file_may_be_utf_16_or_have_a_byte_order_mark() throws IOException {
+    backups.full(1);
+    String json = Files.readString(keys);
+    for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
+      Files.write(keys, ("\uFEFF" + json + "\r\n").getBytes(charset));
+
+      assertThat(problems(with(keys))).isEmpty();
+    }
+  }
+
+  @Test
+  void the_fault_of_an_edited_key_file_is_named() throws IOException {
+    String json = Files.readString(keys);
+    Map<String, String> edits =
+        Map.of(
+            json.replace("}]", "},]"), "wrong or cut off near line 1",
+            json.substring(0, 100), "wrong or cut off",
+            json.replaceFirst("\\d+", "7"), "names key 7, which it lacks",
+            json.replace("ENABLED", "DISABLED"), "is not enabled",
+            json.replace("\"status\"", "\"state\""), "entry 1 lacks",
+            json.replace("\"value\":\"", "\"value\":\"x"), "the data of a key is changed");
+    for (Map.Entry<String, String> edit : edits.entrySet()) {
+      Files.writeString(keys, edit.getKey());
+
+      assertThatThrownBy(() -> KeyFile.read(keys)).hasMessageContaining(edit.getValue());
+    }
   }
 
   @Test
