@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.troupe.management.internal.metrics.Sample;
+import io.troupe.management.internal.routes.Problems;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Problem;
@@ -47,6 +48,7 @@ public final class Dashboard {
       @Nullable ClusterView cluster,
       ClusterFigures.@Nullable Now now,
       NodeFigures.@Nullable Own own,
+      List<String> problems,
       List<GoneNodes.Gone> gone,
       List<ClusterFigures.Point> points,
       List<Change> changes) {}
@@ -57,9 +59,10 @@ public final class Dashboard {
   private final GoneNodes goneNodes = new GoneNodes();
   private final DashboardFiles files = new DashboardFiles();
   private final Viewers viewers = new Viewers();
-  private Message all = new Message(null, null, null, List.of(), List.of(), List.of());
+  private Message all = new Message(null, null, null, List.of(), List.of(), List.of(), List.of());
   private @Nullable ReportExchange exchange;
   private long samples;
+  private volatile Problems problems = Problems.NONE;
 
   /** Creates the dashboard of the meters in a registry. */
   public Dashboard(ActorSystem<?> system, PrometheusMeterRegistry registry) {
@@ -104,6 +107,11 @@ public final class Dashboard {
                 ContentTypes.parse("text/event-stream"), viewers.stream(() -> encode(all))));
   }
 
+  /** Returns the problems in the figures of the last second. */
+  public Problems problems() {
+    return problems;
+  }
+
   /** Takes the sample of this second. One thread at a time may call it. */
   public void onSample(Sample sample) {
     long time = System.currentTimeMillis();
@@ -123,6 +131,9 @@ public final class Dashboard {
         sample, ownFigures.next(sample, StoreMetrics.get(system).jobs(), gone, nanos), nanos);
     ClusterFigures.Now now = figures.next(cluster.nodes(), ownFigures.typeNames(), time, nanos);
     NodeFigures.Own own = ownFigures.own();
+    problems =
+        new Problems(now.failed().timedOut(), now.failed().refused(), now.projections().failing());
+    List<String> lines = problems.with(sample.problems(), sample.readiness());
     synchronized (viewers) { // a viewer that joins gets each message once: in its first, or later
       ClusterView before = all.cluster();
       List<Change> changes = before == null ? List.of() : Change.between(before, cluster, time);
@@ -132,6 +143,7 @@ public final class Dashboard {
               cluster,
               now,
               own,
+              lines,
               gone,
               newest(all.points(), point, MAX_POINTS),
               newest(all.changes(), changes, MAX_CHANGES));
@@ -141,7 +153,7 @@ public final class Dashboard {
       viewers.publish(
           encode(
               new Message(
-                  cluster.equals(before) ? null : cluster, now, own, gone, point, changes)));
+                  cluster.equals(before) ? null : cluster, now, own, lines, gone, point, changes)));
     }
     if (samples++ % SAMPLES_BETWEEN_LEADER_SEARCHES == 0) {
       StoreMetrics.get(system).findLeaders();

@@ -39,8 +39,10 @@ final class AllRoutes {
   static Router of(ActorSystem<?> system, Store store, Locations locations) {
     Router router = new Router();
     Jobs jobs = new Jobs(() -> store.find().map(runs -> StoreMetrics.get(system).jobList()));
+    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    Dashboard dashboard = new Dashboard(system, registry);
     RoleRoute.addTo(router);
-    new NodeRoutes(system, store).addTo(router);
+    new NodeRoutes(system, store, dashboard::problems).addTo(router);
     new GroupRoutes(system).addTo(router);
     new JobRoutes(store, jobs).addTo(router);
     new MendRoutes(system, store, jobs, locations).addTo(router);
@@ -55,8 +57,6 @@ final class AllRoutes {
     new DeliveryRoutes(system, store, reads).addTo(router);
     new ProjectionRoutes(system, store).addTo(router);
     new ViewRoutes(system, store, reads).addTo(router);
-    PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    Dashboard dashboard = new Dashboard(system, registry);
     NodeMeters.start(
         system,
         registry,

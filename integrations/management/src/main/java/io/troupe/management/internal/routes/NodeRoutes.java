@@ -17,6 +17,7 @@ import io.troupe.sharding.spi.StorePresence;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -24,20 +25,23 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 public final class NodeRoutes {
   private final ActorSystem<?> system;
   private final Store store;
+  private final Supplier<Problems> inFigures;
 
   record HealthView(String node, boolean healthy, List<String> problems) {}
 
   record AnswerView(String node, boolean yes, List<String> reasons) {}
 
-  public NodeRoutes(ActorSystem<?> system, Store store) {
+  public NodeRoutes(ActorSystem<?> system, Store store, Supplier<Problems> inFigures) {
     this.system = system;
     this.store = store;
+    this.inFigures = inFigures;
   }
 
   public void addTo(Router router) {
     // Answers a [status](#status).
     router.get("/troupe/status", Access.OPEN, call -> status());
-    // Answers `{node, healthy, problems[]}`.
+    // Answers `{node, healthy, problems[]}`, of the store alone: without failed asks and
+    // projections, which a status has.
     router.get("/troupe/health", Access.OPEN, call -> health());
     // Whether this node is ready: `{node, yes, reasons[]}`, with 200 for yes and 503 for no.
     router.get("/troupe/ready", Access.OPEN, call -> store.readiness().thenApply(this::ofSelf));
@@ -81,7 +85,9 @@ public final class NodeRoutes {
   }
 
   private HttpResponse response(Placement placement, ShardingStatus status) {
-    return Json.ok(StatusView.of(placement, status, StorePresence.nodes(system)));
+    List<String> problems =
+        inFigures.get().with(status.health().problems(), ShardingAdmin.get(system).readiness());
+    return Json.ok(StatusView.of(placement, status, problems, StorePresence.nodes(system)));
   }
 
   private HttpResponse ofSelf(HealthAnswer answer) {

@@ -74,7 +74,7 @@ public record StatusView(
    * @param placement may be newer than that of the status
    */
   public static StatusView of(
-      Placement placement, ShardingStatus status, List<NodeHealth> reports) {
+      Placement placement, ShardingStatus status, List<String> problems, List<NodeHealth> reports) {
     int shards = placement.table().keys().shards();
     Map<NodeId, Integer> holds = new HashMap<>();
     for (int shard = 0; shard < shards; shard++) {
@@ -93,7 +93,7 @@ public record StatusView(
         placement.moves().size(),
         placement.isCurrent(),
         GroupView.names(placement.ringVoters()),
-        status.health().problems(),
+        problems,
         Stream.concat(placement.nodes().stream(), placement.drained().stream())
             .distinct()
             .sorted()

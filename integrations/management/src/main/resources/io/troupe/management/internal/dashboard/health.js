@@ -1,6 +1,6 @@
 // Says how the cluster is, and what its callers have felt: in a few words, and line by line.
 
-import {byId, count, dayAndClock, el, plural, setChildren, setText} from './dom.js';
+import {byId, dayAndClock, el, plural, setChildren, setText} from './dom.js';
 
 export function showVerdict(kind, text, node) {
   byId('verdict').className = `pill ${kind}`;
@@ -11,14 +11,7 @@ export function showVerdict(kind, text, node) {
 /** A problem names commands between backticks. */
 const words = text => text.split('`').map((part, index) => index % 2 === 0 ? part : el('code', '', part));
 
-function failedAsks({timedOut, refused}) {
-  const parts = [
-    timedOut > 0 && `${plural(timedOut, 'ask')} timed out or got interrupted`,
-    refused > 0 && `an overload refused ${plural(refused, 'ask')}`].filter(Boolean);
-  return parts.length > 0 && `In the last 5 minutes, ${parts.join(', and ')}.`;
-}
-
-export function showHealth(cluster, now, gone) {
+export function showHealth(cluster, {now, gone, problems}) {
   const down = cluster.shards.filter(shard => !shard.served).length;
   const failed = now.failed.timedOut + now.failed.refused;
   const failedEver = now.types.reduce((sum, type) => sum + type.timedOut + type.refused, 0);
@@ -38,14 +31,12 @@ export function showHealth(cluster, now, gone) {
   showVerdict(down > 0 ? 'bad' : troubles.length > 0 ? 'warn' : 'good',
     [...(troubles.length > 0 ? troubles : ['Healthy']), ...remarks].join(', '), cluster.node);
 
-  const notReady = cluster.notReady.filter(reason => !cluster.problems.includes(reason));
-  const problems = [...cluster.problems, ...notReady.map(reason => `not ready: ${reason}`)];
+  const isStoreFine = cluster.problems.length === 0 && cluster.notReady.length === 0;
   const served = `${plural(cluster.shards.length, 'shard')} on ${plural(cluster.nodes.length, 'node')}, all served`;
   const lines = (className, ...texts) => texts.filter(Boolean).map(text => el('li', className, ...words(text)));
   setChildren(byId('problems'),
-    ...lines('problem', failedAsks(now.failed), ...problems,
-      failing > 0 && `Workers of projections that fail: ${count(failing)}. See \`troupe projection list\`.`),
-    ...lines('fine', problems.length === 0 && (troubles.length > 0 ? `${served} now.` : `No problems. ${served}.`)),
+    ...lines('problem', ...problems),
+    ...lines('fine', isStoreFine && (troubles.length > 0 ? `${served} now.` : `No problems. ${served}.`)),
     ...lines('remark',
       failed === 0 && failedEver > 0 && `${plural(failedEver, 'ask')} failed since the nodes started, but none in the last 5 minutes.`,
       ...replaced.map(node => `${node.name} stayed away. Other nodes have had its shards since ${dayAndClock(node.time)}.`),

@@ -45,7 +45,7 @@ function onMessage(message, isFirst) {
   }
   points = merged(points, message.points).filter(point => point.time > message.now.point.time - KEPT_MILLIS);
   setText(byId('where'), `${cluster.system}, as ${cluster.node} sees it, with the figures of ${plural(message.now.counted.length, 'node')}`);
-  showHealth(cluster, message.now, message.gone);
+  showHealth(cluster, message);
   showGone(message.gone);
   showJobs(message.now, message.own);
   showCharts(points);

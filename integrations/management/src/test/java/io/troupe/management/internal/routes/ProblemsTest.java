@@ -1,0 +1,23 @@
+package io.troupe.management.internal.routes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.HealthAnswer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProblemsTest {
+  @Test
+  void each_problem_of_the_store_of_readiness_and_of_the_figures_has_one_line() {
+    HealthAnswer notReady = new HealthAnswer(false, List.of("b is away", "it is stopping"));
+
+    assertThat(new Problems(1, 1_200, 2).with(List.of("b is away"), notReady))
+        .containsExactly(
+            "b is away",
+            "not ready: it is stopping",
+            "In the last 5 minutes, 1 ask timed out or got interrupted, and an overload refused"
+                + " 1,200 asks.",
+            "Workers of projections that fail: 2. See `troupe projection list`.");
+    assertThat(Problems.NONE.with(List.of(), new HealthAnswer(true, List.of()))).isEmpty();
+  }
+}
