@@ -17,6 +17,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.RowCommands;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
@@ -146,6 +147,49 @@ class ErasureTest {
     }
   }
 
+  /** A snapshot of this size goes in pieces, and its id shows only when all have come. */
+  @Test
+  @Tag("ci")
+  void a_write_that_comes_after_the_erasure_leaves_nothing_in_the_files() {
+    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      init(system);
+      fill(system);
+      String id = "Diary|" + SECRET;
+      Shard shard = get(StoreNode.get(system).shards().open()).of(id);
+      done(ShardingAdmin.get(system).erase("Diary", SECRET, progress -> {}));
+
+      assertThat(
+              get(shard.write(Commands.saveSnapshot(id, 9, 1, SECRET.repeat(50_000)))).hasRefused())
+          .isTrue();
+
+      awaitNoSecretAt("node-1");
+    }
+  }
+
+  /** So it is for a new replica that gets the old log of a node that was away. */
+  @Test
+  @Tag("ci")
+  void a_replica_that_gets_an_erasure_in_its_log_when_no_round_is_due_removes_it_from_its_files() {
+    try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      String id = "Diary|" + SECRET;
+      get(states(system).upsertObject(id, 1, SECRET, SECRET));
+      untilPresent("a file has it", () -> filesWithSecret("node-1").stream().findAny());
+
+      get(get(StoreNode.get(system).shards().open()).of(id).write(Commands.erase(id)));
+
+      awaitNoSecretAt("node-1");
+    }
+  }
+
+  private void awaitNoSecretAt(String node) {
+    Waiting.until(
+        node + " has erased it",
+        SCRUB,
+        () -> Optional.of(filesWithSecret(node)).filter(List::isEmpty));
+  }
+
   /** Persists on a timer, and restarts soon after a write that fails. */
   private static Behavior<Write> restless(String id) {
     return Behaviors.setup(
@@ -231,10 +275,7 @@ class ErasureTest {
       assertQueriesFindOnlyOthers(system);
 
       init(cluster.startUnready("node-3", later.settings()));
-      Waiting.until(
-          "the third node has erased it",
-          SCRUB,
-          () -> Optional.of(filesWithSecret("node-3")).filter(List::isEmpty));
+      awaitNoSecretAt("node-3");
       assertThat(write(cluster.system("node-3"), "a", "!")).isEqualTo("a!");
       assertThat(write(system, SECRET, "anew")).isEqualTo("anew");
     }

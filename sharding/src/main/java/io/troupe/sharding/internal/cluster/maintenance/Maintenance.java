@@ -75,6 +75,7 @@ public final class Maintenance {
                 shards,
                 replicas,
                 system.dispatchers().lookup(ShardingDispatcher.IO)));
+    scrub.watchTraces();
     raiseLevel();
     ReplicaHost host = ReplicaHost.get(system);
     SystemActors.start(

@@ -19,6 +19,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +30,11 @@ import scala.concurrent.ExecutionContextExecutor;
  * Removes from this node's files what shards have erased, when the ring group says that there is
  * any. First each replica applies the erasure, removes the events and drops its log; then the
  * database and the journal rewrite their files; then the ring group is told. A round that fails or
- * is interrupted is made again. Thread-safe.
+ * is interrupted is made again.
+ *
+ * <p>A log can get erased data after its round: from a write that comes late, or because a new
+ * replica gets the old log of a node that was away. This node then asks for another round.
+ * Thread-safe.
  */
 final class NodeScrub {
   private static final Logger LOG = LoggerFactory.getLogger(NodeScrub.class);
@@ -36,6 +42,9 @@ final class NodeScrub {
   private static final Duration POLL = Duration.ofMillis(250);
   private static final int MAX_POLLS = 240;
   private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+
+  /** In this time, whoever erases has normally asked for a round. */
+  private static final Duration BEFORE_ASKING = Duration.ofSeconds(5);
 
   /** Changes nothing; its place in the log is behind every erasure that was acknowledged. */
   private static final Command NO_CHANGE =
@@ -56,6 +65,7 @@ final class NodeScrub {
       ExecutionContextExecutor blocking) {}
 
   private final Setup setup;
+  private final AtomicBoolean willLookForTraces = new AtomicBoolean();
   private boolean isRunning;
 
   /** The ring group knows this, but this node may not have its newest state yet. */
@@ -65,6 +75,44 @@ final class NodeScrub {
 
   NodeScrub(Setup setup) {
     this.setup = setup;
+  }
+
+  /** Call it once. */
+  void watchTraces() {
+    setup.shards().forEach(shard -> shard.link().erasedTraces().watch(this::lookForTracesSoon));
+    lookAgainIfAnyTraces();
+  }
+
+  private void lookForTracesSoon() {
+    if (willLookForTraces.compareAndSet(false, true)) {
+      after(BEFORE_ASKING).thenRun(this::lookForTraces);
+    }
+  }
+
+  private void lookForTraces() {
+    List<Integer> due = ErasureRecords.dueAt(setup.ring().newestState(), setup.self());
+    List<Integer> unasked = withTraces().filter(shard -> !due.contains(shard)).toList();
+    CompletionStage<?> asked =
+        unasked.isEmpty()
+            ? CompletableFuture.completedStage(true)
+            : setup.ring().reportErased(unasked);
+    asked.whenComplete(
+        (state, failureToRepeat) -> {
+          willLookForTraces.set(false);
+          lookAgainIfAnyTraces();
+        });
+  }
+
+  private void lookAgainIfAnyTraces() {
+    if (withTraces().findAny().isPresent()) {
+      lookForTracesSoon();
+    }
+  }
+
+  private Stream<Integer> withTraces() {
+    return setup.shards().stream()
+        .filter(shard -> shard.link().erasedTraces().exist())
+        .map(Shard::number);
   }
 
   /** Begins a round if one is due. Call it for each new state of the ring group. */
@@ -124,6 +172,7 @@ final class NodeScrub {
       return CompletableFuture.failedStage(
           new IOException("its former replica of shard " + shard + " is being deleted"));
     } else if (replica.isAbsent()) {
+      setup.shards().get(shard).link().erasedTraces().droppedUpTo(Long.MAX_VALUE);
       return CompletableFuture.completedStage(true);
     }
     return setup
@@ -148,6 +197,7 @@ final class NodeScrub {
         .thenCompose(
             isDropped -> {
               if (isDropped && !shard.link().status().hasErasedEvents()) {
+                shard.link().erasedTraces().droppedUpTo(index);
                 return CompletableFuture.completedStage(true);
               } else if (polls == 0) {
                 return CompletableFuture.failedStage(

@@ -48,6 +48,7 @@ public final class ReplicaLink {
   /** One for each entity type, while this node leads the shard. */
   private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
+  private final ErasedTraces erasedTraces = new ErasedTraces();
   private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
   private final Set<Consumer<String>> snapshotWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
@@ -88,6 +89,10 @@ public final class ReplicaLink {
 
   public void unwatchErasures(BiConsumer<String, String> watcher) {
     erasureWatchers.remove(watcher);
+  }
+
+  public ErasedTraces erasedTraces() {
+    return erasedTraces;
   }
 
   void erased(String type, String entityId) {

@@ -292,6 +292,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   @Override
   public Reply apply(Command command, long index) {
     Reply reply = holds.defers(command) ? holds.status() : carryOut(command, index);
+    noteIfErased(command, index);
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
     if (countsAsChange(inner)) {
       digest.decided(reply);
@@ -299,6 +300,12 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     return inner.hasDropDelivery() && reply.getRefused().getReason() == Refused.Reason.NOT_NEXT
         ? Replies.DONE
         : reply;
+  }
+
+  private void noteIfErased(Command command, long index) {
+    if (erasedIds.isAnyNamedBy(command)) {
+      link.erasedTraces().add(index);
+    }
   }
 
   /** Replicas compare digests after a change. If these commands counted, no shard would rest. */
@@ -474,9 +481,13 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     if (!uploads.put(part)) {
       return UPLOAD_LOST;
     }
-    return part.getLast()
-        ? uploads.finish(part).map(whole -> carryOut(whole, index)).orElse(UPLOAD_LOST)
-        : Replies.DONE;
+    if (!part.getLast()) {
+      return Replies.DONE;
+    }
+    Optional<Command> whole = uploads.finish(part);
+    Reply reply = whole.map(it -> carryOut(it, index)).orElse(UPLOAD_LOST);
+    whole.ifPresent(it -> noteIfErased(it, index));
+    return reply;
   }
 
   @Override

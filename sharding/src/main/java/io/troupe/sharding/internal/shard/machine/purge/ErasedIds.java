@@ -1,5 +1,8 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
+import io.troupe.sharding.internal.proto.rows.EndAttempts;
+import io.troupe.sharding.internal.proto.rows.FailedAttempt;
+import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Reply;
@@ -14,6 +17,7 @@ import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.stream.Stream;
 
 /**
  * Removes all that a shard has of a persistence id or an entity. A hash of the id stays, by which
@@ -84,6 +88,42 @@ public record ErasedIds(
             .setNewest(events.erasedNumber(id).isPresent() ? 1 : 0)
             .setHasMoreRows(rows.hasAny(id));
     return Reply.newBuilder().setDone(done).build();
+  }
+
+  /**
+   * Returns whether a command that has just been applied has an erased id, under which nothing is
+   * stored again. The shard keeps nothing of such a command, but its log does.
+   */
+  public boolean isAnyNamedBy(Command command) {
+    return switch (command.getBodyCase()) {
+      case REQUEST -> isAnyNamedBy(command.getRequest().getCommand());
+      case ERASE_ENTITY -> true;
+      case ERASE -> isGone(command.getErase().getPersistenceId());
+      case APPEND -> isGone(command.getAppend().getPersistenceId());
+      case DELETE_EVENTS -> isGone(command.getDeleteEvents().getPersistenceId());
+      case SAVE_SNAPSHOT -> isGone(command.getSaveSnapshot().getPersistenceId());
+      case DELETE_SNAPSHOTS -> isGone(command.getDeleteSnapshots().getPersistenceId());
+      case CHANGE_STATE -> isGone(command.getChangeState().getPersistenceId());
+      case WRITE_ROWS -> isGone(command.getWriteRows().getPersistenceId());
+      case END_ATTEMPTS -> isAnySenderGone(command.getEndAttempts());
+      default -> false;
+    };
+  }
+
+  private boolean isAnySenderGone(EndAttempts ended) {
+    return events.hasErasedIds()
+        && Stream.concat(
+                ended.getDeliveredList().stream(),
+                ended.getFailedList().stream().map(FailedAttempt::getId))
+            .anyMatch(it -> isGone(it.getPersistenceId()));
+  }
+
+  /** Asks first what is in memory after a write, as each write comes here. */
+  private boolean isGone(String id) {
+    return events.hasErasedIds()
+        && events.stream(id).equals(StreamRecord.getDefaultInstance())
+        && overlay.get(keys.state(id)).isEmpty()
+        && events.erasedNumber(id).isPresent();
   }
 
   public Reply forget(EraseEntity entity) {

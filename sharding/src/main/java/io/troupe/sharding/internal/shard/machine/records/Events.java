@@ -507,6 +507,11 @@ public final class Events {
     streams.put(persistenceId, StreamRecord.getDefaultInstance());
   }
 
+  /** Returns whether the shard has ever erased a persistence id. */
+  public boolean hasErasedIds() {
+    return hasErasedIds;
+  }
+
   /** Returns the number that a persistence id had when it was erased; empty if it never was. */
   public Optional<Long> erasedNumber(String persistenceId) {
     return hasErasedIds
