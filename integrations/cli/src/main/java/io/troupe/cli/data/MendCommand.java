@@ -50,6 +50,8 @@ public final class MendCommand implements Callable<Integer> {
       description = "A file on this machine, with an id on each line.")
   private @Nullable Path idFile;
 
+  @Mixin private IdFile idReader = new IdFile();
+
   @Option(names = "--all", description = "All entities of the type.")
   private boolean isAll;
 
@@ -82,6 +84,11 @@ public final class MendCommand implements Callable<Integer> {
       paramLabel = "ID",
       description = "One that `troupe backup list TARGET` shows.")
   private @Nullable String backup;
+
+  @Option(
+      names = "--trust-unencrypted",
+      description = "With --from-backup: also take a backup from before the encryption.")
+  private boolean trustsUnencrypted;
 
   @Option(names = "--undo", description = "Bring back what the last mend has replaced.")
   private boolean isUndo;
@@ -127,6 +134,9 @@ public final class MendCommand implements Callable<Integer> {
     Map<String, Object> body = new HashMap<>(Map.of("type", Arguments.decoded(type)));
     if (source != null) {
       body.put("source", Arguments.onNode(source));
+      if (trustsUnencrypted) {
+        body.put("trustUnencrypted", true);
+      }
     }
     if (since != null) {
       body.put("dropSnapshotsSince", Arguments.time("--since", since).toString());
@@ -148,11 +158,9 @@ public final class MendCommand implements Callable<Integer> {
     } else if (id != null) {
       return List.of(Arguments.decoded(id));
     } else if (idFile != null) {
-      String prefix = type + "|";
-      return IdFile.read(idFile).stream()
-          .map(it -> it.startsWith(prefix) ? it.substring(prefix.length()) : it)
-          .distinct()
-          .toList();
+      try (Printer out = new Printer(spec)) {
+        return idReader.entityIds(idFile, type, out::warning);
+      }
     }
     String route = "/entities?limit=1000&type=" + Request.encoded(type);
     JsonNode page = client.send(Request.get(route));
