@@ -1,9 +1,9 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.common.StateComparison;
 import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -137,12 +137,8 @@ public final class Rehearsal {
    * @param areSame gets the source's value, and then Troupe's
    */
   public <T> Rehearsal withComparison(Class<T> type, BiPredicate<? super T, ? super T> areSame) {
-    Objects.requireNonNull(areSame);
-    if (type.isPrimitive()) {
-      throw new IllegalArgumentException("values of " + type + " are boxed: name their class");
-    }
-    Map<Class<?>, BiPredicate<Object, Object>> more = new LinkedHashMap<>(plan.comparisons());
-    more.put(type, (source, troupe) -> areSame.test(type.cast(source), type.cast(troupe)));
+    Map<Class<?>, BiPredicate<Object, Object>> more =
+        StateComparison.with(plan.comparisons(), type, areSame);
     return new Rehearsal(
         new RehearsalPlan(plan.source(), plan.behaviors(), more, plan.idsOfEach(), plan.seed()));
   }

@@ -4,24 +4,29 @@ import com.typesafe.config.Config;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.admin.job.GuardedProgress;
 import io.troupe.sharding.internal.backup.rehearsal.BackupPart;
+import io.troupe.sharding.internal.backup.rehearsal.Expectations;
 import io.troupe.sharding.internal.backup.rehearsal.Release;
 import io.troupe.sharding.internal.backup.rehearsal.ReleaseRun;
 import io.troupe.sharding.internal.backup.rehearsal.Report;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tries a release against a backup, before it is deployed. The release recovers the entities, reads
- * each waiting send, timer and stored reply, and runs the functions of its views. Immutable.
+ * Tries a release against a backup, before it is deployed. The release recovers the entities,
+ * writes their states and reads them back, compares replays with the stored snapshots, reads each
+ * waiting send, timer and stored reply, and runs the functions of its views. Immutable.
  *
  * <pre>{@code
  * ReleaseRehearsal.Result result =
@@ -53,7 +58,11 @@ public final class ReleaseRehearsal {
     /** A stored reply cannot be read, so a repeat of its command would not get it. */
     REPLY,
     /** An entity's rows in a view cannot be made, stored or read. */
-    VIEW
+    VIEW,
+    /** An entity's state cannot be written, or is not read back as it was. */
+    STATE,
+    /** The events before an entity's snapshot lead to another state than the snapshot has. */
+    REPLAY
   }
 
   /**
@@ -124,10 +133,20 @@ public final class ReleaseRehearsal {
 
   private final Release release;
   private final BackupPart part;
+  private final @Nullable Path idFiles;
 
-  private ReleaseRehearsal(Release release, BackupPart part) {
+  private ReleaseRehearsal(Release release, BackupPart part, @Nullable Path idFiles) {
     this.release = release;
     this.part = part;
+    this.idFiles = idFiles;
+  }
+
+  private ReleaseRehearsal with(Release other) {
+    return new ReleaseRehearsal(other, part, idFiles);
+  }
+
+  private ReleaseRehearsal expecting(Expectations expectations) {
+    return with(release.expecting(expectations));
   }
 
   /**
@@ -139,7 +158,8 @@ public final class ReleaseRehearsal {
   public static ReleaseRehearsal of(URI target, Config config) {
     return new ReleaseRehearsal(
         Release.of(Objects.requireNonNull(config, "config")),
-        BackupPart.allOfNewest(Objects.requireNonNull(target, "target")));
+        BackupPart.allOfNewest(Objects.requireNonNull(target, "target")),
+        null);
   }
 
   /**
@@ -149,7 +169,7 @@ public final class ReleaseRehearsal {
    * @throws IllegalArgumentException if the type was added or left out before
    */
   public <M> ReleaseRehearsal withEntity(Entity<M, ?> entity) {
-    return new ReleaseRehearsal(release.withEntity(entity, Optional.empty()), part);
+    return with(release.withEntity(entity, Optional.empty()));
   }
 
   /**
@@ -158,7 +178,7 @@ public final class ReleaseRehearsal {
    * @throws IllegalArgumentException also if the effects are of another type
    */
   public <M> ReleaseRehearsal withEntity(Entity<M, ?> entity, DurableEffects<M, ?, ?> effects) {
-    return new ReleaseRehearsal(release.withEntity(entity, Optional.of(effects.declared())), part);
+    return with(release.withEntity(entity, Optional.of(effects.declared())));
   }
 
   /** Does the same as {@link #withEntity(Entity)}, for Pekko's Scala API. */
@@ -177,7 +197,7 @@ public final class ReleaseRehearsal {
   /** Adds the persistence ids that begin with a text, as {@link Rehearsal#withPrefix} does. */
   public ReleaseRehearsal withPrefix(
       String prefix, Function<String, ? extends Behavior<?>> behavior) {
-    return new ReleaseRehearsal(release.withPrefix(prefix, behavior), part);
+    return with(release.withPrefix(prefix, behavior));
   }
 
   /**
@@ -190,7 +210,7 @@ public final class ReleaseRehearsal {
 
   /** Does the same for the ids that begin with a text, unless a longer prefix has a behavior. */
   public ReleaseRehearsal withoutPrefix(String prefix) {
-    return new ReleaseRehearsal(release.withoutPrefix(prefix), part);
+    return with(release.withoutPrefix(prefix));
   }
 
   /**
@@ -198,12 +218,12 @@ public final class ReleaseRehearsal {
    * Of a {@code BootstrapSetup}, only the class loader counts.
    */
   public ReleaseRehearsal withSetup(ActorSystemSetup setup) {
-    return new ReleaseRehearsal(release.withSetup(Objects.requireNonNull(setup, "setup")), part);
+    return with(release.withSetup(Objects.requireNonNull(setup, "setup")));
   }
 
   /** Takes the backup with this {@link Backup#id}, in place of the newest. */
   public ReleaseRehearsal withBackup(String id) {
-    return new ReleaseRehearsal(release, part.withBackup(id));
+    return new ReleaseRehearsal(release, part.withBackup(id), idFiles);
   }
 
   /**
@@ -214,12 +234,46 @@ public final class ReleaseRehearsal {
    */
   public ReleaseRehearsal withSample(int idsOfEachType, long seed) {
     return new ReleaseRehearsal(
-        release, part.withSample(Rehearsal.requireSample(idsOfEachType), seed));
+        release, part.withSample(Rehearsal.requireSample(idsOfEachType), seed), idFiles);
   }
 
-  /** Reads only the events that a recovery needs, so there is no {@link Kind#OLD_EVENT}. */
+  /**
+   * Decides whether two values of a class are the same, wherever they are in a state, as {@link
+   * Rehearsal#withComparison} does.
+   *
+   * @param areSame gets the snapshot's value and then the replay's, or the written value and then
+   *     the one that was read back
+   */
+  public <T> ReleaseRehearsal withComparison(
+      Class<T> type, BiPredicate<? super T, ? super T> areSame) {
+    return expecting(release.expectations().withComparison(type, areSame));
+  }
+
+  /**
+   * Accepts that the release makes other states of the old events of one type or prefix, which then
+   * has no {@link Kind#REPLAY}. {@link #run} refuses a name that has no behavior.
+   */
+  public ReleaseRehearsal withoutReplay(String typeOrPrefix) {
+    return expecting(
+        release.expectations().withoutReplay(Objects.requireNonNull(typeOrPrefix, "typeOrPrefix")));
+  }
+
+  /**
+   * Writes the ids of all findings to files that {@code troupe mend --ids} takes: one for each kind
+   * and type, such as {@code REPLAY-Cart.csv}.
+   *
+   * @param directory is made if it is missing. {@link #run} refuses one that has files
+   */
+  public ReleaseRehearsal withIdFiles(Path directory) {
+    return new ReleaseRehearsal(release, part, Objects.requireNonNull(directory, "directory"));
+  }
+
+  /**
+   * Reads only the events that a recovery needs, so there is no {@link Kind#OLD_EVENT} and no
+   * {@link Kind#REPLAY}.
+   */
   public ReleaseRehearsal withoutOldEvents() {
-    return new ReleaseRehearsal(release, part.withoutOldEvents());
+    return new ReleaseRehearsal(release, part.withoutOldEvents(), idFiles);
   }
 
   /**
@@ -232,7 +286,8 @@ public final class ReleaseRehearsal {
    * @throws IllegalArgumentException if no behavior was added
    */
   public Result run(Consumer<Progress> progress) throws IOException {
-    Report report = ReleaseRun.run(release, part, new GuardedProgress(progress));
+    Report report =
+        ReleaseRun.run(release, part, Optional.ofNullable(idFiles), new GuardedProgress(progress));
     return new Result(
         report.backup(),
         report.entities(),
@@ -253,6 +308,8 @@ public final class ReleaseRehearsal {
           case TIMER -> Kind.TIMER;
           case REPLY -> Kind.REPLY;
           case VIEW -> Kind.VIEW;
+          case STATE -> Kind.STATE;
+          case REPLAY -> Kind.REPLAY;
         };
     return new Finding(kind, found.type(), found.cause(), found.count(), found.ids());
   }

@@ -94,9 +94,15 @@ public final class TrialRecovery {
    * @param plugins by their kind: "journal" and "snapshot-store", or "state"
    * @param readsNewest whether it recovers from whichever snapshot is the newest
    * @param toSnapshot its snapshot adapter
+   * @param fromSnapshot the other direction of that adapter
+   * @param savesState whether it is sure to: it has a durable state, or a retention
    */
   public record Storage(
-      Map<String, Plugin> plugins, boolean readsNewest, UnaryOperator<Object> toSnapshot) {}
+      Map<String, Plugin> plugins,
+      boolean readsNewest,
+      UnaryOperator<Object> toSnapshot,
+      UnaryOperator<Object> fromSnapshot,
+      boolean savesState) {}
 
   private final String id;
   private final Stores stores;
@@ -177,7 +183,9 @@ public final class TrialRecovery {
         new Storage(
             Map.of("journal", ownJournal, "snapshot-store", ownSnapshots),
             own.recovery().equals(Recovery.create()),
-            own.snapshotAdapter()::toJournal);
+            own.snapshotAdapter()::toJournal,
+            own.snapshotAdapter()::fromJournal,
+            !own.retention().equals(RetentionCriteria$.MODULE$.disabled()));
     Plugin journal = stores.journal(ownJournal, ownSnapshots);
     Plugin snapshots = stores.snapshotStore(ownSnapshots);
     Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
@@ -220,7 +228,13 @@ public final class TrialRecovery {
     requireId(own.persistenceId());
     Plugin store =
         new Plugin(own.durableStateStorePluginId().getOrElse(() -> ""), Optional.empty());
-    storage = new Storage(Map.of("state", store), true, own.snapshotAdapter()::toJournal);
+    storage =
+        new Storage(
+            Map.of("state", store),
+            true,
+            own.snapshotAdapter()::toJournal,
+            own.snapshotAdapter()::fromJournal,
+            true);
     return Behaviors.setup(
         context -> {
           context.pipeToSelf(stores.state(id), Read::new);

@@ -97,6 +97,7 @@ class UnusualDataTest {
             .run(step -> {});
 
     Map<String, String> causes = causesById(result);
+    assertThat(causes.remove("Diary|whole")).startsWith("STATE").contains("the release writes");
     assertThat(causes.remove("Diary|mended")).contains("mended at event 1");
     assertThat(causes)
         .containsOnlyKeys("Diary|shortened", "Diary|bare")

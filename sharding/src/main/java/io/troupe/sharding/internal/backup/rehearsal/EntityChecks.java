@@ -26,41 +26,66 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 
-/** Recovers a few entities at a time, and makes their rows in views. Blocks. Not thread-safe. */
+/**
+ * Recovers a few entities at a time, checks their states, and makes their rows in views. Blocks.
+ * Not thread-safe.
+ */
 final class EntityChecks {
   private static final int IDS_AT_ONCE = 32;
 
   /** The most stored bytes that are recovered at once. A larger entity is recovered alone. */
   private static final int BYTES_AT_ONCE = 8 << 20;
 
-  private record Trial(SavedEntity entity, Code code, CompletableFuture<Recovered> recovery) {}
+  /**
+   * @param replay up to the entity's snapshot; begins when the recovery has succeeded
+   */
+  private record Trial(
+      SavedEntity entity,
+      Code code,
+      CompletableFuture<Recovered> recovery,
+      Optional<CompletableFuture<Recovered>> replay) {}
 
   private final ActorSystem<?> system;
   private final Findings findings;
+  private final StateChecks states;
   private final PayloadCodec payloads;
   private final EventCodec events;
   private final Queue<Trial> running = new ArrayDeque<>();
   private long runningBytes;
   private long tried;
 
-  EntityChecks(ActorSystem<?> system, Findings findings) {
+  EntityChecks(ActorSystem<?> system, Findings findings, StateChecks states) {
     this.system = system;
     this.findings = findings;
+    this.states = states;
     this.payloads = new PayloadCodec(system.classicSystem());
     this.events = new EventCodec(system.classicSystem());
   }
 
-  /** Begins a recovery, when there is room for it. */
-  void begin(SavedEntity entity, String entityId, Code code) {
+  /**
+   * Begins a recovery, when there is room for it.
+   *
+   * @param replays whether the events before the snapshot are replayed, too
+   */
+  void begin(SavedEntity entity, String entityId, Code code, boolean replays) {
     while (running.size() == IDS_AT_ONCE
         || (!running.isEmpty() && runningBytes + entity.bytes() > BYTES_AT_ONCE)) {
       endOldest();
     }
-    CompletableFuture<Recovered> recovery =
-        SavedRecoveries.get(system).recover(entity, () -> code.behavior().apply(system, entityId));
-    running.add(new Trial(entity, code, recovery));
+    SavedRecoveries recoveries = SavedRecoveries.get(system);
+    Supplier<Behavior<?>> behavior = () -> code.behavior().apply(system, entityId);
+    CompletableFuture<Recovered> recovery = recoveries.recover(entity, behavior);
+    Optional<SavedEntity> earlier = replays ? entity.beforeSnapshot() : Optional.empty();
+    running.add(
+        new Trial(
+            entity,
+            code,
+            recovery,
+            earlier.map(it -> recovery.thenCompose(ended -> recoveries.recover(it, behavior)))));
     runningBytes += entity.bytes();
     tried++;
   }
@@ -102,13 +127,8 @@ final class EntityChecks {
     Trial trial = running.remove();
     SavedEntity entity = trial.entity();
     runningBytes -= entity.bytes();
-    Optional<Throwable> failure =
-        Blocking.await(
-            trial.recovery().handle((end, thrown) -> Optional.ofNullable(thrown)),
-            TrialRecovery.MAX_TIME.plusMinutes(1), // its own timeout needs a free thread
-            "the release's code occupies all threads, so "
-                + Printable.of(entity.id())
-                + " does not recover: look for a loop or a blocking call");
+    Optional<Throwable> failure = awaitEnd(entity, trial.recovery());
+    trial.replay().ifPresent(replay -> awaitEnd(entity, replay));
     if (failure.isPresent()) {
       findings.add(Kind.RECOVERY, entity.id(), "", Results.causeOf(failure.get()));
       return;
@@ -123,7 +143,23 @@ final class EntityChecks {
               : "it would begin empty: it has events, and its behavior reads a durable state");
     } else {
       trial.code().effects().ifPresent(effects -> checkEffects(trial, effects, recovered));
+      states.checkWriting(entity.id(), recovered);
+      trial
+          .replay()
+          .filter(it -> recovered.storage().orElseThrow().readsNewest())
+          .ifPresent(replay -> states.checkReplay(entity, replay));
     }
+  }
+
+  /** Returns the failure of a recovery. */
+  private static Optional<Throwable> awaitEnd(
+      SavedEntity entity, CompletableFuture<Recovered> recovery) {
+    return Blocking.await(
+        recovery.handle((end, thrown) -> Optional.ofNullable(thrown)),
+        TrialRecovery.MAX_TIME.plusMinutes(1), // its own timeout needs a free thread
+        "the release's code occupies all threads, so "
+            + Printable.of(entity.id())
+            + " does not recover: look for a loop or a blocking call");
   }
 
   private void checkEffects(Trial trial, DeclaredEffects effects, Recovered recovered) {

@@ -13,6 +13,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -33,6 +34,8 @@ final class Findings {
   private static final Pattern LIBRARY =
       Pattern.compile("(java|jdk|scala|org\\.apache\\.pekko)\\..*");
 
+  private static final Pattern END_OF_FIELD = Pattern.compile("\\[| is | has ");
+
   private record Key(String type, String cause) {}
 
   private static final Key OTHERS = new Key("", "");
@@ -48,6 +51,19 @@ final class Findings {
   }
 
   private final Map<Kind, Map<Key, Group>> kinds = new EnumMap<>(Kind.class);
+  private final BiConsumer<Kind, String> allIds;
+
+  /**
+   * @param allIds gets the id of each failure
+   */
+  Findings(BiConsumer<Kind, String> allIds) {
+    this.allIds = allIds;
+  }
+
+  /** Counts a difference between two states with the others in the same field. */
+  void addDifference(Kind kind, String id, String difference) {
+    count(kind, id, END_OF_FIELD.split(difference, 2)[0], difference);
+  }
 
   /** Counts a failure with the others that have the same text. */
   void add(Kind kind, String id, String cause) {
@@ -88,6 +104,7 @@ final class Findings {
   }
 
   private void count(Kind kind, String id, String sameness, String cause) {
+    allIds.accept(kind, id);
     Map<Key, Group> groups = kinds.computeIfAbsent(kind, it -> new LinkedHashMap<>());
     Key key = new Key(shortened(EntityTypes.of(id)), shortened(sameness));
     Group group =

@@ -23,7 +23,11 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  *
  * @param codes by the prefix of their persistence ids; empty for ids that are left out
  */
-public record Release(Config config, ActorSystemSetup setup, Map<String, Optional<Code>> codes) {
+public record Release(
+    Config config,
+    ActorSystemSetup setup,
+    Map<String, Optional<Code>> codes,
+    Expectations expectations) {
 
   /**
    * The code for the ids with one prefix.
@@ -41,11 +45,20 @@ public record Release(Config config, ActorSystemSetup setup, Map<String, Optiona
   }
 
   public static Release of(Config config) {
-    return new Release(config, ActorSystemSetup.empty(), Map.of());
+    return new Release(config, ActorSystemSetup.empty(), Map.of(), Expectations.NONE);
   }
 
   public Release withSetup(ActorSystemSetup other) {
-    return new Release(config, other, codes);
+    return new Release(config, other, codes, expectations);
+  }
+
+  public Release expecting(Expectations other) {
+    return new Release(config, setup, codes, other);
+  }
+
+  /** Returns the type that a prefix stands for, or else the prefix. */
+  static String nameOf(String prefix) {
+    return prefix.endsWith("|") ? prefix.substring(0, prefix.length() - 1) : prefix;
   }
 
   public <M> Release withEntity(Entity<M, ?> entity, Optional<DeclaredEffects> effects) {
@@ -83,7 +96,7 @@ public record Release(Config config, ActorSystemSetup setup, Map<String, Optiona
           "the ids that begin with \"%s\" were added or left out before: name them once"
               .formatted(prefix));
     }
-    return new Release(config, setup, more);
+    return new Release(config, setup, more, expectations);
   }
 
   Optional<String> prefixOf(String id) {

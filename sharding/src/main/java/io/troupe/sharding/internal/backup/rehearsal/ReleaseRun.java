@@ -14,10 +14,13 @@ import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.sort.SampleOrder;
 import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +43,8 @@ public final class ReleaseRun {
   private final BackupPart part;
   private final Manifest backup;
   private final Consumer<Progress> progress;
-  private final Findings findings = new Findings();
+  private final Findings findings;
+  private final StateChecks states;
   private final RowChecks rows;
   private final EntityChecks entities;
   private final Map<String, Long> idsByPrefix = new HashMap<>();
@@ -52,20 +56,51 @@ public final class ReleaseRun {
       Release release,
       BackupPart part,
       Manifest backup,
+      Findings findings,
       Consumer<Progress> progress) {
+    this.findings = findings;
     this.release = release;
     this.part = part;
     this.backup = backup;
     this.progress = progress;
     this.rows = new RowChecks(system, release, findings, backup.getMoment().getMillis());
-    this.entities = new EntityChecks(system, findings);
+    this.states = new StateChecks(release, findings, new PayloadCodec(system.classicSystem()));
+    this.entities = new EntityChecks(system, findings, states);
   }
 
-  public static Report run(Release release, BackupPart part, Consumer<Progress> progress)
+  /**
+   * Runs a rehearsal.
+   *
+   * @param idFiles the directory that gets the ids of all findings
+   */
+  public static Report run(
+      Release release, BackupPart part, Optional<Path> idFiles, Consumer<Progress> progress)
       throws IOException {
     if (release.allCode().findAny().isEmpty()) {
       throw new IllegalArgumentException("the rehearsal has no behavior: add one with withEntity");
     }
+    for (String name : release.expectations().withoutReplay()) {
+      if (release.codeOf(name).or(() -> release.codeOf(name + "|")).isEmpty()) {
+        throw new IllegalArgumentException(
+            "withoutReplay names \"%s\", which was not added: name a type or a prefix that has a behavior"
+                .formatted(name));
+      }
+    }
+    if (idFiles.isEmpty()) {
+      return run(release, part, new Findings((kind, id) -> {}), progress);
+    }
+    try (IdFiles files = new IdFiles(idFiles.get(), release)) {
+      Report report = run(release, part, new Findings(files::add), progress);
+      files.write();
+      return report;
+    } catch (UncheckedIOException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  private static Report run(
+      Release release, BackupPart part, Findings findings, Consumer<Progress> progress)
+      throws IOException {
     Config config = IsolatedSystem.configOf(release);
     try (BackupTarget target = BackupModule.open(part.target(), config)) {
       Catalog catalog = new Catalog(target);
@@ -75,7 +110,7 @@ public final class ReleaseRun {
       try (SavedEntities saved =
               new SavedEntities(ScratchSpace.read(config), new SampleOrder(part.seed()));
           IsolatedSystem isolated = new IsolatedSystem(release)) {
-        return new ReleaseRun(isolated.system(), release, part, backup, progress)
+        return new ReleaseRun(isolated.system(), release, part, backup, findings, progress)
             .check(chain, saved);
       }
     } catch (InterruptedException e) {
@@ -97,6 +132,9 @@ public final class ReleaseRun {
       throws IOException, InterruptedException {
     chain.readInto(
         (id, record, isOfFullBackup) -> {
+          if (record.hasSnapshot()) {
+            states.note(record.getSnapshot());
+          }
           if (record.hasReceipt()) {
             rows.check(record.getReceipt());
           } else if (!OwnStates.include(id) && !id.startsWith("/sharding/")) {
@@ -154,7 +192,11 @@ public final class ReleaseRun {
     }
     Optional<Code> code = release.codeOf(prefix);
     if (idsByPrefix.merge(prefix, 1L, Long::sum) <= part.idsOfEach() && code.isPresent()) {
-      entities.begin(entity, id.substring(prefix.length()), code.get());
+      entities.begin(
+          entity,
+          id.substring(prefix.length()),
+          code.get(),
+          part.hasOldEvents() && release.expectations().replays(prefix));
       if (part.hasOldEvents()) {
         entities.readOldEvents(entity);
       }
@@ -172,6 +214,7 @@ public final class ReleaseRun {
         warnings.add("Tried %s of the %s ids that begin with \"%s\"".formatted(tried, ids, prefix));
       }
     }
+    warnings.addAll(states.warnings());
     return warnings;
   }
 }

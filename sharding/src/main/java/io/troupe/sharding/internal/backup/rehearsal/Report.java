@@ -24,7 +24,9 @@ public record Report(
     SEND,
     TIMER,
     REPLY,
-    VIEW
+    VIEW,
+    STATE,
+    REPLAY
   }
 
   /** The failures of one kind and type that have the same cause. */

@@ -211,6 +211,37 @@ public final class SavedEntity {
         .map(it -> it.content().get().getSnapshot().getSnapshot());
   }
 
+  /**
+   * Returns the entity as it was when it saved its newest snapshot, with the longest replay that
+   * its events allow: from the beginning, or else from its oldest snapshot with the same mend.
+   * Empty if no events lead to that snapshot.
+   */
+  public Optional<SavedEntity> beforeSnapshot() {
+    long number = snapshotNumber();
+    if (number == 0 || number > highest) {
+      return Optional.empty();
+    }
+    SavedEntity earlier = new SavedEntity(id, overflow);
+    earlier.histories.putAll(histories);
+    earlier.highest = number;
+    earlier.deletedTo = deletedTo;
+    long mendedAt = mendOf(snapshots.lastEntry().getValue());
+    if (deletedTo == 0 && mendedAt == 0) {
+      return Optional.of(earlier);
+    }
+    for (Map.Entry<Long, Kept> start : snapshots.headMap(number, false).entrySet()) {
+      if (start.getKey() >= deletedTo && mendOf(start.getValue()) == mendedAt) {
+        earlier.snapshots.put(start.getKey(), start.getValue());
+        return Optional.of(earlier);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static long mendOf(Kept snapshot) {
+    return snapshot.content().get().getSnapshot().getSnapshot().getMendedAt();
+  }
+
   /** Visits the sends and timers that wait. */
   public void forEachDelivery(Consumer<Delivery> each) {
     deliveries.values().forEach(it -> each.accept(it.content().get().getDelivery()));

@@ -7,6 +7,7 @@ import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.common.ScratchSpace;
+import io.troupe.sharding.internal.common.StateComparison;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
 import io.troupe.sharding.internal.mover.source.BlockingStreams;
 import io.troupe.sharding.internal.mover.source.SourceIds;
@@ -208,7 +209,7 @@ public final class RehearsalRun {
     }
     List<String> differences = new ArrayList<>();
     try {
-      new StateComparison(plan.comparisons())
+      StateComparison.ofMove(plan.comparisons())
           .firstDifference(there.state(), here.state())
           .ifPresent(differences::add);
     } catch (RuntimeException | StackOverflowError failure) { // users' equals run here

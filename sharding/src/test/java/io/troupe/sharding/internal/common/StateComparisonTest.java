@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.mover.rehearsal;
+package io.troupe.sharding.internal.common;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -35,7 +35,7 @@ class StateComparisonTest {
   private record Pair(Object first, Object second) {}
 
   private static Optional<String> difference(Object source, Object troupe) {
-    return new StateComparison(Map.of()).firstDifference(source, troupe);
+    return StateComparison.ofMove(Map.of()).firstDifference(source, troupe);
   }
 
   @Test
@@ -91,7 +91,7 @@ class StateComparisonTest {
     assertThatThrownBy(() -> difference(source, troupe))
         .hasMessageContainingAll("state.content", "java.util.Random", "withComparison");
     assertThat(
-            new StateComparison(Map.of(Random.class, (a, b) -> true))
+            StateComparison.ofMove(Map.of(Random.class, (a, b) -> true))
                 .firstDifference(source, troupe))
         .isEmpty();
   }

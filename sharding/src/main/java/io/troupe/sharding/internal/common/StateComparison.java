@@ -1,22 +1,25 @@
-package io.troupe.sharding.internal.mover.rehearsal;
+package io.troupe.sharding.internal.common;
 
-import io.troupe.sharding.internal.common.Classes;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.TypedActorContext;
@@ -29,7 +32,7 @@ import scala.jdk.javaapi.CollectionConverters;
  * Finds where two states differ. Values are the same if a user's comparison says so, if they are
  * equal, or if all their parts are the same. For one pair of states, on one thread.
  */
-final class StateComparison {
+public final class StateComparison {
   private static final int MAX_DEPTH = 300;
   private static final int MAX_SHOWN_CHARS = 100;
 
@@ -43,14 +46,66 @@ final class StateComparison {
           org.slf4j.Logger.class);
 
   private final Map<Class<?>, BiPredicate<Object, Object>> comparisons;
+  private final String ofFirst;
+  private final String ofSecond;
+  private final Predicate<Field> counts;
 
   /** The pairs that are the same, or are being compared. They end cycles. */
   private final IdentityHashMap<Object, Set<Object>> assumedSame = new IdentityHashMap<>();
 
   private int depth;
 
-  StateComparison(Map<Class<?>, BiPredicate<Object, Object>> comparisons) {
+  private StateComparison(
+      Map<Class<?>, BiPredicate<Object, Object>> comparisons,
+      String ofFirst,
+      String ofSecond,
+      Predicate<Field> counts) {
     this.comparisons = comparisons;
+    this.ofFirst = ofFirst;
+    this.ofSecond = ofSecond;
+    this.counts = counts;
+  }
+
+  /**
+   * Compares a state from the source of a move with one from Troupe. Transient fields count, too:
+   * an event handler may have filled them.
+   */
+  public static StateComparison ofMove(Map<Class<?>, BiPredicate<Object, Object>> comparisons) {
+    return new StateComparison(comparisons, "in the source", "in Troupe", field -> true);
+  }
+
+  /**
+   * Compares states of which one has been through a serializer. It leaves out the fields that are
+   * declared not to be stored, and references to actors, which no other ActorSystem resolves.
+   *
+   * @param ofFirst says where the first state is, such as "in the snapshot"
+   */
+  public static StateComparison ofStored(
+      Map<Class<?>, BiPredicate<Object, Object>> comparisons, String ofFirst, String ofSecond) {
+    Map<Class<?>, BiPredicate<Object, Object>> all = new LinkedHashMap<>(comparisons);
+    all.putIfAbsent(org.apache.pekko.actor.ActorRef.class, (a, b) -> true);
+    all.putIfAbsent(org.apache.pekko.actor.typed.ActorRef.class, (a, b) -> true);
+    return new StateComparison(all, ofFirst, ofSecond, StateComparison::isStored);
+  }
+
+  private static boolean isStored(Field field) {
+    return !Modifier.isTransient(field.getModifiers())
+        && Arrays.stream(field.getAnnotations())
+            .noneMatch(it -> it.annotationType().getSimpleName().equals("JsonIgnore"));
+  }
+
+  /** Returns comparisons with a further one, which decides only if no earlier one fits. */
+  public static <T> Map<Class<?>, BiPredicate<Object, Object>> with(
+      Map<Class<?>, BiPredicate<Object, Object>> comparisons,
+      Class<T> type,
+      BiPredicate<? super T, ? super T> areSame) {
+    Objects.requireNonNull(areSame);
+    if (type.isPrimitive()) {
+      throw new IllegalArgumentException("values of " + type + " are boxed: name their class");
+    }
+    Map<Class<?>, BiPredicate<Object, Object>> more = new LinkedHashMap<>(comparisons);
+    more.put(type, (one, other) -> areSame.test(type.cast(one), type.cast(other)));
+    return more;
   }
 
   /**
@@ -58,8 +113,8 @@ final class StateComparison {
    *
    * @throws IllegalArgumentException if a part cannot be compared
    */
-  Optional<String> firstDifference(@Nullable Object source, @Nullable Object troupe) {
-    return compare("state", source, troupe);
+  public Optional<String> firstDifference(@Nullable Object first, @Nullable Object second) {
+    return compare("state", first, second);
   }
 
   @SuppressWarnings("ReferenceEquality")
@@ -156,7 +211,7 @@ final class StateComparison {
     return compareSizes(path, a.size(), b.size());
   }
 
-  private static Optional<String> compareSizes(String path, int a, int b) {
+  private Optional<String> compareSizes(String path, int a, int b) {
     return a == b ? Optional.empty() : differ("the size of " + path, a, b);
   }
 
@@ -187,14 +242,14 @@ final class StateComparison {
     }
     return unmatched.stream()
         .findFirst()
-        .map(entry -> "%s has %s only in Troupe".formatted(path, shown(entry.getKey())))
+        .map(entry -> "%s has %s only %s".formatted(path, shown(entry.getKey()), ofSecond))
         .or(() -> compareSizes(path, a.size(), b.size()));
   }
 
   private Optional<String> takeMatch(
       String path, Map.Entry<?, ?> entry, List<Map.Entry<?, ?>> unmatched) {
     String key = shown(entry.getKey());
-    Optional<String> difference = Optional.of("%s has %s only in the source".formatted(path, key));
+    Optional<String> difference = Optional.of("%s has %s only %s".formatted(path, key, ofFirst));
     for (int at = 0; at < unmatched.size(); at++) {
       if (compare(path, entry.getKey(), unmatched.get(at).getKey()).isEmpty()) {
         difference =
@@ -208,12 +263,12 @@ final class StateComparison {
     return difference;
   }
 
-  /** Transient fields count, too: an event handler may have filled them. */
   private Optional<String> compareFields(String path, Object a, Object b) {
     for (Class<?> type = a.getClass(); type != null; type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
         // An inner class refers to its behavior, which Java calls this$0 and Scala $outer.
         if (Modifier.isStatic(field.getModifiers())
+            || !counts.test(field)
             || field.getName().matches("this\\$\\d+|\\$outer")) {
           continue;
         }
@@ -241,9 +296,9 @@ final class StateComparison {
         "%s: compare %s with Rehearsal.withComparison".formatted(why, value.getClass().getName()));
   }
 
-  private static Optional<String> differ(String path, @Nullable Object a, @Nullable Object b) {
+  private Optional<String> differ(String path, @Nullable Object a, @Nullable Object b) {
     return Optional.of(
-        "%s is %s in the source and %s in Troupe".formatted(path, shown(a), shown(b)));
+        "%s is %s %s and %s %s".formatted(path, shown(a), ofFirst, shown(b), ofSecond));
   }
 
   private static String shown(@Nullable Object value) {
