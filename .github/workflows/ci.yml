@@ -37,6 +37,8 @@ jobs:
         with:
           path: ~/.cache/troupe/releases
           key: releases-${{ hashFiles('dev/compatibility/build-releases', 'dev/compatibility/src/test/resources/offered/*/scope.txt') }}
+      - name: Make room for MariaDB, which conflicts with the runner's MySQL
+        run: sudo apt-get update && sudo apt-get remove -y mysql-server-core-8.0
       - run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/run
       - name: Once a week, and when started by hand, run the rest too
         if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'

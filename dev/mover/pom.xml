@@ -13,7 +13,7 @@
 
   <artifactId>troupe-mover</artifactId>
   <name>Troupe :: Mover</name>
-  <description>Copies from and into H2 and PostgreSQL. Not published.</description>
+  <description>Copies from and into H2, PostgreSQL and MariaDB. Not published.</description>
 
   <properties>
     <maven.javadoc.skip>true</maven.javadoc.skip>
@@ -71,6 +71,12 @@
       <groupId>org.postgresql</groupId>
       <artifactId>postgresql</artifactId>
       <version>42.7.15</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mariadb.jdbc</groupId>
+      <artifactId>mariadb-java-client</artifactId>
+      <version>3.5.11</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

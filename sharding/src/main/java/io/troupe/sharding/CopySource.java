@@ -229,7 +229,8 @@ public final class CopySource {
 
   /**
    * Says that the ids which the source does not list may stay behind. A journal that is known to
-   * hide ids, as those for DynamoDB and MongoDB do, needs either this call or {@link #withIds}.
+   * hide ids, as those for DynamoDB and MongoDB do, and JDBC with a DAO of your own, needs either
+   * this call or {@link #withIds}.
    */
   public CopySource leavingUnlistedIds() {
     return new CopySource(

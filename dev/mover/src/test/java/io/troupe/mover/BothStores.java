@@ -19,6 +19,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,13 @@ final class BothStores implements AutoCloseable {
           .withSnapshotStore("jdbc-snapshot-store")
           .withStateStore("jdbc-durable-state-store");
 
+  /** Slick's profile and the driver, by the scheme of a URL. */
+  private static final Map<String, List<String>> PRODUCTS =
+      Map.of(
+          "h2", List.of("H2", "org.h2.Driver"),
+          "postgresql", List.of("Postgres", "org.postgresql.Driver"),
+          "mariadb", List.of("MySQL", "org.mariadb.jdbc.Driver"));
+
   private final Path directory;
   private final String url;
   private final String ofBoth;
@@ -60,12 +68,25 @@ final class BothStores implements AutoCloseable {
    * @param more gives further settings of Troupe's node for the URL of the database
    */
   BothStores(Optional<PostgresServer> postgres, Path directory, UnaryOperator<String> more) {
-    this.directory = directory;
+    this(newDatabase(postgres), directory, "", more);
+  }
+
+  /** Returns the URL of an empty database: without a server, of an H2 in memory. */
+  static String newDatabase(Optional<PostgresServer> postgres) {
     String name = "ledgers" + UUID.randomUUID().toString().replace("-", "");
-    this.url =
-        postgres
-            .map(server -> server.create(name))
-            .orElse("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;DATABASE_TO_UPPER=false");
+    return postgres
+        .map(server -> server.create(name))
+        .orElse("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1;DATABASE_TO_UPPER=false");
+  }
+
+  /**
+   * @param url of an empty database
+   * @param ofPlugins further settings of both nodes
+   */
+  BothStores(String url, Path directory, String ofPlugins, UnaryOperator<String> more) {
+    this.directory = directory;
+    this.url = url;
+    List<String> profileAndDriver = PRODUCTS.get(url.split(":", 3)[1]);
     this.ofBoth =
         """
         slick {
@@ -86,11 +107,9 @@ final class BothStores implements AutoCloseable {
         jdbc-journal %4$s
         troupe.sharding.journal %4$s
         """
-            .formatted(
-                postgres.isPresent() ? "Postgres" : "H2",
-                url,
-                postgres.isPresent() ? "org.postgresql.Driver" : "org.h2.Driver",
-                Ledgers.ADAPTERS.strip());
+                .formatted(
+                    profileAndDriver.get(0), url, profileAndDriver.get(1), Ledgers.ADAPTERS.strip())
+            + ofPlugins;
     this.ofTroupe =
         """
         pekko.remote.artery.canonical.port = 0

@@ -26,7 +26,8 @@ final class PostgresServer implements AutoCloseable {
 
   PostgresServer() throws IOException {
     if (!Files.isDirectory(VERSIONS)) {
-      throw new IOException("PostgreSQL is not in " + VERSIONS + ": apt-get install postgresql");
+      throw new IOException(
+          "PostgreSQL is not in " + VERSIONS + ": run dev/mover/install-databases");
     }
     try (Stream<Path> versions = Files.list(VERSIONS);
         ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -43,6 +44,20 @@ final class PostgresServer implements AutoCloseable {
   String create(String name) {
     run(programs + "/createdb", "-h", "127.0.0.1", "-p", port, "-U", "bank", name);
     return "jdbc:postgresql://127.0.0.1:" + port + "/" + name + "?user=bank";
+  }
+
+  /** Lets the server offer TLS, and returns its certificate, which signs itself. */
+  String offerTls() {
+    String request =
+        "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=127.0.0.1"
+            + " -addext subjectAltName=IP:127.0.0.1 -keyout server.key -out server.crt";
+    run(
+        "sh",
+        "-c",
+        "cd \"$0\" && umask 077 && " + request + " && echo ssl=on >> postgresql.conf",
+        directory);
+    restart();
+    return run("cat", directory + "/server.crt");
   }
 
   /** Ends all connections, and returns when the server answers again. */

@@ -9,6 +9,10 @@ import io.troupe.sharding.CopySource;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -17,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.TimestampOffset;
@@ -55,6 +61,9 @@ class R2dbcTablesTest {
         state { class = %3$s.state.R2dbcDurableStateStoreProvider, table = durable_state }
         state { dialect = postgres, use-connection-factory = pekko.persistence.r2dbc.by-url }
         state { payload-column-type = JSONB, custom-table.Wish = wishes }
+        secure = ${pekko.persistence.r2dbc.connection-factory} { ssl { enabled = on, root-cert = "certs/root.pem" } }
+        by-tls = ${pekko.persistence.r2dbc.journal} { use-connection-factory = pekko.persistence.r2dbc.secure }
+        by-tls { dialect = postgres, schema = App }
       }
       """;
 
@@ -78,16 +87,34 @@ class R2dbcTablesTest {
 
   @AutoClose private static PostgresServer postgres;
 
+  @AutoClose private static URLClassLoader withCertificate;
+
   private BothStores stores;
+  private Path scratch;
 
   @BeforeAll
-  static void startServer() throws IOException {
+  static void startServer(@TempDir Path directory) throws IOException {
     postgres = new PostgresServer();
+    Path jar = directory.resolve("application.jar");
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry("certs/root.pem"));
+      out.write(postgres.offerTls().getBytes(StandardCharsets.UTF_8));
+    }
+    withCertificate =
+        new URLClassLoader(new URL[] {jar.toUri().toURL()}, R2dbcTablesTest.class.getClassLoader());
   }
 
   @BeforeEach
   void start(@TempDir Path directory) throws Exception {
-    stores = new BothStores(Optional.of(postgres), directory, R2dbcTablesTest::settings);
+    scratch = directory.resolve("scratch");
+    String more = "troupe.sharding.scratch-dir = \"" + scratch + "\"";
+    ClassLoader own = Thread.currentThread().getContextClassLoader();
+    Thread.currentThread().setContextClassLoader(withCertificate);
+    try {
+      stores = new BothStores(Optional.of(postgres), directory, url -> settings(url) + more);
+    } finally {
+      Thread.currentThread().setContextClassLoader(own);
+    }
     stores.execute(TABLES);
   }
 
@@ -146,6 +173,54 @@ class R2dbcTablesTest {
         assertThrows(CompletionException.class, () -> bySlices(Offset.timestamp(START)))
             .getMessage();
     assertTrue(why.contains("let it catch up"), why);
+  }
+
+  @Test
+  void the_root_certificate_may_be_a_resource_in_a_jar() throws SQLException {
+    add("anna", 1, START, 1);
+
+    assertEquals(
+        1,
+        stores.copyIn(CopySource.empty().withJournal("pekko.persistence.r2dbc.by-tls")).events());
+    assertEquals(List.of(), List.of(scratch.toFile().list()));
+  }
+
+  /** Stores an offset as a projection of {@code pekko-projection-r2dbc} does. */
+  private void handle(String name, long number, Instant time) throws SQLException {
+    stores.execute(
+        "insert into projection_timestamp_offset_store values ('totals', '0-1023', 'CENTS|%s', %s, '%s')"
+            .formatted(name, number, time));
+  }
+
+  @Test
+  void a_projection_that_was_stopped_before_it_found_a_late_event_has_not_caught_up()
+      throws SQLException {
+    stores.execute(
+        """
+        create table projection_timestamp_offset_store (projection_name text, projection_key text,
+          persistence_id text, seq_nr bigint, timestamp_offset timestamptz)
+        """);
+    Instant last = START.plusSeconds(600);
+    add("forgotten", 1, START, 1);
+    add("anna", 1, last.minusSeconds(2), 2);
+    add("anna", 2, last, 3);
+    handle("anna", 2, last);
+    assertEquals(List.of(), stores.copyIn(R2DBC).warnings());
+    assertEquals(List.of(), bySlices(Offset.timestamp(last)));
+
+    add("berta", 1, last.minusSeconds(1), 4); // its transaction has committed late
+    String warnings = stores.copyIn(R2DBC).warnings().toString();
+
+    String why =
+        assertThrows(CompletionException.class, () -> bySlices(Offset.timestamp(last)))
+            .getMessage();
+    assertTrue(why.contains("has late events"), why);
+    assertTrue(warnings.contains("the projection \"totals\" has not handled"), warnings);
+    assertEquals(List.of(), bySlices(Offset.timestamp(last.plusSeconds(1))));
+
+    handle("berta", 1, last.minusSeconds(1));
+    assertEquals(List.of(), stores.copyIn(R2DBC.onlyChanges()).warnings());
+    assertEquals(List.of(), bySlices(Offset.timestamp(last)));
   }
 
   @Test

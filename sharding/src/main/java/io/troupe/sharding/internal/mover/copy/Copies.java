@@ -9,7 +9,6 @@ import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.mover.copy.core.Copy;
 import io.troupe.sharding.internal.mover.copy.core.Counter;
-import io.troupe.sharding.internal.mover.copy.core.Destination;
 import io.troupe.sharding.internal.mover.copy.core.Refusals;
 import io.troupe.sharding.internal.mover.copy.core.Staging;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
@@ -26,6 +25,7 @@ import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.mover.copy.store.StoreRows;
 import io.troupe.sharding.internal.mover.copy.store.UnmatchedIds;
 import io.troupe.sharding.internal.mover.copy.to.DestinationIndex;
+import io.troupe.sharding.internal.mover.copy.to.LookAlikes;
 import io.troupe.sharding.internal.mover.copy.to.PluginDestination;
 import io.troupe.sharding.internal.mover.copy.to.RowsLeftBehind;
 import io.troupe.sharding.internal.mover.export.ExportReader;
@@ -35,6 +35,7 @@ import io.troupe.sharding.internal.mover.source.KnownJournal;
 import io.troupe.sharding.internal.mover.source.OtherPlugins;
 import io.troupe.sharding.internal.mover.source.QueryIndex;
 import io.troupe.sharding.internal.mover.source.SourceIndex;
+import io.troupe.sharding.internal.mover.tables.Collations;
 import io.troupe.sharding.internal.mover.tables.Tables;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.JournalClient;
@@ -195,7 +196,17 @@ public final class Copies {
           new EntityReads(
               system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
       List<String> warnings =
-          new PluginSource(source, index, reads, records, staging, refusals, job, notes).stage();
+          new PluginSource(
+                  source,
+                  index,
+                  Collations.of(tables),
+                  reads,
+                  records,
+                  staging,
+                  refusals,
+                  job,
+                  notes)
+              .stage();
       copy.check();
       Copied copied = withWarnings(withWarnings(copy.write(), warnings), destination.warnings());
       List<String> feeds = index.feeds();
@@ -244,7 +255,7 @@ public final class Copies {
 
   private Copied copyTo(
       CopySource plugins,
-      Destination destination,
+      PluginDestination destination,
       StoreRecords records,
       boolean leaveSendsAndTimers,
       Job job)
@@ -252,8 +263,10 @@ public final class Copies {
     TypeFilter types = new TypeFilter(plugins);
     types.requireLevel(records.level());
     RowsLeftBehind rows = new RowsLeftBehind(types);
+    Refusals refusals = new Refusals();
     try (Staging staging = new Staging(destination, scratch);
-        Copy copy = new Copy(staging, destination, new Refusals(), job)) {
+        Copy copy = new Copy(staging, destination, refusals, job);
+        LookAlikes alike = new LookAlikes(destination.collations(), staging)) {
       DestinationIndex index = new DestinationIndex(system, plugins);
       reader.read(
           Scope.ALL,
@@ -263,6 +276,7 @@ public final class Copies {
               index.add(record);
               if (types.includes(Scope.idOf(record))) {
                 types.meet(Scope.idOf(record));
+                alike.add(record);
                 staging.add(record);
               }
             }
@@ -274,8 +288,10 @@ public final class Copies {
       }
       index.listInto(staging.ids());
       List<String> ofTags = index.requireNoSharedTag(job);
+      List<String> ofSpellings = alike.refuse(refusals);
       copy.check();
       Copied copied = withWarnings(withWarnings(copy.write(), rows.warnings()), ofTags);
+      copied = withWarnings(copied, ofSpellings);
       return withWarnings(copied, index.noteOffsets(records, store.run(), job));
     }
   }

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.mover.source;
 
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.mover.tables.EventTable;
-import io.troupe.sharding.internal.mover.tables.SnapshotTable;
+import io.troupe.sharding.internal.mover.tables.NameColumn;
 import io.troupe.sharding.internal.mover.tables.StateTable;
 import io.troupe.sharding.internal.mover.tables.Tables;
 import java.util.List;
@@ -39,13 +39,19 @@ final class JdbcIndex implements SourceIndex {
 
   @Override
   public void listEvents(ObjLongConsumer<String> each) {
-    journal().ifPresentOrElse(table -> table.listIds(each), () -> others.listEvents(each));
+    journal().ifPresentOrElse(table -> table.listIds(each), () -> listWithoutNumbers(each));
+  }
+
+  private void listWithoutNumbers(ObjLongConsumer<String> each) {
+    tables
+        .eventIds()
+        .ifPresentOrElse(ids -> ids.list(id -> each.accept(id, 0)), () -> others.listEvents(each));
   }
 
   @Override
   public boolean listSnapshots(Consumer<String> each) {
-    Optional<SnapshotTable> snapshots = tables.snapshots(Tables.Use.LISTING);
-    snapshots.ifPresent(table -> table.listIds(each));
+    Optional<NameColumn> snapshots = tables.snapshotIds();
+    snapshots.ifPresent(ids -> ids.list(each));
     return snapshots.isPresent() || others.listSnapshots(each);
   }
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.mover.source;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.mover.tables.Tables;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
@@ -11,6 +12,7 @@ import org.apache.pekko.actor.ActorSystem;
 public enum KnownJournal {
   CASSANDRA("org.apache.pekko.persistence.cassandra.journal.CassandraJournal"),
   DYNAMODB("org.apache.pekko.persistence.dynamodb.journal.DynamoDBJournal"),
+  JDBC(Tables.JDBC + "journal.JdbcAsyncWriteJournal"),
   MONGODB("pekko.contrib.persistence.mongodb.MongoJournal");
 
   private final String className;
@@ -37,14 +39,20 @@ public enum KnownJournal {
     return CASSANDRA.is(system, pluginId) && !plugin.getBoolean("support-all-persistence-ids");
   }
 
-  /** Returns a sentence that says which ids a journal is known not to list. */
-  public static Optional<String> hiddenIds(ActorSystem system, String pluginId) {
+  /** Returns a sentence that says which ids neither a journal's queries nor its tables give. */
+  static Optional<String> hiddenIds(ActorSystem system, String pluginId) {
+    return hiddenFromQueries(system, pluginId)
+        .filter(hidden -> !Tables.knowsDao(system.settings().config(), pluginId));
+  }
+
+  /** Returns a sentence that says which ids a journal's queries are known not to list. */
+  public static Optional<String> hiddenFromQueries(ActorSystem system, String pluginId) {
     if (DYNAMODB.is(system, pluginId)) {
       return Optional.of(
           pluginId
               + " lists an id only while its event 1 exists, so it hides the entities that have"
               + " deleted events");
-    } else if (MONGODB.is(system, pluginId)) {
+    } else if (MONGODB.is(system, pluginId) || JDBC.is(system, pluginId)) {
       return Optional.of(
           pluginId
               + " lists an id only while it has an event, so it hides the entities that have"

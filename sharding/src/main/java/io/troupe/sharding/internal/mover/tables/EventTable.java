@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.ObjLongConsumer;
 import org.apache.pekko.persistence.query.Offset;
 import org.jspecify.annotations.Nullable;
@@ -34,10 +35,35 @@ public abstract class EventTable {
     void found(String id, EventRecord event, boolean isDeleted);
   }
 
+  /** Takes the events of {@link #listSkipped}. */
+  public interface SkipListener {
+    /**
+     * Takes the id of an event.
+     *
+     * @param reachedMicros the projection's offset, since 1970
+     */
+    void found(String projection, String id, long reachedMicros);
+  }
+
   final Table table;
 
   EventTable(Table table) {
     this.table = table;
+  }
+
+  NameColumn ids() {
+    return new NameColumn(table, "persistenceId");
+  }
+
+  /** Returns the column by which the plugin's queries find a tag. */
+  abstract Optional<NameColumn> tags();
+
+  /**
+   * Lists the events that a projection by slices has not handled, although it has handled later
+   * ones. Returns warnings.
+   */
+  public List<String> listSkipped(SkipListener each) {
+    return List.of();
   }
 
   /** Returns the join that gives an event one row for each tag, or one row if it has none. */

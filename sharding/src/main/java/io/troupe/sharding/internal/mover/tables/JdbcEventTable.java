@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.pekko.persistence.query.Offset;
@@ -38,6 +39,11 @@ public final class JdbcEventTable extends EventTable {
     super(events);
     this.tags = tags;
     this.key = key;
+  }
+
+  @Override
+  Optional<NameColumn> tags() {
+    return Optional.of(new NameColumn(tags, "tag"));
   }
 
   @Override

@@ -116,6 +116,11 @@ final class JdbcTables implements PluginTables {
     return new StateTable(table("durable_state"));
   }
 
+  /** Returns the ids of a table of the legacy schema, whose payloads only the plugin reads. */
+  NameColumn legacyIds(String key) {
+    return new NameColumn(table(key), "persistenceId");
+  }
+
   private Table table(String key) {
     Config names = plugin.getConfig("tables." + key);
     Config columns = names.getConfig("columnNames");

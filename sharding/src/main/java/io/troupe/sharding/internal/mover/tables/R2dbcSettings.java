@@ -6,6 +6,8 @@ import java.net.URL;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +18,7 @@ import java.util.Properties;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,7 @@ final class R2dbcSettings {
   static final String DRIVER = "org.postgresql.Driver";
 
   private static final String SHARED = "pekko.persistence.r2dbc";
+  private static final String OFFSET_STORE = "pekko.projection.r2dbc.offset-store";
   private static final String CUSTOMIZER = "connection-factory-options-customizer";
   private static final Pattern URL =
       Pattern.compile(
@@ -48,6 +52,7 @@ final class R2dbcSettings {
           "applicationName",
           "ApplicationName");
 
+  private final Config config;
   private final Config plugin;
   private final Config factory;
 
@@ -55,6 +60,7 @@ final class R2dbcSettings {
     // Version 1.0 of the plugin has its schema and its connections in the section above its own.
     List<String> path = ConfigUtil.splitPath(pluginId);
     String above = path.size() > 1 ? ConfigUtil.joinPath(path.subList(0, path.size() - 1)) : SHARED;
+    this.config = config;
     Config own = config.getConfig(pluginId);
     boolean namesFactory = own.hasPath("use-connection-factory");
     this.plugin = namesFactory ? own : own.withFallback(config.getConfig(above));
@@ -170,6 +176,30 @@ final class R2dbcSettings {
 
   private String inSchema(String table) {
     return text(plugin, "schema").isEmpty() ? table : text(plugin, "schema") + "." + table;
+  }
+
+  /** Returns whether this node has the settings of projections that keep their offsets by R2DBC. */
+  boolean hasOffsetStore() {
+    return config.hasPath(OFFSET_STORE);
+  }
+
+  /** Returns the names that the table of the projections' timestamp offsets may have. */
+  List<String> offsetTables() {
+    String schema = text(config, OFFSET_STORE + ".schema");
+    String table = text(config, OFFSET_STORE + ".timestamp-offset-table");
+    return table.isEmpty()
+        ? Stream.of("projection_timestamp_offset_store", "pekko_projection_timestamp_offset_store")
+            .flatMap(usual -> Stream.of(inSchema(usual), usual))
+            .toList()
+        : List.of(schema.isEmpty() ? table : schema + "." + table);
+  }
+
+  /** Returns how far back a projection looks for late events, and keeps what it has handled. */
+  Duration backtrackingWindow() {
+    return Stream.of(SHARED + ".query.backtracking.window", OFFSET_STORE + ".time-window")
+        .map(key -> config.hasPath(key) ? config.getDuration(key) : Duration.ofMinutes(2))
+        .min(Comparator.naturalOrder())
+        .orElseThrow();
   }
 
   boolean hasJsonPayloads() {

@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.mover.tables;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Properties;
 import java.util.Queue;
 import java.util.StringJoiner;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,27 +28,34 @@ final class R2dbcTables implements PluginTables {
   R2dbcTables(ExtendedActorSystem system, String pluginId, R2dbcSettings settings) {
     this.settings = settings;
     try {
-      Class<?> driver =
-          Class.forName(R2dbcSettings.DRIVER, true, system.dynamicAccess().classLoader());
+      Driver driver =
+          Class.forName(R2dbcSettings.DRIVER, true, system.dynamicAccess().classLoader())
+              .asSubclass(Driver.class)
+              .getConstructor()
+              .newInstance();
+      String url = settings.jdbcUrl();
+      Properties properties = settings.jdbcProperties();
+      Optional<RootCertificate> root = RootCertificate.extract(system, properties);
       this.database =
           new Database(
-              pluginId,
-              new Pool(
-                  (Driver) driver.getConstructor().newInstance(),
-                  settings,
-                  new ConcurrentLinkedQueue<>()));
+              pluginId, new Pool(driver, url, properties, root, new ConcurrentLinkedQueue<>()));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(R2dbcSettings.DRIVER + " cannot be loaded: " + e, e);
     }
   }
 
   /** Has no more connections than the {@link Database} uses at once. */
-  private record Pool(Driver driver, R2dbcSettings settings, Queue<Connection> idle)
+  private record Pool(
+      Driver driver,
+      String url,
+      Properties properties,
+      Optional<RootCertificate> root,
+      Queue<Connection> idle)
       implements Database.Connections {
     @Override
     public Connection take() throws SQLException {
       Connection open = idle.poll();
-      return open != null ? open : driver.connect(settings.jdbcUrl(), settings.jdbcProperties());
+      return open != null ? open : driver.connect(url, properties);
     }
 
     @Override
@@ -56,8 +65,12 @@ final class R2dbcTables implements PluginTables {
 
     @Override
     public void close() throws SQLException {
-      for (Connection connection : idle) {
-        connection.close();
+      try {
+        for (Connection connection : idle) {
+          connection.close();
+        }
+      } finally {
+        root.ifPresent(RootCertificate::delete);
       }
     }
   }
@@ -78,7 +91,8 @@ final class R2dbcTables implements PluginTables {
               event_ser_manifest AS "eventSerManifest", %2$s AS "eventPayload", %3$s
             FROM %4$s
             """
-                .formatted(MICROS, bytesOf("event_payload"), METADATA, settings.table())));
+                .formatted(MICROS, bytesOf("event_payload"), METADATA, settings.table())),
+        settings);
   }
 
   @Override

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /** The snapshots of another plugin, as its table has them. Thread-safe; all methods block. */
 public final class SnapshotTable {
@@ -19,8 +18,8 @@ public final class SnapshotTable {
     this.table = table;
   }
 
-  public void listIds(Consumer<String> each) {
-    table.query("SELECT DISTINCT {persistenceId} FROM {table} e", row -> each.accept(row.text(1)));
+  NameColumn ids() {
+    return new NameColumn(table, "persistenceId");
   }
 
   /** Reads the newest snapshot of all ids that have one of some beginnings, in one scan. */

@@ -15,6 +15,14 @@ public final class StateTable {
     this.table = table;
   }
 
+  NameColumn ids() {
+    return new NameColumn(table, "persistenceId");
+  }
+
+  NameColumn tags() {
+    return new NameColumn(table, "tag");
+  }
+
   /** Lists each id with a record that has only the tag and the timestamp. */
   public void list(BiConsumer<String, StateRecord> each) {
     table.query(

@@ -23,6 +23,12 @@ public final class Tables implements AutoCloseable {
   private static final Set<String> DEFAULT_DAOS =
       Set.of(JDBC + "journal.dao.DefaultJournalDao", JDBC + "snapshot.dao.DefaultSnapshotDao");
 
+  /** The keys of the tables of the legacy schema, by their DAOs. */
+  private static final Map<String, String> LEGACY_TABLES =
+      Map.of(
+          JDBC + "journal.dao.legacy.ByteArrayJournalDao", "legacy_journal",
+          JDBC + "snapshot.dao.legacy.ByteArraySnapshotDao", "legacy_snapshot");
+
   /** The classes of R2DBC's plugins, by their kinds. */
   private static final Map<String, String> R2DBC_PLUGINS =
       Map.of(
@@ -67,6 +73,38 @@ public final class Tables implements AutoCloseable {
     return tablesOf(plugins.stateStore(), use).map(PluginTables::states);
   }
 
+  /** Returns the journal's ids, also in the legacy schema, and also those of deleted events. */
+  public Optional<NameColumn> eventIds() {
+    return events(Use.LISTING).map(EventTable::ids).or(() -> legacyIds(plugins.journal()));
+  }
+
+  public Optional<NameColumn> snapshotIds() {
+    return snapshots(Use.LISTING)
+        .map(SnapshotTable::ids)
+        .or(() -> legacyIds(plugins.snapshotStore()));
+  }
+
+  Optional<NameColumn> stateIds() {
+    return states(Use.LISTING).map(StateTable::ids);
+  }
+
+  private Optional<NameColumn> legacyIds(Optional<String> pluginId) {
+    return pluginId.flatMap(
+        id ->
+            Optional.ofNullable(LEGACY_TABLES.get(daoOf(config, id)))
+                .map(key -> ((JdbcTables) connected(id)).legacyIds(key)));
+  }
+
+  private static String daoOf(Config config, String id) {
+    return config.hasPath(id + ".dao") ? config.getString(id + ".dao") : "";
+  }
+
+  /** Returns whether a plugin of JDBC has a DAO whose tables are known. */
+  public static boolean knowsDao(Config config, String id) {
+    String dao = daoOf(config, id);
+    return DEFAULT_DAOS.contains(dao) || LEGACY_TABLES.containsKey(dao);
+  }
+
   private Optional<PluginTables> tablesOf(Optional<String> pluginId, Use use) {
     return pluginId.filter(id -> obstacle(id, use).isEmpty()).map(this::connected);
   }
@@ -92,15 +130,14 @@ public final class Tables implements AutoCloseable {
 
   /** Returns why a use must go through the plugin. */
   private Optional<String> obstacle(String id, Use use) {
-    Config plugin = config.getConfig(id);
     if (isR2dbc(id)) {
       return use == Use.WRITING
           ? Optional.of("Troupe does not write the tables of R2DBC")
           : new R2dbcSettings(config, id).obstacle(system.dynamicAccess().classLoader());
     }
-    String className = plugin.getString("class");
+    String className = config.getString(id + ".class");
     if (!className.equals(JDBC + "state.JdbcDurableStateStoreProvider")
-        && !(plugin.hasPath("dao") && DEFAULT_DAOS.contains(plugin.getString("dao")))) {
+        && !DEFAULT_DAOS.contains(daoOf(config, id))) {
       return Optional.of(
           className.startsWith(JDBC)
               ? "its dao is not the default one"

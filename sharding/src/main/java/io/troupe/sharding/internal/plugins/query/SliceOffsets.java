@@ -19,8 +19,8 @@ public final class SliceOffsets {
   /**
    * Returns the offset of this store that stands for an offset of a copied journal.
    *
-   * @throws IllegalArgumentException if events of these slices after that offset were copied, or if
-   *     none of the type was
+   * @throws IllegalArgumentException if events of these slices after that offset were copied, if a
+   *     projection with that offset had skipped some, or if none of the type was copied
    */
   public static long translate(CopiedJournals journals, Slices slices, TimestampOffset offset) {
     String type = slices.getEntityType();
@@ -51,6 +51,21 @@ public final class SliceOffsets {
                + " reached an earlier event, of %s: let it catch up on that journal, or give it a"
                + " later time to skip the events between, or clear its offset to read all")
               .formatted(missed.get(), slices.getMin(), slices.getMax(), offset.timestamp()));
+    }
+    long micros = ChronoUnit.MICROS.between(Instant.EPOCH, offset.timestamp());
+    if (copied.getSkippedMap().entrySet().stream()
+        .anyMatch(
+            it ->
+                slices.getMin() <= it.getKey()
+                    && it.getKey() <= slices.getMax()
+                    && micros <= it.getValue())) {
+      throw Names.refused(
+          "entity type",
+          type,
+          ("has late events in the slices %s to %s of another journal, which a projection had not"
+                  + " handled when it was stopped at %s: let it catch up on that journal and copy"
+                  + " again, or give it a later time to skip them, or clear its offset to read all")
+              .formatted(slices.getMin(), slices.getMax(), offset.timestamp()));
     }
     return copied.getHere();
   }

@@ -52,7 +52,7 @@ public final class Spool implements Closeable {
   }
 
   /** Returns the error for a write to any temporary file of the copy. */
-  IllegalStateException noRoom(IOException failure) {
+  public IllegalStateException noRoom(IOException failure) {
     return new IllegalStateException(
         "cannot write to %s (%s), which needs room for three times the data: %s"
             .formatted(directory.getParent(), ScratchSpace.KEY, failure.getMessage()),

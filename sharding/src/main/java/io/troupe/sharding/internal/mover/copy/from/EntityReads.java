@@ -21,6 +21,8 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -47,6 +49,12 @@ public final class EntityReads {
   private final @Nullable SourceEvents journal;
   private final @Nullable SnapshotClient snapshots;
   private final @Nullable DurableStateStore<Object> states;
+
+  /**
+   * Whether the journal's table is unknown, so that only its events show how their id is spelled.
+   */
+  private final boolean checksSpellings;
+
   private final EventCodec events;
   private final EventTimes times;
   private final PayloadCodec payloads;
@@ -75,6 +83,7 @@ public final class EntityReads {
             .filter(id -> tables.states().isEmpty())
             .map(id -> OtherPlugins.stateStore(system, id))
             .orElse(null);
+    this.checksSpellings = ofSource.eventIds().isEmpty();
     this.events = new EventCodec(system);
     this.times = new EventTimes(system, source);
     this.payloads = new PayloadCodec(system);
@@ -158,12 +167,21 @@ public final class EntityReads {
       long from = Math.max(1, Math.min(stored, highest));
       EventPages pages = new EventPages(fragments.spool());
       UnaryOperator<PersistentRepr> timed = times.of(id, from, highest);
+      Set<String> spellings = new ConcurrentSkipListSet<>(Set.of(id));
       source.replay(
           id,
           from,
           highest,
           Long.MAX_VALUE,
-          event -> fragments.addEvent(id, pages, record(timed.apply(event), isOrderedByTime)));
+          event -> {
+            if (checksSpellings && spellings.size() == 1) {
+              spellings.add(event.persistenceId());
+            }
+            fragments.addEvent(id, pages, record(timed.apply(event), isOrderedByTime));
+          });
+      if (spellings.size() > 1) {
+        throw new RefusedIdException(SourceSpellings.mixed(spellings));
+      }
       boolean isWhole = pages.first() == 0 || (!pages.hasGap() && pages.last() == highest);
       long first = from == 1 && isWhole ? pages.first() : firstOf(id, highest);
       if (isListed && (first != 1 || pages.last() != highest)) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.mover.copy.from;
 import io.troupe.sharding.internal.mover.copy.core.Counter;
 import io.troupe.sharding.internal.mover.copy.core.Refusals;
 import io.troupe.sharding.internal.mover.copy.core.Staging;
+import io.troupe.sharding.internal.mover.copy.core.TagSpellings;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
 import io.troupe.sharding.internal.mover.copy.store.CopyNotes;
 import io.troupe.sharding.internal.mover.source.SourceIndex;
@@ -25,6 +26,7 @@ final class FeedScans {
   private final Staging staging;
   private final Refusals refusals;
   private final TypeFilter types;
+  private final TagSpellings tags;
   private final boolean isWhole;
 
   /** For each feed, where the next scan begins. */
@@ -43,13 +45,15 @@ final class FeedScans {
       CopyNotes notes,
       Staging staging,
       Refusals refusals,
-      TypeFilter types) {
+      TypeFilter types,
+      TagSpellings tags) {
     this.isWhole = isWhole;
     this.index = index;
     this.notes = notes;
     this.staging = staging;
     this.refusals = refusals;
     this.types = types;
+    this.tags = tags;
     names.forEach(feed -> starts.put(feed, isWhole ? Offset.noOffset() : notes.completeTo(feed)));
   }
 
@@ -99,6 +103,7 @@ final class FeedScans {
             starts,
             (id, number, tag, offset) -> {
               notes.noteEvent(id, number, tag, offset);
+              tags.add(tag, types.includes(id));
               isOrderedByTime = !(offset instanceof Sequence);
               each.found(id, number, tag, offset);
             });

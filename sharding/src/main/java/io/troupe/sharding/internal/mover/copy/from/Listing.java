@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -20,6 +21,7 @@ final class Listing implements Closeable {
   private final Staging staging;
   private final TypeFilter types;
   private final Refusals refusals;
+  private final Consumer<String> leftOut;
   private final StagedIds ids;
   private long offered;
 
@@ -35,7 +37,11 @@ final class Listing implements Closeable {
     }
   }
 
-  Listing(Staging staging, TypeFilter types, Refusals refusals) {
+  /**
+   * @param leftOut gets the ids of other types
+   */
+  Listing(Staging staging, TypeFilter types, Refusals refusals, Consumer<String> leftOut) {
+    this.leftOut = leftOut;
     this.staging = staging;
     this.types = types;
     this.refusals = refusals;
@@ -63,7 +69,9 @@ final class Listing implements Closeable {
   /** Does the same as {@link #add} for such a place. */
   void addTo(StagedIds candidates, StagedId.Builder found) {
     offered++;
-    if (types.includes(found.getId()) && isFit(found.getId())) {
+    if (!types.includes(found.getId())) {
+      leftOut.accept(found.getId());
+    } else if (isFit(found.getId())) {
       types.meet(found.getId());
       candidates.add(found);
     }

@@ -8,10 +8,13 @@ import io.troupe.sharding.internal.mover.copy.core.Refusals;
 import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.mover.copy.core.SharedTags;
 import io.troupe.sharding.internal.mover.copy.core.Staging;
+import io.troupe.sharding.internal.mover.copy.core.TagSpellings;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
 import io.troupe.sharding.internal.mover.copy.store.CopyNotes;
 import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.mover.source.SourceIndex;
+import io.troupe.sharding.internal.mover.tables.Collation;
+import io.troupe.sharding.internal.mover.tables.Collations;
 import io.troupe.sharding.internal.mover.tables.SnapshotTable;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import java.io.IOException;
@@ -35,11 +38,14 @@ public final class PluginSource {
   private final Job job;
   private final CopyNotes notes;
   private final TypeFilter types;
+  private final Collations collations;
+  private final SourceSpellings spellings;
   private final List<String> warnings = new ArrayList<>();
 
   public PluginSource(
       CopySource source,
       SourceIndex index,
+      Collations collations,
       EntityReads reads,
       StoreRecords store,
       Staging staging,
@@ -55,19 +61,25 @@ public final class PluginSource {
     this.job = job;
     this.notes = notes;
     this.types = new TypeFilter(source);
+    this.collations = collations;
+    this.spellings = new SourceSpellings(source, collations, types, refusals);
   }
 
   /** Returns sentences that say what may be missing. */
   public List<String> stage() throws IOException {
     List<String> names = index.feeds();
     warnings.addAll(notes.newTagsAmong(names));
+    TagSpellings tags = new TagSpellings(collations.eventTags());
     FeedScans feeds =
-        new FeedScans(names, readsAllIds(names), index, notes, staging, refusals, types);
+        new FeedScans(names, readsAllIds(names), index, notes, staging, refusals, types, tags);
     JournalSource journal = journalWith(names, feeds);
-    try (Listing listing = new Listing(staging, types, refusals);
+    try (Listing listing = new Listing(staging, types, refusals, spellings::noteLeftOut);
         OrderedTasks tasks = new OrderedTasks()) {
       journal.listBeforeScan(listing, tasks);
       boolean listsSnapshots = list(journal, listing, feeds.isWhole());
+      notes.earlierTags().forEach(tag -> tags.add(tag, /* isOfThisCopy= */ false));
+      warnings.addAll(tags.requireOneOfEach());
+      spellings.checkTypes();
       Counter done = new Counter(job::report, "reading ids", 0);
       Consumer<StagedId.Builder> read =
           found -> {
@@ -81,8 +93,17 @@ public final class PluginSource {
       listing.ids().drain(read);
       tasks.awaitAll();
     }
+    spellings.checkReplaced(store);
+    if (spellings.hasRefused()) {
+      notes.forgetProgress();
+    }
     journal.stageRows(new Counter(job::report, "reading tags", 0));
+    reads
+        .tables()
+        .events()
+        .ifPresent(table -> warnings.addAll(table.listSkipped(notes::noteSkipped)));
     warnings.addAll(index.warnings());
+    warnings.addAll(collations.warnings());
     return warnings;
   }
 
@@ -98,7 +119,8 @@ public final class PluginSource {
 
   private JournalSource journalWith(List<String> names, FeedScans feeds) {
     if (reads.tables().events().isPresent()) {
-      return new TableSource(feeds, reads.tables(), types, job);
+      return new TableSource(
+          feeds, reads.tables(), collations.eventIds().map(Collation::column), types, job);
     } else if (names.isEmpty() || names.contains(SourceIndex.ALL_EVENTS)) {
       return new OrderedSource(feeds, index);
     }
@@ -149,14 +171,17 @@ public final class PluginSource {
   private boolean listStates(Listing listing, Listing.Marks marks, CleanedTypes cleaned) {
     long before = listing.offered();
     SharedTags tags = new SharedTags(types);
+    TagSpellings spelled = new TagSpellings(collations.stateTags());
     index.listStates(
         (id, tag, timestamp) -> {
           tags.add(id, tag);
+          spelled.add(tag, types.includes(id));
           cleaned.noteInSource(id);
           marks.add(
               id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
         });
     warnings.addAll(tags.requireNone());
+    warnings.addAll(spelled.requireOneOfEach());
     reads.tables().scanStates(types, job, listing::add);
     return listing.offered() > before || (!index.knowsTags() && !source.ids().isEmpty());
   }
@@ -189,6 +214,7 @@ public final class PluginSource {
             ? store.describe(wanted.getId()).getNewest()
             : 0;
     StagedId.Builder staged = reads.read(wanted, stored, feeds.isOrderedByTime());
+    spellings.check(wanted, stored, feeds.isWhole());
     requireSnapshotKept(staged);
     journal.noteRead(wanted, stored, staged);
     staging.ids().add(staged.clearChanged());

@@ -73,7 +73,7 @@ public final class ReadJournalEvents implements SourceEvents {
               + " adapters. If an adapter reads its manifest, use `troupe copy --from JOURNAL`",
           readJournal.getClass().getName());
     } else {
-      KnownJournal.hiddenIds(system, journalId)
+      KnownJournal.hiddenFromQueries(system, journalId)
           .ifPresent(
               limit ->
                   LOG.warn(

@@ -3,13 +3,18 @@ package io.troupe.sharding.internal.mover.copy.from;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.mover.copy.core.Counter;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
+import io.troupe.sharding.internal.mover.tables.NameColumn;
 import io.troupe.sharding.internal.proto.export.StagedId;
+import java.util.Optional;
 
 /**
  * A journal whose tables give the stored bytes. They have the tags and the order beside the events,
  * so no second scan is needed.
+ *
+ * @param ids present if the table takes different ids for one, so that a scan would mix their rows
  */
-record TableSource(FeedScans feeds, TableReads tables, TypeFilter types, Job job)
+record TableSource(
+    FeedScans feeds, TableReads tables, Optional<NameColumn> ids, TypeFilter types, Job job)
     implements JournalSource {
 
   @Override
@@ -19,7 +24,9 @@ record TableSource(FeedScans feeds, TableReads tables, TypeFilter types, Job job
 
   @Override
   public void listRemainingIds(Listing listing, Listing.Marks marks) {
-    tables.scanEvents(types, job, listing::add);
+    ids.ifPresentOrElse(
+        column -> column.list(id -> marks.add(id, it -> it.setHasEventsInSource(true))),
+        () -> tables.scanEvents(types, job, listing::add));
   }
 
   @Override

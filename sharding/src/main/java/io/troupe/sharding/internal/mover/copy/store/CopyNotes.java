@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.TimestampOffset;
@@ -51,6 +52,7 @@ public final class CopyNotes {
   private final Map<String, OtherOffset> completeTo = new HashMap<>();
   private final Map<String, Offset> ends = new HashMap<>();
   private boolean hasTooManyTags;
+  private boolean forgetsProgress;
 
   public CopyNotes(StoreRecords store, String journal, TypeFilter types) {
     this.store = store;
@@ -143,6 +145,25 @@ public final class CopyNotes {
     return shared.requireNone();
   }
 
+  /**
+   * Notes an event that a projection by slices has not handled, although it has handled later ones.
+   */
+  public void noteSkipped(String projection, String id, long reachedMicros) {
+    if (types.includes(id)) {
+      slices.addSkipped(projection, id, reachedMicros);
+    }
+  }
+
+  /** Returns the tags of the events that earlier copies have brought. */
+  public Set<String> earlierTags() {
+    return before.getTagsMap().keySet();
+  }
+
+  /** Makes the next copy read all ids, as old rows of the source are going to be changed. */
+  public void forgetProgress() {
+    forgetsProgress = true;
+  }
+
   public void forgetEvents() {
     ends.clear();
   }
@@ -169,6 +190,10 @@ public final class CopyNotes {
         (tag, offset) -> noteEnd(now, tag, CopiedOffsets.encode(offset), here, hasNewEvents));
     List<String> warnings = new ArrayList<>();
     copied.ifPresent(it -> warnings.addAll(slices.save(now, here, hasNewEvents, store.level())));
+    copied.ifPresent(
+        it ->
+            warnings.addAll(
+                slices.saveSkipped(now, type -> types.includes(type + "|"), store.level())));
     if (!now.build().equals(before)) {
       write(
           CopiedOffsets.journalsIn(stored).toBuilder().putJournals(journal, now.build()).build(),
@@ -196,8 +221,12 @@ public final class CopyNotes {
         earlier.toBuilder()
             .setHasUntaggedEvents(earlier.getHasUntaggedEvents() || hasUntaggedEvents)
             .putAllCompleteTo(isComplete ? completeTo : Map.of());
+    if (forgetsProgress) {
+      choice.clearCompleteTo();
+    }
     if (types.isAll()) {
       now.setHasUntaggedEvents(choice.getHasUntaggedEvents())
+          .clearCompleteTo()
           .putAllCompleteTo(choice.getCompleteToMap());
       return;
     }

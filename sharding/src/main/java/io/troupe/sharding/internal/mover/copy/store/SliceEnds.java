@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
+import io.troupe.sharding.internal.mover.export.JsonLine;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedSlices;
 import io.troupe.sharding.internal.proto.copy.SliceEnd;
@@ -11,16 +12,26 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 
 /** The last event of each slice of each entity type that a scan has found. Not thread-safe. */
 final class SliceEnds {
   private static final int MAX_TYPES = 200;
+  private static final int MAX_PROJECTIONS = 20;
+
+  /** Skipped events are noted from this level on. */
+  private static final int LEVEL_OF_SKIPS = 5;
+
   private static final BinaryOperator<SliceEnd> LATER =
       BinaryOperator.maxBy(
           Comparator.comparingLong(SliceEnd::getMicros).thenComparingLong(SliceEnd::getSequenceNr));
 
   private final Map<String, Map<Integer, SliceEnd>> byType = new HashMap<>();
+  private final Map<String, Map<Integer, Long>> skippedByType = new HashMap<>();
+  private final Set<String> skippingProjections = new TreeSet<>();
   private boolean hasTooManyTypes;
 
   /** Takes events in any order. */
@@ -39,6 +50,43 @@ final class SliceEnds {
     byType
         .computeIfAbsent(type, same -> new HashMap<>())
         .merge(EntityTypes.sliceOf(id), end, LATER);
+  }
+
+  /** Takes an event that a projection has not handled, although its offset is no earlier. */
+  void addSkipped(String projection, String id, long reachedMicros) {
+    String type = EntityTypes.of(id);
+    if (skippedByType.size() < MAX_TYPES || skippedByType.containsKey(type)) {
+      skippedByType
+          .computeIfAbsent(type, same -> new HashMap<>())
+          .merge(EntityTypes.sliceOf(id), reachedMicros, Math::max);
+    }
+    if (skippingProjections.size() < MAX_PROJECTIONS) {
+      skippingProjections.add(projection);
+    }
+  }
+
+  /**
+   * Replaces the skipped events of the copied types, and returns warnings. Call it after {@link
+   * #save}.
+   */
+  List<String> saveSkipped(CopiedJournal.Builder notes, Predicate<String> isCopied, int level) {
+    for (String type : List.copyOf(notes.getSlicesMap().keySet())) {
+      if (level >= LEVEL_OF_SKIPS && isCopied.test(type)) {
+        notes.putSlices(
+            type,
+            notes.getSlicesOrThrow(type).toBuilder()
+                .clearSkipped()
+                .putAllSkipped(skippedByType.getOrDefault(type, Map.of()))
+                .build());
+      }
+    }
+    return skippingProjections.stream()
+        .map(
+            name ->
+                ("the projection %s has not handled some events before its offset: let it run until"
+                        + " a copy no longer says so")
+                    .formatted(JsonLine.shown(name)))
+        .toList();
   }
 
   boolean isEmpty() {

@@ -12,6 +12,8 @@ import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.mover.copy.core.StoredObjects;
 import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.mover.source.OtherPlugins;
+import io.troupe.sharding.internal.mover.tables.Collation;
+import io.troupe.sharding.internal.mover.tables.Collations;
 import io.troupe.sharding.internal.mover.tables.JdbcEventTable;
 import io.troupe.sharding.internal.mover.tables.Tables;
 import io.troupe.sharding.internal.pekko.JournalClient;
@@ -20,8 +22,11 @@ import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** Other plugins of Pekko Persistence as the destination of a copy. */
 public final class PluginDestination implements Destination, AutoCloseable {
   private final StoreRecords store;
+  private final Collations collations;
   private final PluginCalls calls = new PluginCalls();
   private final Targets.@Nullable Journal journal;
   private final Targets.@Nullable Snapshots snapshots;
@@ -49,6 +55,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
     OtherPlugins.check(system, plugins);
     StoredObjects objects = new StoredObjects(system);
     this.store = store;
+    this.collations = Collations.of(tables);
     this.journal = plugins.journal().map(id -> journalOf(system, id, tables, objects)).orElse(null);
     this.snapshots =
         tables
@@ -76,6 +83,10 @@ public final class PluginDestination implements Destination, AutoCloseable {
             table.get(),
             objects,
             event -> new JournalClient(system, id, OtherPlugins.TIMEOUT).adaptForReading(event));
+  }
+
+  public Collations collations() {
+    return collations;
   }
 
   @Override
@@ -120,6 +131,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
         && store.describe(entity.id()).getWasErased()) {
       throw new RefusedIdException("it was erased here: remove it from the other plugins, too");
     }
+    requireOwnRows(entity);
     boolean asks = staged.hasHistory() || entity.newestSnapshot() >= 0;
     long stored = journal != null && asks ? journal.highest(entity.id()) : 0;
     if (staged.hasHistory()) {
@@ -133,6 +145,25 @@ public final class PluginDestination implements Destination, AutoCloseable {
     }
     state.ifPresent(it -> requireNonNull(states).check(entity.id(), it));
     return stored;
+  }
+
+  /** Refuses an id for which the destination finds the rows of another id. Returns true. */
+  private boolean requireOwnRows(Entity entity) {
+    List<Optional<Collation>> columns = new ArrayList<>();
+    if (entity.staged().hasHistory() || entity.newestSnapshot() >= 0) {
+      columns.addAll(List.of(collations.eventIds(), collations.snapshotIds()));
+    }
+    if (entity.staged().getOthersCount() > 0) {
+      columns.add(collations.stateIds());
+    }
+    Set<String> spellings = new TreeSet<>(Set.of(entity.id()));
+    columns.stream()
+        .flatMap(Optional::stream)
+        .forEach(it -> spellings.addAll(it.column().spellingsOf(entity.id())));
+    if (spellings.size() > 1) {
+      throw new RefusedIdException(LookAlikes.reasonFor(spellings));
+    }
+    return true;
   }
 
   /**
@@ -182,6 +213,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
   /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */
   @Override
   public void finish(Entity entity, Written written) {
+    call(entity.id(), again -> requireOwnRows(entity)); // this copy may have written such rows
     if (snapshots != null) {
       written
           .snapshots()

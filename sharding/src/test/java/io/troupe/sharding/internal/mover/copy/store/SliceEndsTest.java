@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import org.apache.pekko.persistence.query.TimestampOffset;
@@ -71,6 +72,27 @@ class SliceEndsTest {
   }
 
   @Test
+  void skipped_events_are_noted_from_level_5_and_stop_only_the_readers_of_their_slices()
+      throws IOException {
+    ends.addSkipped("totals", "Cart|a", ChronoUnit.MICROS.between(Instant.EPOCH, LATE));
+    ends.save(notes, HERE, true, 4);
+    CopiedJournal ofLevel4 = notes.build();
+    assertThat(ends.saveSkipped(notes, type -> true, 4))
+        .singleElement()
+        .asString()
+        .contains("totals");
+    assertThat(notes.build()).isEqualTo(ofLevel4);
+
+    ends.saveSkipped(notes, type -> true, 5);
+
+    assertThat(translate("Cart|b", 1, EARLY)).isEqualTo(HERE);
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> translate("Cart|a", 3, LATE))
+        .withMessageContaining("late events");
+    assertGolden("copy-notes-level-5.txt");
+  }
+
+  @Test
   void nothing_is_noted_below_level_4() {
     assertThat(ends.save(notes, HERE, true, 3)).singleElement().asString().contains("level 4");
     assertThat(notes.getSlicesMap()).isEmpty();
@@ -78,7 +100,6 @@ class SliceEndsTest {
 
   @Test
   void the_notes_of_level_4_have_the_bytes_of_the_golden_file() throws IOException {
-    Path golden = Path.of("src/test/resources/golden/copy-notes-level-4.txt");
     ends.save(notes, HERE, true, 4);
     notes.putChoices(
         "Cart|Order",
@@ -89,6 +110,11 @@ class SliceEndsTest {
             .putOtherTags("u", "User")
             .build());
 
+    assertGolden("copy-notes-level-4.txt");
+  }
+
+  private void assertGolden(String name) throws IOException {
+    Path golden = Path.of("src/test/resources/golden", name);
     if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
       Files.write(golden, List.of(HexFormat.of().formatHex(notes.build().toByteArray())));
     }

@@ -1,0 +1,164 @@
+package io.troupe.sharding.internal.mover.copy.from;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.internal.mover.copy.core.Refusals;
+import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
+import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
+import io.troupe.sharding.internal.mover.tables.Collation;
+import io.troupe.sharding.internal.mover.tables.Collations;
+import io.troupe.sharding.internal.proto.export.StagedId;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Refuses the ids that a source takes for one entity, and Troupe for several. An id is copied only
+ * if all rows that the source finds for it are spelled as it is.
+ */
+final class SourceSpellings {
+  private static final int MAX_TYPES = 1_000;
+  private static final int OUTLINE_BITS = 1 << 24;
+
+  private final CopySource source;
+  private final Collations collations;
+  private final TypeFilter types;
+  private final Refusals refusals;
+
+  /** One id of each type that is not chosen. */
+  private final Map<String, String> ofOtherTypes = new HashMap<>();
+
+  /** Hashes the outlines of the ids that are new here, and have older events than the changes. */
+  private final BitSet renamed = new BitSet();
+
+  private final AtomicBoolean hasRefused = new AtomicBoolean();
+
+  SourceSpellings(CopySource source, Collations collations, TypeFilter types, Refusals refusals) {
+    this.source = source;
+    this.collations = collations;
+    this.types = types;
+    this.refusals = refusals;
+  }
+
+  /** Sees an id of a type that is not chosen. Not thread-safe. */
+  void noteLeftOut(String id) {
+    if (ofOtherTypes.size() < MAX_TYPES) {
+      ofOtherTypes.putIfAbsent(TypeFilter.typeOf(id), id);
+    }
+  }
+
+  /** Refuses an id of each type that the source takes for a chosen one. */
+  void checkTypes() {
+    ofOtherTypes.forEach(
+        (type, id) ->
+            source.types().stream()
+                .filter(chosen -> collations.ofIds().anyMatch(it -> areSameType(it, chosen, type)))
+                .findFirst()
+                .ifPresent(
+                    chosen ->
+                        refuse(
+                            id,
+                            "the source takes the types %s for one: spell the type of all their ids alike there"
+                                .formatted(Collations.shown(Set.of(chosen, type))))));
+  }
+
+  private static boolean areSameType(Collation collation, String one, String other) {
+    return !collation.groupsAmong(Set.of(one + "|", other + "|")).isEmpty();
+  }
+
+  /**
+   * Checks an id after it was read, so that no row that was read escapes. Thread-safe.
+   *
+   * @param stored the id's highest number in the destination
+   * @param isWhole false if earlier copies have checked the events up to that number
+   */
+  void check(StagedId wanted, long stored, boolean isWhole) {
+    String id = wanted.getId();
+    Set<String> ofHistory = new TreeSet<>();
+    if (wanted.getIsJournalRead()) {
+      collations
+          .eventIds()
+          .ifPresent(it -> ofHistory.addAll(it.column().spellingsOf(id, isWhole ? 0 : stored)));
+    }
+    if (wanted.getIsSnapshotStoreRead()) {
+      ofHistory.addAll(spellingsIn(collations.snapshotIds(), id));
+    }
+    requireOnly(id, ofHistory);
+    if (wanted.getIsStateStoreRead()) {
+      requireOnly(id, spellingsIn(collations.stateIds(), id));
+    }
+    if (!isWhole
+        && stored == 0
+        && wanted.getIsJournalRead()
+        && !wanted.getChangedList().contains(1L)) {
+      collations.eventIds().ifPresent(it -> noteRenamed(bitOf(it, id)));
+    }
+  }
+
+  private synchronized void noteRenamed(int bit) {
+    renamed.set(bit);
+  }
+
+  private static int bitOf(Collation collation, String id) {
+    return Math.floorMod(collation.outlineOf(id).hashCode(), OUTLINE_BITS);
+  }
+
+  /**
+   * Checks the ids of the store that a new id may have replaced: the source may have deleted all
+   * rows with the old spelling. Call it after the last {@link #check}.
+   */
+  synchronized void checkReplaced(StoreRecords store) {
+    if (renamed.isEmpty()) {
+      return;
+    }
+    Collation ids = collations.eventIds().orElseThrow();
+    store.listEvents(
+        id -> {
+          if (types.includes(id) && renamed.get(bitOf(ids, id))) {
+            refusals.unlessRefused(id, () -> requireOnly(id, ids.column().spellingsOf(id)));
+          }
+        });
+  }
+
+  private static Set<String> spellingsIn(Optional<Collation> collation, String id) {
+    return collation.map(it -> it.column().spellingsOf(id)).orElse(Set.of());
+  }
+
+  private void requireOnly(String id, Set<String> spellings) {
+    if (spellings.stream().allMatch(id::equals)) {
+      return;
+    }
+    hasRefused.set(true);
+    if (spellings.size() == 1) {
+      throw new RefusedIdException(
+          ("the source stores it as %s, which is another id in Troupe: use that spelling, and"
+                  + " remove what a copy has brought under this one with `troupe erase TYPE ID`")
+              .formatted(Collations.shown(spellings)));
+    }
+    String why = mixed(spellings);
+    spellings.forEach(spelling -> refuse(spelling, why));
+    throw new RefusedIdException(why);
+  }
+
+  /** Returns why an entity with several spellings is refused. */
+  static String mixed(Set<String> spellings) {
+    return ("the source takes %s for one entity, and Troupe would not: let the application use one"
+            + " spelling, give it to all of the entity's events and snapshots in the source,"
+            + " and copy again")
+        .formatted(Collations.shown(spellings));
+  }
+
+  private void refuse(String id, String why) {
+    hasRefused.set(true);
+    refusals.add(id, Printable.of(why));
+  }
+
+  boolean hasRefused() {
+    return hasRefused.get();
+  }
+}
