@@ -85,13 +85,7 @@ abstract class Stories {
         && running().stream().allMatch(pod -> holders.contains(pod.name()))
         && status.path("table").findValues("nodes").stream().allMatch(nodes -> nodes.size() == 3)
         && status.path("moving").asInt() == 0
-        && isStoreHealthy();
-  }
-
-  /** The status would also have the asks that a story has made fail, for five minutes. */
-  private boolean isStoreHealthy() throws Exception {
-    String health = worker("bank-0").get("/troupe/health").orElse("{}");
-    return ControlPlane.JSON.readTree(health).path("healthy").asBoolean();
+        && status.path("problems").isEmpty();
   }
 
   /** Returns the store's status, and keeps the latest beside the logs. */

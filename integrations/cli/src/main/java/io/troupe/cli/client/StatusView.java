@@ -63,6 +63,11 @@ public record StatusView(JsonNode json) {
     return Json.texts(json.path("problems"));
   }
 
+  /** Returns what has failed lately, also if all is well again. */
+  public List<String> recentProblems() {
+    return Json.texts(json.path("recentProblems"));
+  }
+
   /** Returns the voters of the ring group; the demo's own API leaves them out. */
   public List<String> ringVoters() {
     return Json.texts(json.path("ringVoters"));

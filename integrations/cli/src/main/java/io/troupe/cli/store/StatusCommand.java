@@ -96,7 +96,13 @@ public class StatusCommand implements Callable<Integer> {
       try {
         StatusView status = client.status();
         // Indices of replicas change with every write.
-        Object now = List.of(status.nodes(), status.moving(), status.problems(), client.address());
+        Object now =
+            List.of(
+                status.nodes(),
+                status.moving(),
+                status.problems(),
+                status.recentProblems(),
+                client.address());
         if (!now.equals(shown) && isJson) {
           out.line(status.json().toString());
         } else if (!now.equals(shown)) {

@@ -20,8 +20,9 @@ final class StatusTable {
             List.of("node", "rack", "weight", "holds", "leads", "state"),
             status.nodes().stream().map(StatusTable::row).toList()));
     status.problems().forEach(out::warning);
+    status.recentProblems().forEach(out::warning);
     if (status.problems().isEmpty()) {
-      out.line("no problems");
+      out.line(status.recentProblems().isEmpty() ? "no problems" : "no problems now");
     }
   }
 

@@ -13,6 +13,7 @@ import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeNotes;
 import io.troupe.sharding.spi.StoreMetrics;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -133,7 +134,8 @@ public final class Dashboard {
     NodeFigures.Own own = ownFigures.own();
     problems =
         new Problems(now.failed().timedOut(), now.failed().refused(), now.projections().failing());
-    List<String> lines = problems.with(sample.problems(), sample.readiness());
+    List<String> lines = new ArrayList<>(problems.with(sample.problems(), sample.readiness()));
+    lines.addAll(problems.recent());
     synchronized (viewers) { // a viewer that joins gets each message once: in its first, or later
       ClusterView before = all.cluster();
       List<Change> changes = before == null ? List.of() : Change.between(before, cluster, time);

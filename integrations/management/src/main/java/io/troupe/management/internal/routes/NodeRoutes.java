@@ -40,8 +40,8 @@ public final class NodeRoutes {
   public void addTo(Router router) {
     // Answers a [status](#status).
     router.get("/troupe/status", Access.OPEN, call -> status());
-    // Answers `{node, healthy, problems[]}`, of the store alone: without failed asks and
-    // projections, which a status has.
+    // Answers `{node, healthy, problems[]}`, of the store alone: without the failing projections
+    // that a status has.
     router.get("/troupe/health", Access.OPEN, call -> health());
     // Whether this node is ready: `{node, yes, reasons[]}`, with 200 for yes and 503 for no.
     router.get("/troupe/ready", Access.OPEN, call -> store.readiness().thenApply(this::ofSelf));
@@ -85,9 +85,11 @@ public final class NodeRoutes {
   }
 
   private HttpResponse response(Placement placement, ShardingStatus status) {
+    Problems found = inFigures.get();
     List<String> problems =
-        inFigures.get().with(status.health().problems(), ShardingAdmin.get(system).readiness());
-    return Json.ok(StatusView.of(placement, status, problems, StorePresence.nodes(system)));
+        found.with(status.health().problems(), ShardingAdmin.get(system).readiness());
+    return Json.ok(
+        StatusView.of(placement, status, problems, found.recent(), StorePresence.nodes(system)));
   }
 
   private HttpResponse ofSelf(HealthAnswer answer) {

@@ -16,23 +16,13 @@ public record Problems(long timedOutAsks, long refusedAsks, long failingWorkers)
   /** The figures before the first report. */
   public static final Problems NONE = new Problems(0, 0, 0);
 
-  /** Returns one line for each problem. A line names commands between backticks. */
+  /** Returns one line for each problem that lasts. A line names commands between backticks. */
   public List<String> with(List<String> ofStore, HealthAnswer readiness) {
     List<String> all = new ArrayList<>(ofStore);
     if (!readiness.isYes()) {
       readiness.reasons().stream()
           .filter(reason -> !ofStore.contains(reason))
           .forEach(reason -> all.add("not ready: " + reason));
-    }
-    List<String> failed = new ArrayList<>();
-    if (timedOutAsks > 0) {
-      failed.add(asks(timedOutAsks) + " timed out or got interrupted");
-    }
-    if (refusedAsks > 0) {
-      failed.add("an overload refused " + asks(refusedAsks));
-    }
-    if (!failed.isEmpty()) {
-      all.add("In the last 5 minutes, " + String.join(", and ", failed) + ".");
     }
     if (failingWorkers > 0) {
       all.add(
@@ -41,6 +31,20 @@ public record Problems(long timedOutAsks, long refusedAsks, long failingWorkers)
               + ". See `troupe projection list`.");
     }
     return List.copyOf(all);
+  }
+
+  /** Returns the lines about what has failed lately. Nothing that an operator does ends them. */
+  public List<String> recent() {
+    List<String> failed = new ArrayList<>();
+    if (timedOutAsks > 0) {
+      failed.add(asks(timedOutAsks) + " timed out or got interrupted");
+    }
+    if (refusedAsks > 0) {
+      failed.add("an overload refused " + asks(refusedAsks));
+    }
+    return failed.isEmpty()
+        ? List.of()
+        : List.of("In the last 5 minutes, " + String.join(", and ", failed) + ".");
   }
 
   private static String asks(long count) {

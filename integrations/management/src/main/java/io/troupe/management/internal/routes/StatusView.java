@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param moving how many are on their way to other nodes
  * @param current whether the ring group has answered this node since it started
  * @param problems empty if all is well
+ * @param recentProblems the asks that have failed lately, also if all is well again
  * @param replicas those on this node
  */
 public record StatusView(
@@ -32,6 +33,7 @@ public record StatusView(
     boolean current,
     List<String> ringVoters,
     List<String> problems,
+    List<String> recentProblems,
     List<NodeView> nodes,
     List<ShardView> table,
     List<GroupView> replicas) {
@@ -74,7 +76,11 @@ public record StatusView(
    * @param placement may be newer than that of the status
    */
   public static StatusView of(
-      Placement placement, ShardingStatus status, List<String> problems, List<NodeHealth> reports) {
+      Placement placement,
+      ShardingStatus status,
+      List<String> problems,
+      List<String> recentProblems,
+      List<NodeHealth> reports) {
     int shards = placement.table().keys().shards();
     Map<NodeId, Integer> holds = new HashMap<>();
     for (int shard = 0; shard < shards; shard++) {
@@ -94,6 +100,7 @@ public record StatusView(
         placement.isCurrent(),
         GroupView.names(placement.ringVoters()),
         problems,
+        recentProblems,
         Stream.concat(placement.nodes().stream(), placement.drained().stream())
             .distinct()
             .sorted()

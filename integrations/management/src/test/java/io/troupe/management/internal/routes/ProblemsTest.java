@@ -15,9 +15,19 @@ class ProblemsTest {
         .containsExactly(
             "b is away",
             "not ready: it is stopping",
-            "In the last 5 minutes, 1 ask timed out or got interrupted, and an overload refused"
-                + " 1,200 asks.",
             "Workers of projections that fail: 2. See `troupe projection list`.");
     assertThat(Problems.NONE.with(List.of(), new HealthAnswer(true, List.of()))).isEmpty();
+  }
+
+  @Test
+  void failed_asks_are_named_but_do_not_hold_up_a_script_that_waits_for_the_end_of_all_problems() {
+    Problems failedAsks = new Problems(1, 1_200, 0);
+
+    assertThat(failedAsks.recent())
+        .containsExactly(
+            "In the last 5 minutes, 1 ask timed out or got interrupted, and an overload refused"
+                + " 1,200 asks.");
+    assertThat(failedAsks.with(List.of(), new HealthAnswer(true, List.of()))).isEmpty();
+    assertThat(Problems.NONE.recent()).isEmpty();
   }
 }
