@@ -3,6 +3,7 @@ package io.troupe.actors.internal.node;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.DebuggedClock;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.SerializationCheck;
@@ -30,6 +31,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -114,6 +116,9 @@ final class NodeStart {
       throw new TroupeConfigurationException(
           "troupe.data-dir: a file cannot be read or written: " + unreadable, unreadable);
     }
+    if (surroundings instanceof ThisMachine) {
+      DebuggedClock.ofThisJvm().ifPresent(clock -> use(clock, directory.id(), incarnation));
+    }
     Optional<DirectPort> port = Optional.ofNullable(direct).map(here -> openPort(here, directory));
     onEnd(system, leaseFile::close);
     Optional<PeerFile> peerFile = port.map(open -> openPeerFile(directory));
@@ -142,6 +147,11 @@ final class NodeStart {
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
     return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level, port);
+  }
+
+  private void use(DebuggedClock clock, UUID directory, long incarnation) {
+    clock.started(directory, incarnation);
+    onEnd(system, clock.keepReading(system.name() + "-troupe-debugged-clock"));
   }
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {

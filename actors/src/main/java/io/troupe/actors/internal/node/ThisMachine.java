@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.node;
 
+import io.troupe.actors.internal.common.DebuggedClock;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.spi.Surroundings;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThisMachine implements Surroundings {
   private static final String GATEWAY = "/system/troupe/gateway";
+  private static final @Nullable DebuggedClock DEBUGGED = DebuggedClock.ofThisJvm().orElse(null);
 
   private final org.apache.pekko.actor.ActorSystem system;
   private final Address address;
@@ -48,7 +50,7 @@ final class ThisMachine implements Surroundings {
 
   @Override
   public long nanoTime() {
-    return System.nanoTime();
+    return DEBUGGED == null ? System.nanoTime() : DEBUGGED.nanoTime();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.common.DebuggedClock;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.protocols.NodeId;
 import java.util.Collection;
@@ -53,6 +54,7 @@ final class Peers {
     if (doubtsArtery) {
       links.artery().doubt();
     }
+    DebuggedClock.ofThisJvm().ifPresent(it -> it.met(hello.directory(), hello.incarnation()));
     Peer peer = new Peer(setup, hello, links);
     byNode.put(hello.node(), peer);
     int understood = hello.levels().understood();

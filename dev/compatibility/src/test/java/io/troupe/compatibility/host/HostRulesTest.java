@@ -67,6 +67,7 @@ class HostRulesTest {
             "CommitEvent jdk.jfr",
             "CommonNames java.naming",
             "Database java.sql",
+            "DebuggedClock java.management",
             "JdbcTables java.sql",
             "R2dbcTables java.sql",
             "Transaction java.sql");
