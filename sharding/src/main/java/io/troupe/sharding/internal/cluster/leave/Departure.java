@@ -143,7 +143,8 @@ public final class Departure {
     Leaving leaving =
         new Leaving(
             storedBytes / Math.max(1, first.placement().heldBy(self)),
-            settings.waitsForAbsentNodes());
+            settings.waitsForAbsentNodes(),
+            ringClient.get().mayGiveBack());
     Supplier<CompletionStage<Boolean>> again =
         () ->
             surveyor
@@ -204,6 +205,9 @@ public final class Departure {
     }
     LOG.info("node {} has the other nodes take over the shards of {}", self, step.remove());
     RingClient ring = ringClient.get();
+    if (ring.mayGiveBack() && step.remove().equals(List.of(self))) {
+      return ring.giveBack();
+    }
     return (step.joins() ? ring.join() : nothing)
         .thenCompose(joined -> Stages.all(step.remove().stream().map(ring::replace)));
   }

@@ -27,8 +27,10 @@ record Evacuation(boolean joins, List<NodeId> removed, Map<GroupId, List<NodeId>
   /**
    * Returns the plan. At least {@code replicas} members remain, even if some of them stop. Members
    * that are away are removed first, as no shard can move to them.
+   *
+   * @param mayGiveBack whether this node may leave a sole founder alone with the shards
    */
-  static Evacuation of(HealthCheck health, int replicas) {
+  static Evacuation of(HealthCheck health, int replicas, boolean mayGiveBack) {
     Survey now = health.now();
     List<RingMember> members = new ArrayList<>(now.placement().members());
     boolean joins = mustJoin(health, replicas);
@@ -40,10 +42,15 @@ record Evacuation(boolean joins, List<NodeId> removed, Map<GroupId, List<NodeId>
     List<NodeId> stopping =
         nodes.stream().filter(health.isReachable()).filter(it -> !health.stays(it)).toList();
     Optional<NodeId> kept = lastRingVoter(health, nodes, stopping);
+    boolean givesBack =
+        mayGiveBack
+            && nodes.size() == 2
+            && stopping.equals(List.of(health.self()))
+            && nodes.stream().anyMatch(health::stays);
     List<NodeId> removed =
         Stream.concat(nodes.stream().filter(node -> isAway(health, node)), stopping.stream())
             .filter(node -> !kept.equals(Optional.of(node)))
-            .limit(Math.max(0, members.size() - replicas))
+            .limit(givesBack ? 1 : Math.max(0, members.size() - replicas))
             .toList();
     List<RingMember> rest = members.stream().filter(it -> !removed.contains(it.node())).toList();
     Map<GroupId, List<NodeId>> voters = new HashMap<>(now.planned(rest, replicas));

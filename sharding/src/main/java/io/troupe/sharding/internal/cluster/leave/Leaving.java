@@ -64,6 +64,7 @@ final class Leaving {
 
   private final long replicaBytes;
   private final boolean waitsForAbsentNodes;
+  private final boolean mayGiveBack;
 
   /**
    * The nodes that were seen to stay. A node that falls silent remains here, as it may be paused.
@@ -81,8 +82,10 @@ final class Leaving {
 
   /**
    * @param replicaBytes the mean size of a replica on disk
+   * @param mayGiveBack whether this node may leave a sole founder alone with the shards
    */
-  Leaving(long replicaBytes, boolean waitsForAbsentNodes) {
+  Leaving(long replicaBytes, boolean waitsForAbsentNodes, boolean mayGiveBack) {
+    this.mayGiveBack = mayGiveBack;
     this.replicaBytes = replicaBytes;
     this.waitsForAbsentNodes = waitsForAbsentNodes;
   }
@@ -103,7 +106,7 @@ final class Leaving {
     }
     List<String> causes = new ArrayList<>(check.causes(endangered));
     List<GroupId> groups = endangered.stream().map(GroupView::id).toList();
-    Evacuation plan = Evacuation.of(health, replicas);
+    Evacuation plan = Evacuation.of(health, replicas, mayGiveBack);
     if (helps(plan, health.now(), check, endangered)) {
       List<NodeId> full = health.now().withoutRoom(plan.voters(), replicaBytes);
       if (full.isEmpty() || plan.removed().isEmpty()) {
@@ -130,7 +133,7 @@ final class Leaving {
     if (!haveMovesBegun) {
       return Step.STOP;
     }
-    Evacuation plan = Evacuation.of(health, replicas);
+    Evacuation plan = Evacuation.of(health, replicas, mayGiveBack);
     boolean isLeftOver =
         plan.removed().equals(List.of(health.self()))
             && health.now().withoutRoom(plan.voters(), replicaBytes).isEmpty();

@@ -31,6 +31,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -136,10 +137,14 @@ public final class RingClient {
     replica.group().watchLeader(now -> actor.tell(new RingCoordinatorActor.LeaderChanged(now)));
   }
 
-  /** Returns the problem, for health, if this node could found its store again. */
+  /** Returns the problems, for health, of a store that has a sole founder. */
   public List<String> problems() {
     Instant now = Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
-    return Founder.problems(self.node(), settings, newest, now);
+    return Stream.concat(
+            Founder.problems(self.node(), settings, newest, now).stream(),
+            SecondNode.problem(newest, host::isReachable).stream()
+                .filter(line -> host.compatibility().level() >= SecondNode.LEVEL))
+        .toList();
   }
 
   /** Records that the store is being filled from an export. It counts as restored. */
@@ -211,6 +216,17 @@ public final class RingClient {
   /** Has other nodes take a node's shards until it joins again; returns as {@link #drain} does. */
   public CompletionStage<Placement> replace(NodeId node) {
     return write(RingCommand.newBuilder().setReplace(node.value()).build());
+  }
+
+  /** Returns whether this node is a {@link SecondNode} that may {@link #giveBack} its shards. */
+  public boolean mayGiveBack() {
+    return host.compatibility().level() >= SecondNode.LEVEL
+        && SecondNode.of(newest).equals(Optional.of(self.node()));
+  }
+
+  /** Leaves all shards to the founder, if this node may; returns as {@link #drain} does. */
+  public CompletionStage<Placement> giveBack() {
+    return write(RingCommand.newBuilder().setGiveBack(self.node().value()).build());
   }
 
   /** Makes this node a member, unless it is drained; returns as {@link #drain} does. */

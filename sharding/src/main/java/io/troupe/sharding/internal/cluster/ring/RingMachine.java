@@ -51,6 +51,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
           case DRAIN -> drain(command.getDrain());
           case ADMIT -> admit(command.getAdmit());
           case REPLACE -> without(command.getReplace()).build();
+          case GIVE_BACK -> giveBack(command.getGiveBack());
           case BEGIN -> begin(command.getBegin());
           case FINISH -> finish(command.getFinish());
           case KEEPERS ->
@@ -155,11 +156,19 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
   private RingState.Builder without(String node) {
     RingState.Builder next = state.toBuilder();
     if (RingRecords.canSpareOne(state)) {
-      List<Member> others =
-          state.getMembersList().stream().filter(each -> !each.getNode().equals(node)).toList();
-      next.clearMembers().addAllMembers(others);
+      next.clearMembers().addAllMembers(membersBut(node));
     }
     return next;
+  }
+
+  private RingState giveBack(String node) {
+    return SecondNode.of(state).filter(second -> second.value().equals(node)).isPresent()
+        ? state.toBuilder().clearMembers().addAllMembers(membersBut(node)).build()
+        : state;
+  }
+
+  private List<Member> membersBut(String node) {
+    return state.getMembersList().stream().filter(each -> !each.getNode().equals(node)).toList();
   }
 
   private RingState begin(Moves begun) {

@@ -80,7 +80,7 @@ class LeavingTest {
   void health_can_stop_and_a_shutdown_differ_only_where_that_is_meant(
       String name, Consumer<Reports.Node> ofC, boolean votes, Action early, Action late) {
     Reports reports = new Reports().with("c", ofC);
-    Leaving leaving = new Leaving(0, false);
+    Leaving leaving = new Leaving(0, false, false);
 
     assertThat(reports.canStop("a")).as(name).isFalse();
     assertThat(next(leaving, reports, 1).action()).isEqualTo(early);
@@ -92,14 +92,14 @@ class LeavingTest {
   void a_shutdown_does_not_advise_to_replace_a_node_with_empty_replicas() {
     Reports started = new Reports().with("c", c -> c.condition = Condition.EMPTY);
 
-    assertThat(next(new Leaving(0, false), started, 0).harm())
+    assertThat(next(new Leaving(0, false, false), started, 0).harm())
         .contains("empty")
         .doesNotContain("replace");
   }
 
   @Test
   void members_are_removed_after_a_moment_but_not_one_that_another_node_hears() {
-    Leaving leaving = new Leaving(1 << 20, false);
+    Leaving leaving = new Leaving(1 << 20, false, false);
 
     assertThat(next(leaving, fiveWithOneAway(), 0).remove()).isEmpty();
     assertThat(next(leaving, fiveWithOneAway(), 2).remove()).isEqualTo(ids("ca"));
@@ -109,7 +109,7 @@ class LeavingTest {
 
   @Test
   void no_shard_moves_to_a_disk_without_room() {
-    Step step = next(new Leaving(20L << 30, false), fiveWithOneAway(), 20);
+    Step step = next(new Leaving(20L << 30, false, false), fiveWithOneAway(), 20);
 
     assertThat(step.action()).isEqualTo(STOP_UNSAFELY);
     assertThat(step.harm()).contains("the disks of [d, e] have no room");
@@ -117,7 +117,7 @@ class LeavingTest {
 
   @Test
   void the_silence_of_all_other_nodes_does_not_end_the_wait() {
-    Leaving leaving = new Leaving(0, false);
+    Leaving leaving = new Leaving(0, false, false);
     next(leaving, fiveWithOneAway(), 0);
 
     assertThat(next(leaving, fiveWithOneAway().without("b").without("d").without("e"), 60).action())
@@ -132,8 +132,8 @@ class LeavingTest {
             .with("c", c -> c.hasReplicas = false);
     Reports wiped = new Reports().with("c", c -> c.condition = Condition.LOST_LOG);
 
-    assertThat(next(new Leaving(0, false), starting, 60).action()).isEqualTo(WAIT_FOR_NODES);
-    assertThat(next(new Leaving(0, false), wiped, 1).action()).isEqualTo(STOP_UNSAFELY);
+    assertThat(next(new Leaving(0, false, false), starting, 60).action()).isEqualTo(WAIT_FOR_NODES);
+    assertThat(next(new Leaving(0, false, false), wiped, 1).action()).isEqualTo(STOP_UNSAFELY);
   }
 
   @Test
