@@ -23,16 +23,20 @@ import picocli.CommandLine.Spec;
     description = {
       "Print the value of a key.",
       "",
-      "The answer reflects every write that was acknowledged before. It is printed byte for byte; a"
-          + " line feed follows on a terminal only."
+      "Without --max-age, the answer reflects every write that was acknowledged before. It is"
+          + " printed byte for byte; a line feed follows on a terminal only."
     },
     footerHeading = "%nExamples:%n",
     footer = {
       "  ./troupe get greeting",
       "  ./troupe get --etag greeting     also the ETag, on standard error",
+      "  ./troupe get --max-age 5 greeting",
       "  ./troupe get photo > photo.jpg"
     })
 final class GetCommand implements Callable<Integer> {
+  /** The node reads nine digits. */
+  private static final int LONGEST_AGE = 999_999_999;
+
   @Spec private CommandSpec spec = CommandSpec.create();
   @ParentCommand private TroupeCommand troupe = new TroupeCommand();
   @Mixin private NodeUrl node = new NodeUrl();
@@ -40,13 +44,26 @@ final class GetCommand implements Callable<Integer> {
   @Option(names = "--etag", description = "Print the value's ETag on standard error.")
   private boolean etag;
 
+  @Option(
+      names = "--max-age",
+      paramLabel = "SECONDS",
+      description =
+          "A weak read, which may miss the writes of so many seconds. A node that knows its copy to"
+              + " be that recent answers alone, also without a majority.")
+  private int maxAge;
+
   @Parameters(paramLabel = "KEY", description = "1 to 256 characters.")
   private String key = "";
 
   @Override
   public Integer call() throws CommandFailure, IOException {
+    if (maxAge < 0 || maxAge > LONGEST_AGE) {
+      throw new CommandFailure(
+          ExitCode.USAGE, "--max-age is " + maxAge + ": give 0 to " + LONGEST_AGE + " seconds.");
+    }
     KvClient client = node.client();
-    HttpResponse<byte[]> response = client.send(client.key(key).GET());
+    HttpResponse<byte[]> response =
+        client.send(client.key(key).header("Cache-Control", "max-age=" + maxAge).GET());
     if (etag) {
       spec.commandLine()
           .getErr()

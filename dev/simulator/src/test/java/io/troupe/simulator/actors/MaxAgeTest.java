@@ -8,6 +8,8 @@ import io.troupe.simulator.Target;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,37 @@ class MaxAgeTest {
   @Test
   void w4_a_replica_that_is_cut_off_gives_no_answer_instead_of_one_that_is_too_old() {
     assertNoReadIsTooOld(world -> new NetworkFault.Isolate(Target.node(2), FOR_EVER).strike(world));
+  }
+
+  @Test
+  void a_leader_that_is_cut_off_answers_as_a_follower_does() {
+    new GroupWorld(
+            "preferred-leader = n1",
+            world -> {
+              world.groupAt(0).write("0");
+              world.pass(Duration.ofSeconds(1));
+              List<Integer> nodes = List.of(0, 2);
+              nodes.forEach(node -> assertThat(read(world, node, 0)).contains("1"));
+              nodes.forEach(
+                  node -> new NetworkFault.Isolate(Target.node(node), FOR_EVER).strike(world));
+
+              for (int round = 0; round < 2; round++) { // while it leads, and afterwards
+                nodes.forEach(node -> assertThat(read(world, node, 600)).contains("1"));
+                world.pass(Duration.ofSeconds(5));
+              }
+              nodes.forEach(node -> assertThat(read(world, node, 9)).isEmpty());
+            })
+        .run();
+  }
+
+  private static Optional<String> read(GroupWorld world, int node, int maxAgeSeconds) {
+    CompletableFuture<Outcome<String>> outcome =
+        world.groupAt(node).read("all", Duration.ofSeconds(maxAgeSeconds)).toCompletableFuture();
+    world.runAll();
+    world.await("the read has not ended", outcome::isDone);
+    return outcome.join() instanceof Outcome.Committed<String> read
+        ? Optional.of(read.reply())
+        : Optional.empty();
   }
 
   private void assertNoReadIsTooOld(Consumer<GroupWorld> faults) {

@@ -4,11 +4,9 @@ import io.troupe.actors.internal.group.client.Request;
 import java.util.Optional;
 
 /** A candidate holds clients' requests until the election is over. */
-record CandidateRole(RequestRouter router, FollowerReads reads) implements Role {
+record CandidateRole(RequestRouter router) implements Role {
   @Override
   public void onRequest(Request request) {
-    if (!reads.answer(request)) {
-      router.route(request, Optional.empty());
-    }
+    router.route(request, Optional.empty());
   }
 }

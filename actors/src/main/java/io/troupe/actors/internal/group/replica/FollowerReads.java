@@ -12,7 +12,6 @@ import io.troupe.protocols.raft.RaftReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Answers reads at a replica that does not lead, linearizably: the leader says how far it had
@@ -24,31 +23,20 @@ final class FollowerReads {
   private final RaftReplica raft;
   private final RequestRouter router;
   private final ReplicaMachine machine;
+  private final RecentState recent;
   private List<Request.Read> gathered = new ArrayList<>();
 
-  /** The time at which the leader was last asked whose answer the state here has reached. */
-  private @Nullable Long freshNanos;
-
   FollowerReads(
-      GroupContext context, RaftReplica raft, RequestRouter router, ReplicaMachine machine) {
+      GroupContext context,
+      RaftReplica raft,
+      RequestRouter router,
+      ReplicaMachine machine,
+      RecentState recent) {
     this.context = context;
     this.raft = raft;
     this.router = router;
     this.machine = machine;
-  }
-
-  /** Answers {@code request} if it is a read that may be as old as the state. */
-  boolean answer(Request request) {
-    boolean mayBeOld =
-        request instanceof Request.Read read
-            && read.maxAgeNanos() > 0 // a linearizable read trusts no clock
-            && freshNanos != null
-            && freshNanos - (read.askedNanos() - read.maxAgeNanos()) >= 0
-            && machine.answersSoon();
-    if (mayBeOld) {
-      query(List.of((Request.Read) request));
-    }
-    return mayBeOld;
+    this.recent = recent;
   }
 
   /** Has {@code read} wait for {@link #ask}. */
@@ -103,7 +91,7 @@ final class FollowerReads {
         reads.forEach(this::giveToLeader);
         return;
       }
-      freshNanos = askedNanos;
+      recent.confirmed(askedNanos);
       query(reads);
     }
 

@@ -12,9 +12,6 @@ record FollowerRole(RaftReplica raft, RequestRouter router, FollowerReads reads,
     implements Role {
   @Override
   public void onRequest(Request request) {
-    if (reads.answer(request)) {
-      return;
-    }
     if (request instanceof Request.Read read
         && read.replyTo() instanceof LocalReply
         && raft.leader().isPresent()) {

@@ -42,6 +42,7 @@ final class LeaderReads {
   private final Consumer<RaftInput> step;
   private final RequestRouter router;
   private final ReplicaMachine machine;
+  private final RecentState recent;
   private final Map<Long, Round> asked = new HashMap<>();
 
   /** The ids of the rounds that wait for {@link Supported}, and when each began. */
@@ -57,7 +58,8 @@ final class LeaderReads {
       RaftReplica raft,
       Consumer<RaftInput> step,
       RequestRouter router,
-      ReplicaMachine machine) {
+      ReplicaMachine machine,
+      RecentState recent) {
     this.context = context;
     this.replica = replica;
     this.peers = peers;
@@ -65,6 +67,7 @@ final class LeaderReads {
     this.step = step;
     this.router = router;
     this.machine = machine;
+    this.recent = recent;
   }
 
   /** Queues a {@link Request.Read} or a {@link Request.ReadIndex}. */
@@ -97,6 +100,7 @@ final class LeaderReads {
       queued = new Round();
       long id = ++lastId;
       long now = context.now();
+      round.begunNanos = now;
       asked.put(id, round);
       if (round.byQuorum
           && peers.askSupport(
@@ -132,6 +136,7 @@ final class LeaderReads {
     List<MachineCommand.Question> questions = new ArrayList<>();
     for (long id : output.ids()) {
       Round round = take(id);
+      recent.confirmed(round.begunNanos);
       for (Request request : round.reads) {
         if (request instanceof Request.Read read) {
           questions.add(new MachineCommand.Question(read.query(), read.replyTo()));
@@ -195,6 +200,7 @@ final class LeaderReads {
     private final ArrayDeque<Request> reads = new ArrayDeque<>();
     private final List<ClientCommand.ConfirmLeader> confirms = new ArrayList<>();
     private boolean byQuorum;
+    private long begunNanos;
 
     /** Answers those who asked before {@code deadlineNanos}; they came in that order. */
     private void expire(long deadlineNanos, Consumer<ReplyTo> answer) {

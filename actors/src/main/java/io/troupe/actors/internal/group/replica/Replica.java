@@ -56,6 +56,7 @@ final class Replica {
   private final MemberCheck memberCheck;
   private final MembersChange membersChange;
   private final HandOver handOver;
+  private final RecentState recent;
   private final LeaderReads reads;
   private final ReplicaOutputs outputs;
   private final Role follower;
@@ -93,13 +94,14 @@ final class Replica {
     this.membersChange = new MembersChange(step);
     this.handOver = new HandOver(context, raft, step, users, self);
 
-    FollowerReads followerReads = new FollowerReads(context, raft, router, data.machine());
-    this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine());
+    this.recent = new RecentState(data.machine());
+    FollowerReads followerReads = new FollowerReads(context, raft, router, data.machine(), recent);
+    this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine(), recent);
     LeaderWrites writes =
         new LeaderWrites(
             context, setup.group().commands(), raft, step, router, data.log(), data.machine());
     this.follower = new FollowerRole(raft, router, followerReads, timer);
-    this.candidate = new CandidateRole(router, followerReads);
+    this.candidate = new CandidateRole(router);
     this.leader = new LeaderRole(context, writes, reads, membersChange, handOver, router, timer);
     this.role = follower;
     this.outputs =
@@ -280,7 +282,9 @@ final class Replica {
       request.replyTo().rejected(Reason.DESTROYED, ReplicaMachine.DESTROYED, Optional.empty());
     } else {
       endElectionDelay(); // first, or the request would go to the leader that is lost
-      role.onRequest(request);
+      if (!recent.answer(request)) {
+        role.onRequest(request);
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.troupe.app.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import io.troupe.app.http.AppSettings;
 import io.troupe.app.node.AppNode;
 import io.troupe.cli.client.Credentials;
@@ -61,6 +62,30 @@ class KeyValueCommandsTest {
     assertThat(run("get", "a key").value().toString(UTF_8)).isEqualTo("two");
     assertThat(run("delete", "a key").out()).isEqualToIgnoringNewLines("removed a key");
     assertThat(run("get", "a key").exitCode()).isEqualTo(1);
+  }
+
+  @Test
+  void a_weak_read_tells_the_node_its_age() throws IOException {
+    HttpServer echo = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    echo.createContext(
+        "/",
+        request -> {
+          try (request) {
+            request.sendResponseHeaders(200, 0);
+            String header = request.getRequestHeaders().getFirst("Cache-Control");
+            request.getResponseBody().write(header.getBytes(UTF_8));
+          }
+        });
+    echo.start();
+    try {
+      String at = "http://127.0.0.1:" + echo.getAddress().getPort();
+      assertThat(runAt(at, new byte[0], "get", "--max-age", "600", "key").value().toString(UTF_8))
+          .isEqualTo("max-age=600");
+    } finally {
+      echo.stop(0);
+    }
+    assertThat(run("get", "--max-age", "600", "first").value().toString(UTF_8)).isEqualTo("x");
+    assertThat(run("get", "--max-age", "-1", "first").exitCode()).isEqualTo(2);
   }
 
   @Test
