@@ -5,6 +5,8 @@ import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.sharding.spi.BackupTargetProvider;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Opens targets of the form {@code s3://bucket/prefix}, with the settings {@code troupe.s3}. It is
@@ -21,6 +23,12 @@ public final class S3TargetProvider implements BackupTargetProvider {
 
   @Override
   public BackupTarget open(URI target) throws IOException {
-    return S3Target.open(target);
+    return open(target, key -> Optional.empty());
+  }
+
+  @Override
+  public BackupTarget open(URI target, Function<String, Optional<String>> settings)
+      throws IOException {
+    return S3Target.open(target, settings);
   }
 }

@@ -2,6 +2,8 @@ package io.troupe.sharding.spi;
 
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Opens the targets whose URIs have one scheme. Providers are found by {@link
@@ -17,4 +19,15 @@ public interface BackupTargetProvider {
    * @throws IOException if the URI is wrong; the message says how to mend it
    */
   BackupTarget open(URI target) throws IOException;
+
+  /**
+   * Does the same for a node, whose configuration may have settings of the target.
+   *
+   * @param settings returns the text of a whole key in that configuration; throws an {@link
+   *     IllegalArgumentException} if the value is no text or number
+   */
+  default BackupTarget open(URI target, Function<String, Optional<String>> settings)
+      throws IOException {
+    return open(target);
+  }
 }

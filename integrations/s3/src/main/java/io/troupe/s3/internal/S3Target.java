@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.SdkClientException;
@@ -53,9 +54,13 @@ public final class S3Target implements BackupTarget {
   }
 
   /** Checks the URI and the settings, and sends no request. */
-  public static BackupTarget open(URI target) throws IOException {
+  public static BackupTarget open(URI target, Function<String, Optional<String>> ofNode)
+      throws IOException {
     return new S3Target(
-        Location.of(target), S3Settings.read(SettingSources::find), KEYS_IN_PAGE, BYTES_IN_RANGE);
+        Location.of(target),
+        S3Settings.read(key -> SettingSources.find(key, ofNode)),
+        KEYS_IN_PAGE,
+        BYTES_IN_RANGE);
   }
 
   /**

@@ -6,9 +6,13 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Finds a setting in the system properties, the application's configuration or the environment. */
+/**
+ * Finds a setting in the system properties, the node's {@code Config}, {@code application.conf} or
+ * the environment.
+ */
 final class SettingSources {
   private SettingSources() {}
 
@@ -17,8 +21,9 @@ final class SettingSources {
    *
    * @throws IllegalArgumentException if the configuration has no text or number there
    */
-  static Optional<String> find(String key) {
+  static Optional<String> find(String key, Function<String, Optional<String>> ofNode) {
     return unlessBlank(System.getProperty(key))
+        .or(() -> ofNode.apply(key).flatMap(SettingSources::unlessBlank))
         .or(() -> hasConfigLibrary() ? ApplicationConf.find(key) : Optional.empty())
         .or(() -> unlessBlank(System.getenv(variableOf(key))));
   }

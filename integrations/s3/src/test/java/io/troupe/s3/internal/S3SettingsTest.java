@@ -105,6 +105,7 @@ class S3SettingsTest {
 
   @Test
   void the_application_gives_a_setting_without_its_line_break() {
-    assertThat(SettingSources.find("troupe.s3.region")).contains("from-the-application");
+    assertThat(SettingSources.find("troupe.s3.region", key -> Optional.of("")))
+        .contains("from-the-application");
   }
 }

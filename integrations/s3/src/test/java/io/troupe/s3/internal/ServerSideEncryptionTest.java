@@ -5,15 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -75,5 +80,17 @@ class ServerSideEncryptionTest {
     assertThatIOException()
         .isThrownBy(() -> upload(algorithm, key))
         .withMessageContainingAll("troupe.s3.server-side-encryption", hint);
+  }
+
+  @Test
+  void a_node_takes_the_keys_from_the_config_of_its_actor_system() throws IOException {
+    settings.put("troupe.s3.server-side-encryption", "AES256");
+    Config config = ConfigFactory.parseMap(settings).withFallback(ConfigFactory.defaultReference());
+
+    try (BackupTarget target = BackupModule.open(URI.create("s3://bucket"), config)) {
+      target.create("a", new byte[] {1});
+    }
+
+    assertThat(uploads).containsOnly("AES256 null");
   }
 }

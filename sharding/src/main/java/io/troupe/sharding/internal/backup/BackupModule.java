@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.backup.cut.CutSettings;
-import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreParts;
 import io.troupe.sharding.internal.shard.client.Shards;
@@ -26,7 +25,7 @@ public final class BackupModule implements NodeModule {
 
   /** Opens a target with the keys of a configuration. Blocks. The caller closes the target. */
   public static BackupTarget open(URI target, Config config) throws IOException {
-    return Targets.open(target, BackupSettings.read(config).keyFile());
+    return BackupSettings.read(config).open(target);
   }
 
   @Override

@@ -180,8 +180,7 @@ final class BackupRunner {
   private <T> CompletionStage<T> withTarget(
       URI uri, Function<BackupTarget, CompletionStage<T>> work) {
     return steps
-        .blocking(
-            () -> Targets.open(uri, setup.settings().keyFile(), setup.settings().fileAccess()))
+        .blocking(() -> setup.settings().open(uri))
         .thenCompose(
             target -> {
               CompletionStage<T> done = work.apply(target);

@@ -1,17 +1,21 @@
 package io.troupe.sharding.internal.backup;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.sharding.internal.backup.format.KeyFile;
+import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The schedule and the keys of backups, from {@code troupe.sharding.backup}.
@@ -21,6 +25,7 @@ import java.util.Optional;
  * @param keep a chain is deleted so long after its last backup
  * @param overdueAfter so long after it was due, a missing backup is a problem
  * @param keyFile empty if backups are not encrypted
+ * @param ofTargets gives a target's provider any key of the node's configuration
  */
 record BackupSettings(
     Optional<URI> target,
@@ -29,7 +34,8 @@ record BackupSettings(
     Duration keep,
     Duration overdueAfter,
     Optional<Path> keyFile,
-    FileAccess fileAccess) {
+    FileAccess fileAccess,
+    Function<String, Optional<String>> ofTargets) {
   private static final String PREFIX = "troupe.sharding.backup.";
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(36_500);
@@ -43,7 +49,22 @@ record BackupSettings(
         store.duration("backup.keep", SHORTEST, LONGEST),
         store.duration("backup.overdue-after", SHORTEST, LONGEST),
         store.file("backup.key-file"),
-        FileAccess.read(system));
+        FileAccess.read(system),
+        key -> textOf(system, key));
+  }
+
+  /** The library's message may quote a secret. */
+  private static Optional<String> textOf(Config system, String key) {
+    try {
+      return system.hasPath(key) ? Optional.of(system.getString(key)) : Optional.empty();
+    } catch (ConfigException e) {
+      throw new IllegalArgumentException(key + " cannot be read: write it as text in quotes");
+    }
+  }
+
+  /** Opens a target, which the caller closes. Blocks. */
+  BackupTarget open(URI uri) throws IOException {
+    return Targets.open(uri, keyFile, fileAccess, ofTargets);
   }
 
   /** Reads the key file, so that a mistake shows long before the first backup. */

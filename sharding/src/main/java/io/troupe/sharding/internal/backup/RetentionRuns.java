@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.backup;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.backup.format.Retention;
-import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.spi.BackupTarget;
@@ -63,7 +62,7 @@ final class RetentionRuns {
   }
 
   private void run() {
-    try (BackupTarget target = Targets.open(settings.target().orElseThrow(), settings.keyFile())) {
+    try (BackupTarget target = settings.open(settings.target().orElseThrow())) {
       List<String> deleted =
           Retention.apply(target, store, settings.keep(), surroundings.currentTimeMillis());
       if (!deleted.isEmpty()) {

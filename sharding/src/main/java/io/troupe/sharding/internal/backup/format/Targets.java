@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** Opens a target by the scheme of its URI. */
 public final class Targets {
@@ -25,25 +26,36 @@ public final class Targets {
    * all that is read must be.
    */
   public static BackupTarget open(URI target, Optional<Path> keyFile) throws IOException {
-    return open(target, keyFile, FileAccess.OWNER);
+    return open(target, keyFile, FileAccess.OWNER, key -> Optional.empty());
   }
 
-  /** Does the same, and gives the new files of a directory this access. */
-  public static BackupTarget open(URI target, Optional<Path> keyFile, FileAccess access)
+  /**
+   * Does the same for a node.
+   *
+   * @param access that of the new files of a directory
+   * @param settings see {@link BackupTargetProvider#open(URI, Function)}
+   */
+  public static BackupTarget open(
+      URI target,
+      Optional<Path> keyFile,
+      FileAccess access,
+      Function<String, Optional<String>> settings)
       throws IOException {
     if (keyFile.isEmpty()) {
-      return openWithoutKeys(target, access);
+      return openWithoutKeys(target, access, settings);
     }
     KeyFile keys = KeyFile.read(keyFile.get());
-    return new EncryptedTarget(openWithoutKeys(target, access), keys);
+    return new EncryptedTarget(openWithoutKeys(target, access, settings), keys);
   }
 
   /** Opens a target without keys. A URI without a scheme is a directory. */
   public static BackupTarget open(URI target) throws IOException {
-    return openWithoutKeys(target, FileAccess.OWNER);
+    return open(target, Optional.empty());
   }
 
-  private static BackupTarget openWithoutKeys(URI target, FileAccess access) throws IOException {
+  private static BackupTarget openWithoutKeys(
+      URI target, FileAccess access, Function<String, Optional<String>> settings)
+      throws IOException {
     String scheme = schemeOf(target);
     if (scheme.equals(FILE)) {
       return new DirectoryTarget(directoryOf(target), access);
@@ -52,7 +64,7 @@ public final class Targets {
     for (BackupTargetProvider provider :
         ServiceLoader.load(BackupTargetProvider.class, Targets.class.getClassLoader())) {
       if (provider.scheme().equals(scheme)) {
-        return provider.open(target);
+        return provider.open(target, settings);
       }
       known.add(provider.scheme());
     }
