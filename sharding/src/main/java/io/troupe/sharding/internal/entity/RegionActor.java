@@ -28,6 +28,7 @@ import io.troupe.sharding.internal.entity.routing.Routes;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.LimitedEntityRef.Marked;
+import io.troupe.sharding.internal.pekko.OpenAsk;
 import io.troupe.sharding.internal.pekko.PekkoAsks;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
@@ -251,13 +252,17 @@ final class RegionActor extends AbstractBehavior<Object> {
     }
   }
 
-  private static void followAsk(Object message, org.apache.pekko.actor.ActorRef sender) {
+  /** Returns the ask that Pekko has made with a plain message, if there is one. */
+  private static @Nullable OpenAsk followAsk(
+      Object message, org.apache.pekko.actor.ActorRef sender) {
     if (!(message instanceof Keyed keyed)) {
-      PekkoAsks.follow(sender);
-      PekkoAsks.follow(message);
+      OpenAsk ofSender = PekkoAsks.follow(sender);
+      OpenAsk inMessage = PekkoAsks.follow(message);
+      return inMessage == null ? ofSender : inMessage;
     } else if (!keyed.isDelivery()) {
       PekkoAsks.follow(keyed.command());
     }
+    return null;
   }
 
   private Behavior<Object> route(Addressed addressed, Trace trace) {
@@ -265,9 +270,8 @@ final class RegionActor extends AbstractBehavior<Object> {
     if (!(addressed.message() instanceof ShardRegion.StartEntity)) {
       use.asked();
     }
-    if (addressed.ask() == null) {
-      followAsk(addressed.message(), sender);
-    }
+    OpenAsk ask =
+        addressed.ask() == null ? followAsk(addressed.message(), sender) : addressed.ask();
     routes.send(
         new EntityMessage(
             addressed.entityId(),
@@ -277,9 +281,9 @@ final class RegionActor extends AbstractBehavior<Object> {
             sender.equals(classic.system().deadLetters()) ? null : sender,
             addressed.isEnvelope() ? addressed.message() : null,
             addressed.isUnderLease() && compatibility.level() >= 2,
-            setup.interruptsAsks() || addressed.message() instanceof Keyed ? addressed.ask() : null,
+            setup.interruptsAsks() || addressed.message() instanceof Keyed ? ask : null,
             trace));
-    if (addressed.ask() != null) {
+    if (ask != null) {
       checkAnswersSoon();
     }
     return keepTrying();

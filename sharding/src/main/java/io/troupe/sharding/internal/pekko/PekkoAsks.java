@@ -20,8 +20,8 @@ import scala.util.Try;
 
 /**
  * Follows the asks that Pekko makes to entities, as in {@code AskPattern}, until they end. Troupe
- * never fails such an ask, so any exception of Troupe in its outcome is the entity's reply.
- * Thread-safe.
+ * only ever interrupts such an ask, so any other exception of Troupe in its outcome is the entity's
+ * reply. Thread-safe.
  */
 public final class PekkoAsks {
   /** Enough for an envelope, a command, and an object of the command that has the reference. */
@@ -50,33 +50,45 @@ public final class PekkoAsks {
 
   private PekkoAsks() {}
 
-  /** Follows the ask whose {@code replyTo} this is, or is in this message, if there is one. */
-  public static void follow(Object message) {
-    search(message, 0);
+  /**
+   * Follows the asks whose {@code replyTo} this is, or is in this message. Returns the first of
+   * them, or null if there is none.
+   */
+  public static @Nullable OpenAsk follow(Object message) {
+    PromiseActorRef first = search(message, 0);
+    return first == null ? null : OpenAsk.ofPekko(first);
   }
 
-  private static void search(@Nullable Object value, int depth) {
+  private static @Nullable PromiseActorRef search(@Nullable Object value, int depth) {
     if (value instanceof ActorRefAdapter<?> typed) {
-      search(typed.classicRef(), depth);
+      return search(typed.classicRef(), depth);
     } else if (value instanceof PromiseActorRef ask) {
       markAtEnd(ask.result().future(), ask.provider().terminationFuture());
+      return ask;
     } else if (value instanceof Optional<?> optional) {
-      search(optional.orElse(null), depth);
+      return search(optional.orElse(null), depth);
     } else if (value instanceof Some<?> some) {
-      search(some.value(), depth);
-    } else if (value != null && depth < MAX_DEPTH) {
-      for (Field field : FIELDS.get(value.getClass())) {
-        try {
-          search(field.get(value), depth + 1);
-        } catch (IllegalAccessException e) {
-          throw new AssertionError("a field cannot be read, although it is accessible", e);
-        }
+      return search(some.value(), depth);
+    }
+    return value == null || depth >= MAX_DEPTH ? null : searchFields(value, depth);
+  }
+
+  private static @Nullable PromiseActorRef searchFields(Object value, int depth) {
+    PromiseActorRef first = null;
+    for (Field field : FIELDS.get(value.getClass())) {
+      try {
+        PromiseActorRef found = search(field.get(value), depth + 1);
+        first = first == null ? found : first;
+      } catch (IllegalAccessException e) {
+        throw new AssertionError("a field cannot be read, although it is accessible", e);
       }
     }
+    return first;
   }
 
   static void markAtEnd(Future<Object> ask, Future<?> endOfSystem) {
-    Set<Future<Object>> open = openUntil(endOfSystem);
+    Set<Future<Object>> known = OPEN.get(endOfSystem);
+    Set<Future<Object>> open = known == null ? openUntil(endOfSystem) : known;
     if (open.add(ask)) {
       ask.onComplete(
           outcome -> {
@@ -109,7 +121,6 @@ public final class PekkoAsks {
     }
   }
 
-  /** A message may also have the {@code replyTo} of Troupe's own ask, which can be interrupted. */
   private static void mark(Try<Object> outcome) {
     if (outcome.isSuccess() || !(outcome.failed().get() instanceof AskInterruptedException)) {
       RepliedErrors.markReply(outcome);

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.routing;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AskInterruptedException;
+import io.troupe.sharding.internal.pekko.OpenAsk;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -116,13 +117,15 @@ final class UnansweredAsks {
       Sent sent = each.next();
       if (!sent.node().equals(leader) && !isReachable.test(sent.node())) {
         each.remove();
-        Objects.requireNonNull(sent.message().ask())
-            .fail(
-                new AskInterruptedException(
-                    ("the outcome of an ask to an entity of type %s is unknown: its node %s is"
-                            + " unreachable, and %s leads its shard now. An ask through"
-                            + " entityRefOnce survives this")
-                        .formatted(Printable.of(type), sent.node(), leader)));
+        OpenAsk ask = Objects.requireNonNull(sent.message().ask());
+        if (!ask.isOver() && ask.isMadeTo(type, sent.message().entityId())) {
+          ask.fail(
+              new AskInterruptedException(
+                  ("the outcome of an ask to an entity of type %s is unknown: its node %s is"
+                          + " unreachable, and %s leads its shard now. An ask through"
+                          + " entityRefOnce survives this")
+                      .formatted(Printable.of(type), sent.node(), leader)));
+        }
       }
     }
   }
