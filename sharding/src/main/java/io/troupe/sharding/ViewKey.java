@@ -1,13 +1,24 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.common.KeyParts;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.plugins.journal.Names;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.OffsetDateTime;
+import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,13 +27,24 @@ import org.jspecify.annotations.Nullable;
  * are ordered by their code points, so capitals come first. If parts differ in kind, numbers come
  * before times, and times before texts.
  *
+ * <p>Parts of other usual classes become one of these three kinds:
+ *
+ * <ul>
+ *   <li>a text: an enum of Java or Scala and a case object, by their names; a {@link Boolean}, as
+ *       {@code false} or {@code true}; a {@link UUID}, in the order of its bytes; a {@link
+ *       Character}
+ *   <li>a time: an {@link OffsetDateTime} or {@link ZonedDateTime}; a {@link LocalDateTime}, and
+ *       the beginning of a {@link LocalDate} or {@link YearMonth}, as if they were in UTC
+ *   <li>a number: an {@link Integer}, {@link Short}, {@link Byte} or {@link Year}; a {@link
+ *       LocalTime} or {@link Duration}, in nanoseconds
+ * </ul>
+ *
  * @param parts each a {@link String}, a {@link Long} or an {@link Instant}
  */
 public record ViewKey(List<Object> parts) implements Comparable<ViewKey> {
 
   /**
-   * Checks the parts, and turns an {@link Integer}, {@link Short} or {@link Byte} into a {@link
-   * Long}.
+   * Checks the parts, and turns each into one of the three kinds.
    *
    * @throws IllegalArgumentException if a part is null or of another class, or if the key takes
    *     more than 1 KiB: 9 bytes for a number, 13 for a time, and 3 beside the UTF-8 of a text
@@ -30,7 +52,7 @@ public record ViewKey(List<Object> parts) implements Comparable<ViewKey> {
   public ViewKey {
     List<Object> checked = new ArrayList<>(parts.size());
     for (Object part : parts) {
-      checked.add(check(part));
+      checked.add(check(KeyParts.plain(part)));
     }
     parts = Collections.unmodifiableList(checked);
     if (ViewKeys.encode(parts).size() > ViewLimits.MAX_KEY_BYTES) {
@@ -49,13 +71,11 @@ public record ViewKey(List<Object> parts) implements Comparable<ViewKey> {
         throw tooLong();
       }
       return Names.require("part of a key", text);
-    } else if (part instanceof Integer || part instanceof Short || part instanceof Byte) {
-      return ((Number) part).longValue();
     } else if (part instanceof Long || part instanceof Instant) {
       return part;
     }
     throw new IllegalArgumentException(
-        "a part of a view's key is %s: give a String, a whole number or an Instant"
+        "a part of a view's key is %s: give a String, a whole number or an Instant, or an enum, a boolean, a UUID or a date. Scale a fraction to a whole number, such as cents"
             .formatted(part == null ? "null" : "a " + part.getClass().getName()));
   }
 
@@ -78,6 +98,30 @@ public record ViewKey(List<Object> parts) implements Comparable<ViewKey> {
   /** Returns a part that is a time, counted from 0. */
   public Instant time(int index) {
     return (Instant) parts.get(index);
+  }
+
+  /** Returns a part that was given as a boolean, counted from 0. */
+  public boolean flag(int index) {
+    return switch (text(index)) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw new IllegalArgumentException("part " + index + " of the key is no boolean");
+    };
+  }
+
+  /** Returns a part that was given as a UUID, counted from 0. */
+  public UUID uuid(int index) {
+    return UUID.fromString(text(index));
+  }
+
+  /** Returns a part that was given as a date, counted from 0. */
+  public LocalDate date(int index) {
+    return LocalDate.ofInstant(time(index), ZoneOffset.UTC);
+  }
+
+  /** Returns a part that was given as a constant of this enum, counted from 0. */
+  public <E extends Enum<E>> E constant(int index, Class<E> type) {
+    return Enum.valueOf(type, text(index));
   }
 
   @Override

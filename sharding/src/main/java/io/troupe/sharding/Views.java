@@ -90,6 +90,17 @@ public final class Views {
         new ViewKey(position.key()), entity[0], entity[1], view.valueClass().cast(value));
   }
 
+  /**
+   * Counts the rows that {@link #stream} would give, without reading their values. The shards go
+   * over these rows in small steps, so the time grows with the result. A row whose key changes
+   * meanwhile may be missed, or be counted twice. Otherwise as {@link #read}.
+   */
+  public CompletionStage<Long> count(ViewQuery<?> query) {
+    View<?> view = query.view();
+    return plugins.forCaller(
+        views.reads().count(ViewNames.of(view), views.typesOf(view), query.request()));
+  }
+
   /** Reads all rows of a query, page by page as they are wanted. Otherwise as {@link #read}. */
   public <V> Source<ViewRow<V>, NotUsed> stream(ViewQuery<V> query) {
     views.typesOf(query.view());

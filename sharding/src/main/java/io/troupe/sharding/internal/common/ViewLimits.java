@@ -30,6 +30,9 @@ public final class ViewLimits {
   /** From this compatibility level on, one value may take all the bytes of its entity. */
   public static final int LEVEL_OF_LARGE_VALUES = 5;
 
+  /** The compatibility level from which a shard is asked to count rows. */
+  public static final int LEVEL_OF_COUNTS = 5;
+
   /** The releases of lower levels refuse each write of an entity that has a larger value. */
   public static final int MAX_VALUE_BYTES_BELOW_LEVEL = 16 << 10;
 

@@ -108,6 +108,39 @@ class ViewsTest {
     get(ask(node, type, id, text));
   }
 
+  @Test
+  void rows_are_counted_in_the_whole_view_and_in_its_parts() {
+    View<Integer> view = View.of("counted-words", Integer.class);
+    EntityTypeKey<Write> one = start(node, "CountedWords", view);
+    EntityTypeKey<Write> other = start(node, "CountedWordsState", view);
+    assertThat(get(views.count(view.all()))).isZero();
+    String many = String.join(" ", IntStream.range(0, 999).mapToObj(n -> "w" + n).toList());
+    IntStream.range(0, 15).forEach(id -> write(one, "id-" + id, many + " anna"));
+    write(other, "a", "anna anton ben");
+
+    assertThat(get(views.count(view.all().limit(1).descending()))).isEqualTo(15_003);
+    assertThat(get(views.count(view.key(ViewKey.of("anna"))))).isEqualTo(16);
+    assertThat(get(views.count(view.textPrefix(ViewKey.of("an"))))).isEqualTo(17);
+    assertThat(get(views.count(view.range(ViewKey.of("anton"), ViewKey.of("w0"))))).isEqualTo(2);
+    assertThat(get(views.count(view.range(ViewKey.of("b"), ViewKey.of("a"))))).isZero();
+    String cursor = get(views.read(view.all())).next().orElseThrow();
+    assertThat(get(views.count(view.all().after(cursor)))).isEqualTo(14_903);
+  }
+
+  @Test
+  @Tag("ci")
+  void rows_are_counted_while_a_node_may_be_of_an_earlier_release() {
+    String old = NodeSettings.NO_NETWORK + "troupe.compatibility.max-level = 4";
+    try (Rig cluster = Rig.of(1).settings(old).start()) {
+      View<Integer> view = View.of("words", Integer.class);
+      EntityTypeKey<Write> type = start(cluster.system(), "Words", view);
+      String many = String.join(" ", IntStream.range(0, 900).mapToObj(n -> "w" + n).toList());
+      IntStream.range(0, 4).forEach(id -> get(ask(cluster.system(), type, "id-" + id, many)));
+
+      assertThat(get(Views.get(cluster.system()).count(view.all()))).isEqualTo(3_600);
+    }
+  }
+
   static List<String> all(ActorSystem<?> on, ViewQuery<?> query) {
     return get(
         Views.get(on).stream(query)

@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.common.ViewKeys;
+import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadView;
@@ -13,35 +15,72 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Function;
 
 /**
- * One attempt to read a page of a view from all shards. If a shard names a type of the view that
- * the reader does not know, the page is read again with that type.
+ * One attempt to read a page of a view from all shards, or to count rows. If a shard names a type
+ * of the view that the reader does not know, all is read again with that type.
  */
 final class PageAttempt {
 
   private final Set<String> otherTypes = new ConcurrentSkipListSet<>();
   private volatile boolean lacksRows;
 
+  /** Makes a result from the parts of a view, of which each is one type in one shard. */
+  private record Reading<T>(
+      Function<Shard, ReadView.Builder> query,
+      Function<List<MergedPage.Part>, CompletionStage<T>> result) {}
+
   private PageAttempt() {}
 
   /** Returns the page; empty if some shard lacks rows. */
   static CompletionStage<Optional<MergedRows>> read(
       List<Shard> shards, String view, Collection<String> types, PageRequest request, Steps steps) {
+    return read(
+        shards,
+        view,
+        types,
+        new Reading<>(
+            shard -> ReadView.newBuilder().setIsDescending(request.isDescending()),
+            parts -> MergedPage.read(parts, request, steps)));
+  }
+
+  /** Returns the number of rows in a range; empty if some shard lacks rows. */
+  static CompletionStage<Optional<Long>> count(
+      List<Shard> shards,
+      String view,
+      Collection<String> types,
+      ViewKeys.Range range,
+      Steps steps) {
+    return read(
+        shards,
+        view,
+        types,
+        new Reading<>(
+            shard ->
+                ReadView.newBuilder().setOnlyCounts(shard.level() >= ViewLimits.LEVEL_OF_COUNTS),
+            parts -> CountedRows.sum(parts, range, steps)));
+  }
+
+  private static <T> CompletionStage<Optional<T>> read(
+      List<Shard> shards, String view, Collection<String> types, Reading<T> reading) {
     PageAttempt attempt = new PageAttempt();
     List<MergedPage.Part> parts = new ArrayList<>();
     for (Shard shard : shards) {
       for (String type : types) {
         ReadView.Builder which =
-            ReadView.newBuilder()
+            reading
+                .query()
+                .apply(shard)
                 .setType(type)
                 .setView(view)
-                .setIsDescending(request.isDescending())
                 .setWantsOtherTypes(shard.namesTypesOfViews());
         parts.add(attempt.partOf(shard, which.build()));
       }
     }
-    return MergedPage.read(parts, request, steps)
+    return reading
+        .result()
+        .apply(parts)
         .thenCompose(
             page -> {
               if (attempt.lacksRows) {
@@ -50,7 +89,7 @@ final class PageAttempt {
                 return CompletableFuture.completedStage(Optional.of(page));
               }
               attempt.otherTypes.addAll(types);
-              return read(shards, view, attempt.otherTypes, request, steps);
+              return read(shards, view, attempt.otherTypes, reading);
             });
   }
 

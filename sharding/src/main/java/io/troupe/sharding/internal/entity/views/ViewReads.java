@@ -31,6 +31,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import troupe.shaded.protobuf.ByteString;
@@ -74,22 +76,39 @@ public final class ViewReads {
   /** Reads a page of a view, from the given types and from all others that the shards name. */
   public CompletionStage<MergedRows> rows(
       String view, Collection<String> types, PageRequest request) {
-    return shards().thenCompose(shards -> rows(shards, view, types, request, steps.nowNanos()));
+    return whenOpen(view, types, shards -> PageAttempt.read(shards, view, types, request, steps));
   }
 
-  private CompletionStage<MergedRows> rows(
-      List<Shard> shards,
+  /** Counts the rows that {@link #rows} would give on all pages from this one. */
+  public CompletionStage<Long> count(String view, Collection<String> types, PageRequest request) {
+    return whenOpen(
+        view, types, shards -> PageAttempt.count(shards, view, types, request.rest(), steps));
+  }
+
+  /**
+   * @param attempt gives empty if the view is being built
+   */
+  private <T> CompletionStage<T> whenOpen(
       String view,
       Collection<String> types,
-      PageRequest request,
+      Function<List<Shard>, CompletionStage<Optional<T>>> attempt) {
+    return shards()
+        .thenCompose(shards -> repeat(view, types, () -> attempt.apply(shards), steps.nowNanos()));
+  }
+
+  private <T> CompletionStage<T> repeat(
+      String view,
+      Collection<String> types,
+      Supplier<CompletionStage<Optional<T>>> attempt,
       long startNanos) {
-    return PageAttempt.read(shards, view, types, request, steps)
+    return attempt
+        .get()
         .thenCompose(
-            page ->
-                page.isPresent()
-                    ? CompletableFuture.completedStage(page.get())
+            result ->
+                result.isPresent()
+                    ? CompletableFuture.completedStage(result.get())
                     : waitOrFail(view, types, startNanos)
-                        .thenCompose(waited -> rows(shards, view, types, request, startNanos)));
+                        .thenCompose(waited -> repeat(view, types, attempt, startNanos)));
   }
 
   private CompletionStage<?> waitOrFail(String view, Collection<String> types, long startNanos) {

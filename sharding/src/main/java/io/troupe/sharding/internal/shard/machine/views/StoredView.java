@@ -240,6 +240,17 @@ final class StoredView {
     byte[] until = query.getUntil().toByteArray();
     if (Arrays.compareUnsigned(from, until) >= 0) {
       return page.listing();
+    } else if (query.getOnlyCounts()) {
+      RowCount count = new RowCount();
+      overlay.scan(
+          keys.row(from),
+          keys.row(NO_BYTES),
+          (key, value) -> {
+            byte[] position = KeysOfView.endOf(key);
+            return Arrays.compareUnsigned(position, until) < 0
+                && count.add(position, value.remaining());
+          });
+      return count.listing();
     } else if (query.getIsDescending()) {
       readDown(until, from, page);
     } else {
