@@ -3,6 +3,7 @@ package io.troupe.sharding.spi;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.Slot;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.plugins.projection.UnknownTypes;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.projection.Feed;
 import io.troupe.sharding.internal.proto.projection.Import;
@@ -26,9 +27,11 @@ public final class ProjectionSlot {
   private static final Logger LOG = LoggerFactory.getLogger(ProjectionSlot.class);
 
   private final Positions positions;
+  private final UnknownTypes types;
   private final Slot slot;
 
-  ProjectionSlot(Positions positions, Slot slot) {
+  ProjectionSlot(Positions positions, UnknownTypes types, Slot slot) {
+    this.types = types;
     this.positions = positions;
     this.slot = slot;
   }
@@ -191,6 +194,7 @@ public final class ProjectionSlot {
    */
   public CompletionStage<ProjectionClaim> claim(
       Optional<ProjectionFeed> feed, BooleanSupplier isAbandoned) {
+    feed.filter(it -> !it.isByTag()).ifPresent(it -> types.check(slot, it.name()));
     long owner = positions.states().run().newRequest();
     String node = positions.states().run().self().toString();
     return positions

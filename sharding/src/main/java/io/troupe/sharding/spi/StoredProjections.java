@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
 import io.troupe.sharding.internal.plugins.projection.Slot;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
+import io.troupe.sharding.internal.plugins.projection.UnknownTypes;
 import io.troupe.sharding.internal.proto.projection.Import;
 import io.troupe.sharding.internal.proto.projection.Layout;
 import io.troupe.sharding.internal.proto.projection.Position;
@@ -44,6 +45,7 @@ public final class StoredProjections {
   private final StoreNode node;
   private final Positions positions;
   private final Layouts layouts;
+  private final UnknownTypes types;
 
   /** Starts the store of {@code system} if need be. */
   public StoredProjections(ActorSystem<?> system) {
@@ -52,6 +54,7 @@ public final class StoredProjections {
     this.positions =
         new Positions(new ProjectionStates(node.shards(), node.run()), Steps.of(system));
     this.layouts = new Layouts(positions);
+    this.types = UnknownTypes.get(system);
   }
 
   /** The slice ranges of a projection, at one moment. */
@@ -79,7 +82,7 @@ public final class StoredProjections {
     }
 
     public ProjectionSlot slot(int range) {
-      return new ProjectionSlot(positions, Layouts.slot(name, layout, range));
+      return new ProjectionSlot(positions, types, Layouts.slot(name, layout, range));
     }
 
     /** Completes a change of the ranges that has begun, as its caller may have died. */
@@ -113,7 +116,7 @@ public final class StoredProjections {
   }
 
   public ProjectionSlot slot(String name, String key) {
-    return new ProjectionSlot(positions, new Slot(name, key));
+    return new ProjectionSlot(positions, types, new Slot(name, key));
   }
 
   /**
@@ -134,7 +137,7 @@ public final class StoredProjections {
     Map<String, Slot> byKey = new LinkedHashMap<>();
     Stream.concat(Layouts.slots(name, layout), stored.stream().map(Positions.Read::slot))
         .forEach(slot -> byKey.putIfAbsent(slot.key(), slot));
-    return byKey.values().stream().map(slot -> new ProjectionSlot(positions, slot)).toList();
+    return byKey.values().stream().map(slot -> new ProjectionSlot(positions, types, slot)).toList();
   }
 
   /** Returns the ranges of a projection, which are {@code ifNew} if it has had none. */
