@@ -2,6 +2,7 @@ package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.client.GroupHandle;
+import io.troupe.actors.spi.RealTime;
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -65,7 +66,8 @@ final class HandOverQueue {
           all.thenComposeAsync(
               earlier -> begin(group).thenApply(next -> add(earlier, next)), executor);
     }
-    system.scheduler().scheduleOnce(pause, () -> paused.complete(new ArrayList<>()), executor);
+    RealTime.schedulerOf(system)
+        .scheduleOnce(pause, () -> paused.complete(new ArrayList<>()), executor);
     return all.thenCompose(HandOverQueue::allOf).thenCompose(done -> nextRound());
   }
 
@@ -101,8 +103,7 @@ final class HandOverQueue {
   private CompletionStage<Begun> begin(GroupHandle<?, ?, ?> group) {
     CompletableFuture<Done> handedOver = group.handOver(Optional.empty()).toCompletableFuture();
     CompletableFuture<Boolean> isInTime = handedOver.thenApply(done -> true);
-    system
-        .scheduler()
+    RealTime.schedulerOf(system)
         .scheduleOnce(Duration.ofMillis(waitMillis), () -> isInTime.complete(false), executor);
     return isInTime.thenApply(
         inTime -> {

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.spi.RealTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,8 +21,7 @@ final class PendingRequests {
   /** Starts to look for timeouts, and for the end of the system. */
   void watch(ActorSystem<?> system) {
     NodeStart.onEnd(system, this::endAll);
-    system
-        .scheduler()
+    RealTime.schedulerOf(system)
         .scheduleWithFixedDelay(
             INTERVAL,
             INTERVAL,

@@ -82,7 +82,7 @@ final class RegionActor extends AbstractBehavior<Object> {
   /** This node ends. Completes when the messages that were sent here have left, or after a time. */
   record Flush(CompletableFuture<Done> done) {}
 
-  private record FlushTimeout(int heldBefore) {}
+  private record FlushTimeout(int heldBefore) implements DeadLetterSuppression {}
 
   private record TryAgain() implements DeadLetterSuppression {}
 
@@ -413,13 +413,13 @@ final class RegionActor extends AbstractBehavior<Object> {
 
   private Behavior<Object> onFlush(Flush flush) {
     flushed = flush.done();
-    timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH_TIMEOUT);
+    tellLater(FLUSH_TIMEOUT, new FlushTimeout(backlog.size()));
     return tryAgain();
   }
 
   private Behavior<Object> onFlushTimeout(FlushTimeout timeout) {
     if (backlog.size() < timeout.heldBefore()) {
-      timers.startSingleTimer(new FlushTimeout(backlog.size()), FLUSH_TIMEOUT);
+      tellLater(FLUSH_TIMEOUT, new FlushTimeout(backlog.size()));
     } else if (flushed != null && flushed.complete(Done.getInstance()) && backlog.size() > 0) {
       LOG.warn(
           "this node ends while {} messages to entities of type {} wait for a leader",

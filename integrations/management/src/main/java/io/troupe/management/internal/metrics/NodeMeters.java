@@ -1,6 +1,7 @@
 package io.troupe.management.internal.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.troupe.actors.spi.RealTime;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StorePresence;
@@ -38,6 +39,7 @@ public final class NodeMeters {
   private @Nullable Meters meters;
   private @Nullable EventMeters events;
   private @Nullable LevelMeters levels;
+  private boolean hasFailed;
   private boolean hasWarned;
   private boolean isClosed;
 
@@ -65,23 +67,27 @@ public final class NodeMeters {
 
   private synchronized void every(Duration interval, Runnable task) {
     timers.add(
-        system
-            .scheduler()
+        RealTime.schedulerOf(system)
             .scheduleWithFixedDelay(
                 Duration.ZERO, interval, task, system.dispatchers().lookup(DISPATCHER)));
   }
 
-  /** An exception would end the timer, and leave gauges that look well for ever. */
+  /**
+   * An exception would end the timer, and leave gauges that look well for ever. A single failure is
+   * not logged: the last update may run while the ActorSystem ends.
+   */
   private synchronized void update() {
     try {
       if (!isClosed && StorePresence.isStarted(system)) {
         update(StoreMetrics.get(system), ShardingAdmin.get(system));
       }
+      hasFailed = false;
     } catch (RuntimeException failure) {
-      if (!hasWarned) {
+      if (hasFailed && !hasWarned) {
         hasWarned = true;
         LOG.warn("the metrics could not be updated; that is tried again each second", failure);
       }
+      hasFailed = true;
     }
   }
 

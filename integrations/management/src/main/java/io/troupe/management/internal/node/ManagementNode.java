@@ -38,7 +38,8 @@ public final class ManagementNode implements Extension {
     this.store = new Store(system);
     this.router = AllRoutes.of(system, store, settings.locations());
     this.requests = new AuditedRequests(system, settings.guard(), limits().requestTimeout());
-    this.port = new ManagementPort(system, settings, requests, this::answer);
+    ReadinessProbe readiness = new ReadinessProbe(system.settings().config(), store::readiness);
+    this.port = new ManagementPort(system, settings, requests, this::answer, readiness);
     port.open();
   }
 

@@ -52,6 +52,7 @@ public final class ManagementPort {
   private final Guard guard;
   private final AuditedRequests requests;
   private final OwnRoutes ownRoutes;
+  private final ReadinessProbe readiness;
   private final @Nullable Tls tls;
   private final boolean isWanted;
   private final CompletableFuture<Optional<Binding>> binding = new CompletableFuture<>();
@@ -71,13 +72,15 @@ public final class ManagementPort {
       ActorSystem<?> system,
       ManagementSettings settings,
       AuditedRequests requests,
-      OwnRoutes ownRoutes) {
+      OwnRoutes ownRoutes,
+      ReadinessProbe readiness) {
     this.system = system;
     this.section = settings.section();
     this.limits = settings.limits();
     this.guard = settings.guard();
     this.requests = requests;
     this.ownRoutes = ownRoutes;
+    this.readiness = readiness;
     this.tls = settings.tls().orElse(null);
     this.isWanted = settings.server().orElseGet(this::isWantedByDefault);
   }
@@ -179,7 +182,9 @@ public final class ManagementPort {
           }
           Access access = Guard.isRead(request) ? Access.OPEN : Access.CHANGE;
           return requests.answer(
-              request, endpoints, new Router.Match(access, it -> call(routes, it)));
+              request,
+              endpoints,
+              new Router.Match(access, it -> readiness.answer(it, base, () -> call(routes, it))));
         };
     InetSocketAddress address = configuredAddress();
     if (address.isUnresolved()) {

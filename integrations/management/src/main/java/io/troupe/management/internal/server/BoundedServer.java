@@ -1,6 +1,7 @@
 package io.troupe.management.internal.server;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.RealTime;
 import io.troupe.management.internal.security.Endpoints;
 import io.troupe.management.internal.security.Tls;
 import io.troupe.management.internal.server.Connections.Connection;
@@ -200,8 +201,7 @@ public final class BoundedServer {
     private Binding(Tcp.ServerBinding tcp, Duration sweepInterval) {
       this.tcp = tcp;
       this.sweep =
-          system
-              .scheduler()
+          RealTime.schedulerOf(system)
               .scheduleWithFixedDelay(
                   sweepInterval,
                   sweepInterval,

@@ -1,5 +1,6 @@
 package io.troupe.management.internal.server;
 
+import io.troupe.actors.spi.RealTime;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -10,8 +11,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 
 /**
- * Limits waits by the scheduler of the ActorSystem. The JDK's {@code orTimeout} would start a
- * thread that outlives the system.
+ * Limits waits by a scheduler that ends with the ActorSystem. The JDK's {@code orTimeout} would
+ * start a thread that outlives the system.
  */
 public final class Timeouts {
   private Timeouts() {}
@@ -26,8 +27,7 @@ public final class Timeouts {
     Scheduler.TaskRunOnClose expire = () -> result.completeExceptionally(new TimeoutException());
     try {
       Cancellable timer =
-          system
-              .scheduler()
+          RealTime.schedulerOf(system)
               .scheduleOnce(
                   limit,
                   expire,

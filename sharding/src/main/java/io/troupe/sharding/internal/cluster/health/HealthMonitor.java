@@ -106,11 +106,12 @@ public final class HealthMonitor {
   private final File directory;
   private final Supplier<List<String>> endedActors;
 
-  /** Used by one tick at a time, as are the next two. */
+  /** Used by one tick at a time, as are the next three. */
   private final RecentSurveys recent = new RecentSurveys();
 
   private int idleTicks;
   private long waitsSinceNanos;
+  private boolean wasEverReady;
 
   private volatile @Nullable View view;
   private volatile @Nullable Verdicts verdicts;
@@ -274,6 +275,10 @@ public final class HealthMonitor {
           ReadinessCheck.ofStart(self, now, before, host::isReachable, artery::isProven, isPatient);
     }
     isReady = readiness().isYes();
+    if (isReady && !wasEverReady) {
+      wasEverReady = true;
+      LOG.info("node {} is ready", self);
+    }
   }
 
   private List<NodeId> knownNodes() {
