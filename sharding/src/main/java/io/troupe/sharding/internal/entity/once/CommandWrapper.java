@@ -92,8 +92,23 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
       write.add(state, event);
       if (--eventsToApply == 0) {
         write.finish(state);
+        releaseWrite();
       }
     }
+  }
+
+  /** An idle entity would else keep the sends, timers and calls of its last write in the heap. */
+  private void releaseWrite() {
+    if (isAttached && eventsToApply == 0) {
+      write = null;
+    }
+  }
+
+  private WithRows attach(@Nullable Object payload) {
+    WithRows withRows = new WithRows(payload, Objects.requireNonNull(write));
+    isAttached = true;
+    releaseWrite();
+    return withRows;
   }
 
   /**
@@ -105,14 +120,12 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
     if (write == null || isAttached || (eventsToApply == 0 && !write.hasRows())) {
       return adapted;
     }
-    isAttached = true;
-    return new WithRows(Objects.requireNonNull(adapted, "an adapter has returned null"), write);
+    return attach(Objects.requireNonNull(adapted, "an adapter has returned null"));
   }
 
   @Override
   public Object deletion() {
-    isAttached = true;
-    return new WithRows(null, Objects.requireNonNull(write));
+    return attach(null);
   }
 
   @Override
