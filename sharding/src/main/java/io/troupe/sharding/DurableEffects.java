@@ -1,21 +1,26 @@
 package io.troupe.sharding;
 
 import io.troupe.sharding.internal.common.ViewLimits;
+import io.troupe.sharding.internal.entity.once.CallOutcomes;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
 import io.troupe.sharding.internal.entity.once.OnceBehaviors;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The sends, timers and rows of {@link View}s that follow from an entity's events, and are stored
- * with them. A type that is started with durable effects also takes {@link
+ * The sends, timers, calls and rows of {@link View}s that follow from an entity's events, and are
+ * stored with them. A type that is started with durable effects also takes {@link
  * ReplicatedSharding#entityRefOnce asks with a key}, and receives sends.
  *
  * <pre>{@code
@@ -70,13 +75,16 @@ public final class DurableEffects<M, E, S> {
   private final List<Rule<M, ?, S>> rules;
   private final List<View<?>> views;
   private final List<View.RowMaker<S, ?>> makers;
+  private final Map<String, CallOutcomes<?, ?, M>> outcomes;
 
   private DurableEffects(
       EntityTypeKey<M> type,
       Kind kind,
       List<Rule<M, ?, S>> rules,
       List<View<?>> views,
-      List<View.RowMaker<S, ?>> makers) {
+      List<View.RowMaker<S, ?>> makers,
+      Map<String, CallOutcomes<?, ?, M>> outcomes) {
+    this.outcomes = Map.copyOf(outcomes);
     this.views = List.copyOf(views);
     this.makers = List.copyOf(makers);
     this.type = Objects.requireNonNull(type, "type");
@@ -86,7 +94,7 @@ public final class DurableEffects<M, E, S> {
 
   /** Returns the effects of a type that takes keys and receives sends, and has none of its own. */
   public static <M> DurableEffects<M, Void, Object> none(EntityTypeKey<M> type) {
-    return new DurableEffects<>(type, Kind.NONE, List.of(), List.of(), List.of());
+    return new DurableEffects<>(type, Kind.NONE, List.of(), List.of(), List.of(), Map.of());
   }
 
   /** Returns {@link #none(EntityTypeKey)} for Pekko's Scala API. */
@@ -102,7 +110,7 @@ public final class DurableEffects<M, E, S> {
    */
   public static <M, E, S> DurableEffects<M, E, S> ofEvents(
       EntityTypeKey<M> type, Class<E> events, Class<S> state) {
-    return new DurableEffects<>(type, Kind.EVENTS, List.of(), List.of(), List.of());
+    return new DurableEffects<>(type, Kind.EVENTS, List.of(), List.of(), List.of(), Map.of());
   }
 
   /** Returns {@link #ofEvents(EntityTypeKey, Class, Class)} for Pekko's Scala API. */
@@ -120,7 +128,7 @@ public final class DurableEffects<M, E, S> {
    * @param state gives the handlers their type
    */
   public static <M, S> DurableEffects<M, M, S> ofState(EntityTypeKey<M> type, Class<S> state) {
-    return new DurableEffects<>(type, Kind.STATE, List.of(), List.of(), List.of());
+    return new DurableEffects<>(type, Kind.STATE, List.of(), List.of(), List.of(), Map.of());
   }
 
   /** Returns {@link #ofState(EntityTypeKey, Class)} for Pekko's Scala API. */
@@ -138,7 +146,47 @@ public final class DurableEffects<M, E, S> {
     more.add(
         new Rule<>(
             Objects.requireNonNull(event, "event"), Objects.requireNonNull(handler, "handler")));
-    return new DurableEffects<>(type, kind, more, views, makers);
+    return new DurableEffects<>(type, kind, more, views, makers, outcomes);
+  }
+
+  /**
+   * Returns these effects with the commands that an entity gets for the outcomes of a kind of call.
+   * It gets exactly one command for each call, as from a timer, so the command needs a serializer.
+   * Both functions get the call's request. They run outside the entity, maybe more than once, and
+   * must do nothing but make the command. If one throws, the call is listed as stuck.
+   *
+   * <p>Calls that were made without {@code onResult} end without a command. Keep it while calls
+   * wait that were made with it.
+   *
+   * @throws IllegalArgumentException if these effects have commands for a call with that name
+   */
+  public <Q, R> DurableEffects<M, E, S> onResult(
+      DurableCall<Q, R> call,
+      BiFunction<Q, R, M> onResult,
+      BiFunction<Q, DurableCall.Failure, M> onFailure) {
+    Map<String, CallOutcomes<?, ?, M>> more = new HashMap<>(outcomes);
+    CallOutcomes<Q, R, M> added =
+        new CallOutcomes<>(
+            call,
+            Objects.requireNonNull(onResult, "onResult"),
+            Objects.requireNonNull(onFailure, "onFailure"));
+    if (more.put(call.name(), added) != null) {
+      throw new IllegalArgumentException(
+          "%s has onResult twice for %s: keep one, or name the calls differently"
+              .formatted(type, call));
+    }
+    return new DurableEffects<>(type, kind, rules, views, makers, more);
+  }
+
+  /** Returns the command that an entity gets for a result; empty without {@link #onResult}. */
+  public <Q, R> Optional<M> commandOfResult(DurableCall<Q, R> call, Q request, @Nullable R result) {
+    return Optional.ofNullable(outcomes.get(call.name())).map(it -> it.ofResult(request, result));
+  }
+
+  /** Returns the command that an entity gets for a failure; empty without {@link #onResult}. */
+  public <Q> Optional<M> commandOfFailure(
+      DurableCall<Q, ?> call, Q request, DurableCall.Failure failure) {
+    return Optional.ofNullable(outcomes.get(call.name())).map(it -> it.ofFailure(request, failure));
   }
 
   /**
@@ -158,7 +206,7 @@ public final class DurableEffects<M, E, S> {
     moreViews.add(view);
     List<View.RowMaker<S, ?>> moreMakers = new ArrayList<>(makers);
     moreMakers.add(Objects.requireNonNull(rows, "rows"));
-    return new DurableEffects<>(type, kind, rules, moreViews, moreMakers);
+    return new DurableEffects<>(type, kind, rules, moreViews, moreMakers, outcomes);
   }
 
   /** Returns the views, in the order in which they were added. */
@@ -210,7 +258,8 @@ public final class DurableEffects<M, E, S> {
         kind,
         (state, event, out) -> handle((S) state, (E) event, (Outbox<M>) out),
         views,
-        (view, state) -> rows(view, (S) state));
+        (view, state) -> rows(view, (S) state),
+        Map.copyOf(outcomes));
   }
 
   /** Runs the handlers that match an event. Troupe calls this; a test may, too. */

@@ -8,13 +8,13 @@ import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.DurationConverters;
 
 /**
- * Takes the sends and timers that follow from an event. They are stored in the event's own write,
- * so they exist exactly if the event does. See {@link DurableEffects}.
+ * Takes the sends, timers and calls that follow from an event. They are stored in the event's own
+ * write, so they exist exactly if the event does. See {@link DurableEffects}.
  *
  * <p>Commands are stored by their Pekko serializers, and must stay readable as events must. A
  * command takes at most 64 KiB, a name or {@code TYPE|id} at most 1 KiB, and a write has at most
- * 1,000 sends and changes of timers. Beyond these limits, and for a command without a serializer,
- * the methods throw an {@link IllegalArgumentException}.
+ * 1,000 sends, calls and changes of timers. A request counts as a command. Beyond these limits, and
+ * for a command without a serializer, the methods throw an {@link IllegalArgumentException}.
  *
  * @param <M> the commands of the entity that has written the event
  */
@@ -57,8 +57,34 @@ public interface Outbox<M> {
   void scheduleAt(String name, Instant time, M command);
 
   /**
-   * Cancels this entity's timer with that name, if there is one. After this write the timer takes
-   * no effect, even if its command is already on its way.
+   * Cancels this entity's timer or call with that name, if there is one. After this write the
+   * entity gets no command from it, even if that is already on its way. The function of a call may
+   * have run, or may be running: to learn how it has ended, use {@link #giveUp} instead.
    */
   void cancel(String name);
+
+  /**
+   * Calls another system, with the function that {@link ReplicatedSharding#serve} has given. If
+   * this type has an {@link DurableEffects#onResult} for the call, the entity gets one outcome.
+   */
+  default <Q> void call(DurableCall<Q, ?> call, Q request) {
+    throw new UnsupportedOperationException(getClass().getName() + " takes no calls");
+  }
+
+  /**
+   * Does the same as {@link #call(DurableCall, Object)} under a name. Timers and calls share their
+   * names, so this {@linkplain #cancel cancels} one with the same name. The new call has a new key.
+   */
+  default <Q> void call(String name, DurableCall<Q, ?> call, Q request) {
+    throw new UnsupportedOperationException(getClass().getName() + " takes no calls");
+  }
+
+  /**
+   * Ends the retries of this entity's call with that name, if there is one. The entity still gets
+   * its one outcome: that of an attempt which is under way, or else a {@link DurableCall.Failure}
+   * whose effect is unknown.
+   */
+  default void giveUp(String name) {
+    throw new UnsupportedOperationException(getClass().getName() + " takes no calls");
+  }
 }

@@ -1,8 +1,13 @@
 package io.troupe.sharding;
 
+import io.troupe.sharding.internal.entity.CallAsks;
 import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.entity.delivery.ServedCall;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Extension;
@@ -14,6 +19,9 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import scala.Function2;
+import scala.concurrent.Future;
+import scala.jdk.javaapi.FutureConverters;
 
 /**
  * Cluster Sharding whose entities run where their events are: on the node that leads their shard's
@@ -86,6 +94,102 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
       org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity,
       DurableEffects<M, ?, ?> effects) {
     return init(ScalaReplicatedSharding.asJava(entity), effects);
+  }
+
+  /**
+   * Has this node carry out a kind of call, for the shards that it leads. Call it on every node
+   * that holds shards, before {@link #init}. A leader that lacks the function hands its shard to a
+   * node that has it; if no node has it, the calls wait and are listed as stuck.
+   *
+   * @throws IllegalArgumentException if this node serves a call with that name already
+   */
+  public <Q, R> void serve(
+      DurableCall<Q, R> call, DurableCall.Function<Q, R> function, CallPolicy policy) {
+    regions.serve(new ServedCall<>(call, function, policy));
+  }
+
+  /** Does the same as {@link #serve}, with a function that returns Scala's {@code Future}. */
+  public <Q, R> void serveFuture(
+      DurableCall<Q, R> call, Function2<Q, String, Future<R>> function, CallPolicy policy) {
+    Objects.requireNonNull(function, "function");
+    serve(
+        call,
+        (request, key) ->
+            FutureConverters.asJava(
+                Objects.requireNonNull(
+                    function.apply(request, key),
+                    "the function has returned null in place of a Future")),
+        policy);
+  }
+
+  /**
+   * {@linkplain #serve Serves} a call by an ask that may change another entity. The ask has the
+   * call's key, so it takes effect once, and its reply is the result. The receiver's type must be
+   * started with {@link DurableEffects}, and must reply as for {@link #entityRefOnce(EntityTypeKey,
+   * String, String)}. A failure that {@link AskFailure} says never to repeat is final.
+   *
+   * @param entityId finds the receiver of a request
+   * @param command makes the command of a request, with its {@code replyTo}
+   * @throws IllegalArgumentException unless the policy gives up so early that its last attempt ends
+   *     within {@code troupe.sharding.entities.key-retention}, or if its timeout is over 5 minutes
+   */
+  public <Q, R, M> void serveAsk(
+      DurableCall<Q, R> call,
+      EntityTypeKey<M> type,
+      Function<Q, String> entityId,
+      BiFunction<Q, ActorRef<R>, M> command,
+      CallPolicy policy) {
+    CallAsks.requireKeyToLast(call, policy, regions.keyRetention());
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(entityId, "entityId");
+    BiFunction<Q, String, EntityRef<M>> receiver =
+        (request, key) ->
+            entityRefOnce(type, entityId.apply(request), key, CommandComparison.none());
+    serve(call, CallAsks.function(receiver, command, policy), policy);
+  }
+
+  /**
+   * Does the same as {@link #serveAsk(DurableCall, EntityTypeKey, Function, BiFunction,
+   * CallPolicy)}, for Pekko's Scala API.
+   */
+  public <Q, R, M> void serveAsk(
+      DurableCall<Q, R> call,
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type,
+      Function<Q, String> entityId,
+      BiFunction<Q, ActorRef<R>, M> command,
+      CallPolicy policy) {
+    serveAsk(call, JavaAndScala.asJava(type), entityId, command, policy);
+  }
+
+  /**
+   * Does the same as {@code serveAsk} for a command that only reads. The ask has no key, so it
+   * costs the receiver no write, and the receiver may be of any type. It may get the command more
+   * than once.
+   */
+  public <Q, R, M> void serveRead(
+      DurableCall<Q, R> call,
+      EntityTypeKey<M> type,
+      Function<Q, String> entityId,
+      BiFunction<Q, ActorRef<R>, M> command,
+      CallPolicy policy) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(entityId, "entityId");
+    BiFunction<Q, String, EntityRef<M>> receiver =
+        (request, key) -> entityRefFor(type, entityId.apply(request));
+    serve(call, CallAsks.function(receiver, command, policy), policy);
+  }
+
+  /**
+   * Does the same as {@link #serveRead(DurableCall, EntityTypeKey, Function, BiFunction,
+   * CallPolicy)}, for Pekko's Scala API.
+   */
+  public <Q, R, M> void serveRead(
+      DurableCall<Q, R> call,
+      org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey<M> type,
+      Function<Q, String> entityId,
+      BiFunction<Q, ActorRef<R>, M> command,
+      CallPolicy policy) {
+    serveRead(call, JavaAndScala.asJava(type), entityId, command, policy);
   }
 
   /**

@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Address;
@@ -49,6 +51,16 @@ public interface Surroundings {
    * proposers that compete, rely on nodes drawing differently.
    */
   RandomGenerator newRandom();
+
+  /** Returns a key that nobody can predict, and that no node ever gets again. */
+  default UUID newKey() {
+    return UUID.randomUUID();
+  }
+
+  /** Returns what runs the functions of durable calls; empty for threads of their own. */
+  default Optional<Executor> executorOfCalls() {
+    return Optional.empty();
+  }
 
   /** Returns the address at which other nodes reach this one. */
   Address address();

@@ -3,8 +3,8 @@ package io.troupe.sharding.spi;
 import java.util.Optional;
 
 /**
- * Chooses sends and timers for {@link StuckDeliveries}. Each must meet all conditions that are
- * present. The entity that has a timer counts as its sender and as its receiver.
+ * Chooses sends, timers and calls for {@link StuckDeliveries}. Each must meet all conditions that
+ * are present. The entity that has a timer or a call counts as its sender and as its receiver.
  *
  * @param type the name of the receiver's type
  * @param receiver a persistence id, which is {@code TYPE|id}
@@ -26,7 +26,8 @@ public record DeliveryFilter(
   /** The kinds of delivery. */
   public enum Kind {
     SEND,
-    TIMER
+    TIMER,
+    CALL
   }
 
   /**

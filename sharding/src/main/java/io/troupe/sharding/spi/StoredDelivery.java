@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A send or a timer that waits.
+ * A send or a timer that waits. A call is a timer, whose name is its key unless it was given one.
  *
  * @param persistenceId of the sender, or of the entity that has the timer
  * @param number no other send or timer of the store has it
@@ -20,7 +20,9 @@ import java.util.Optional;
  * @param failures the number of attempts that have failed. A send is not attempted while an earlier
  *     one of its sender to its receiver waits
  * @param nextAttempt empty unless an attempt has failed, as {@code lastFailure} is
- * @param command with this number, and {@code due} as its timestamp
+ * @param command with this number, and {@code due} as its timestamp. Of a call: its request, or the
+ *     command of its outcome
+ * @param call the name of a call's kind; empty for a send, and for any other timer
  */
 public record StoredDelivery(
     String persistenceId,
@@ -31,7 +33,8 @@ public record StoredDelivery(
     int failures,
     Optional<Instant> nextAttempt,
     Optional<String> lastFailure,
-    Stored command) {
+    Stored command,
+    Optional<String> call) {
 
   static StoredDelivery of(Delivery delivery, PayloadCodec codec) {
     DeliveryId id = delivery.getId();
@@ -46,6 +49,7 @@ public record StoredDelivery(
         failed.map(it -> Instant.ofEpochMilli(DuePlace.of(it).time())),
         failed.map(Delivery::getLastFailure),
         EntityReader.stored(
-            id.getNumber(), delivery.getDue(), List.of(), delivery.getCommand(), codec));
+            id.getNumber(), delivery.getDue(), List.of(), delivery.getCommand(), codec),
+        delivery.hasCall() ? Optional.of(delivery.getCall().getKind()) : Optional.empty());
   }
 }

@@ -1,6 +1,7 @@
 package io.troupe.sharding.testkit;
 
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.internal.entity.once.WriteOutbox;
@@ -14,20 +15,23 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the {@link DurableEffects} of one entity on the test's thread, and keeps their sends and
- * timers. It starts no actor, and its time passes only by {@link #timePasses}.
+ * Runs the {@link DurableEffects} of one entity on the test's thread, and keeps their sends, timers
+ * and calls. It starts no actor, and its time passes only by {@link #timePasses}.
  *
  * <p>The limits of {@link Outbox} apply, and each command is serialized and deserialized. Take the
  * events from Pekko's {@code EventSourcedBehaviorTestKit}, or write them down. Not thread-safe.
@@ -54,11 +58,27 @@ public final class DurableEffectsTestKit<M, E, S> {
    */
   public record Timer<M>(String name, Instant due, M command) {}
 
+  /**
+   * A call that waits. No function runs: the test says how the call ends.
+   *
+   * @param name the key, unless the call was given a name
+   * @param isGivenUp whether the entity has ended its retries, with {@link Outbox#giveUp}
+   * @param <Q> the request
+   * @param <R> the result
+   */
+  public record Call<Q, R>(
+      DurableCall<Q, R> kind, String name, String key, Q request, boolean isGivenUp) {
+    private Call<Q, R> givenUp() {
+      return new Call<>(kind, name, key, request, true);
+    }
+  }
+
   private final PayloadCodec codec;
   private final DurableEffects<M, E, S> effects;
   private final String entityId;
   private final List<Send> sends = new ArrayList<>();
   private final Map<String, Timer<M>> timers = new LinkedHashMap<>();
+  private final Map<String, Call<?, ?>> calls = new LinkedHashMap<>();
   private Instant now;
 
   private DurableEffectsTestKit(
@@ -90,7 +110,7 @@ public final class DurableEffectsTestKit<M, E, S> {
   }
 
   /**
-   * Keeps the sends and timers of a write with one event. If this throws, nothing is kept.
+   * Keeps the sends, timers and calls of a write with one event. If this throws, nothing is kept.
    *
    * @param state the state after the event
    * @param event for a durable state, the command that has persisted or deleted the state
@@ -108,19 +128,48 @@ public final class DurableEffectsTestKit<M, E, S> {
    */
   public void persistAll(S before, List<? extends E> events, BiFunction<S, E, S> eventHandler) {
     Rows.Builder rows = Rows.newBuilder().setTime(now.toEpochMilli());
-    Outbox<M> out = new WriteOutbox<>(entityId, codec::serialize, rows);
+    Map<String, DurableCall<?, ?>> kinds = new HashMap<>();
+    Outbox<M> out =
+        new WriteOutbox<>(
+            entityId,
+            codec::serialize,
+            kind -> {
+              String key = UUID.randomUUID().toString();
+              kinds.put(key, kind);
+              return io.troupe.sharding.internal.proto.rows.Call.newBuilder().setKey(key);
+            },
+            rows);
     S state = before;
     for (E event : events) {
       state = eventHandler.apply(state, event);
       effects.handle(state, event, out);
     }
     List<Send> newSends = rows.getSendsList().stream().map(this::read).toList();
-    List<Optional<Timer<M>>> newTimers = rows.getTimersList().stream().map(this::read).toList();
+    List<Runnable> changes = rows.getTimersList().stream().map(it -> read(it, kinds)).toList();
     sends.addAll(newSends);
-    for (int i = 0; i < newTimers.size(); i++) {
-      timers.remove(rows.getTimers(i).getName());
-      newTimers.get(i).ifPresent(timer -> timers.put(timer.name(), timer));
+    changes.forEach(Runnable::run);
+  }
+
+  /** Returns what carries a change out, and cannot fail. */
+  private Runnable read(TimerChange change, Map<String, DurableCall<?, ?>> kinds) {
+    String name = change.getName();
+    if (!change.getGivesUp().isEmpty()) {
+      return () -> calls.computeIfPresent(name, (any, call) -> call.givenUp());
     }
+    Optional<Timer<M>> timer = change.hasCall() ? Optional.empty() : read(change);
+    Optional<Call<?, ?>> call =
+        Optional.ofNullable(kinds.get(change.getCall().getKey())).map(it -> readCall(change, it));
+    return () -> {
+      timers.remove(name);
+      calls.remove(name);
+      timer.ifPresent(it -> timers.put(name, it));
+      call.ifPresent(it -> calls.put(name, it));
+    };
+  }
+
+  private <Q, R> Call<Q, R> readCall(TimerChange change, DurableCall<Q, R> kind) {
+    Q request = kind.requestClass().cast(read(change.getCommand()));
+    return new Call<>(kind, change.getName(), change.getCall().getKey(), request, false);
   }
 
   private Send read(NewSend send) {
@@ -172,6 +221,49 @@ public final class DurableEffectsTestKit<M, E, S> {
   /** Returns the timers that wait, by their due times. */
   public List<Timer<M>> timers() {
     return timers.values().stream().sorted(Comparator.comparing(Timer::due)).toList();
+  }
+
+  /** Returns the calls that wait, oldest first. */
+  public List<Call<?, ?>> calls() {
+    return List.copyOf(calls.values());
+  }
+
+  /** Returns the calls of one kind that wait, oldest first. */
+  @SuppressWarnings("unchecked") // a name stands for one kind
+  public <Q, R> List<Call<Q, R>> calls(DurableCall<Q, R> kind) {
+    return calls.values().stream()
+        .filter(call -> call.kind().name().equals(kind.name()))
+        .map(call -> (Call<Q, R>) call)
+        .toList();
+  }
+
+  /**
+   * Ends a call with a result.
+   *
+   * @return the command that the entity gets; empty without {@link DurableEffects#onResult}
+   * @throws IllegalArgumentException if the call waits no more, or the command could not be stored
+   */
+  public <Q, R> Optional<M> complete(Call<Q, R> call, @Nullable R result) {
+    return end(call, effects.commandOfResult(call.kind(), call.request(), result));
+  }
+
+  /** Ends a call with a failure. Otherwise as {@link #complete}. */
+  public <Q> Optional<M> fail(Call<Q, ?> call, DurableCall.Failure failure) {
+    return end(call, effects.commandOfFailure(call.kind(), call.request(), failure));
+  }
+
+  @SuppressWarnings("unchecked") // the effects have made an M
+  private Optional<M> end(Call<?, ?> call, Optional<M> command) {
+    Call<?, ?> waiting = calls.get(call.name());
+    if (waiting == null || !waiting.key().equals(call.key())) {
+      throw new IllegalArgumentException(
+          call.kind() + " waits no more: it has ended, or was cancelled or replaced");
+    }
+    Optional<M> stored =
+        command.map(
+            it -> (M) read(WriteOutbox.serialize(it, "command", "an outcome", codec::serialize)));
+    calls.remove(call.name());
+    return stored;
   }
 
   /** Returns the kit's time, from which delays count. */

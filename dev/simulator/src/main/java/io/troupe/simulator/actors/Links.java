@@ -11,7 +11,11 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Address;
@@ -57,6 +61,16 @@ final class Links implements Surroundings {
   @Override
   public RandomGenerator newRandom() {
     return new SplittableRandom(parts.random().nextLong());
+  }
+
+  @Override
+  public UUID newKey() {
+    return new UUID(parts.random().nextLong(), parts.random().nextLong());
+  }
+
+  @Override
+  public Optional<Executor> executorOfCalls() {
+    return Optional.of(Objects.requireNonNull(system).executionContext());
   }
 
   @Override

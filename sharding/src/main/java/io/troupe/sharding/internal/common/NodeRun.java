@@ -54,6 +54,11 @@ public final class NodeRun {
     return lastRequest.incrementAndGet();
   }
 
+  /** Returns the key of a new call. */
+  public String newKey() {
+    return surroundings.newKey().toString();
+  }
+
   /** Returns the time of day, in microseconds since 1970. */
   public long currentMicros() {
     return TimeUnit.MILLISECONDS.toMicros(currentMillis());

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.common;
 
 import java.time.Duration;
+import java.util.regex.Pattern;
 
 /** The limits of keyed commands, sends and timers. With them, each row fits into a message. */
 public final class RowLimits {
@@ -13,6 +14,12 @@ public final class RowLimits {
   /** The level from which the stuck sends and timers come in pages. */
   public static final int LEVEL_OF_PAGES = 5;
 
+  /** The level from which a timer may be a call. */
+  public static final int LEVEL_OF_CALLS = 5;
+
+  /** The name of a kind of call. */
+  public static final Pattern KIND_OF_CALL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
   /** The names of all classes in one digest. */
   public static final int MAX_CLASS_NAME_CHARS = 2_048;
 
@@ -23,6 +30,9 @@ public final class RowLimits {
 
   /** Nodes recognise a stashed send or timer by this text, in answers and in stored failures. */
   public static final String WHY_STASHED = "the entity has stashed it";
+
+  /** A part of the last failure of a call that its leader does not serve. */
+  public static final String WHY_NOT_SERVED = "is not served on node";
 
   /** The longest key, name of a timer, or {@code TYPE|id}, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 1 << 10;

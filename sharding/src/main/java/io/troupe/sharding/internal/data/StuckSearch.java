@@ -200,6 +200,7 @@ public final class StuckSearch {
     DeliveryId id = delivery.getId();
     String receiver = id.hasReceiver() ? id.getReceiver() : id.getPersistenceId();
     DeliveryFilter.Kind kind = id.hasTimer() ? DeliveryFilter.Kind.TIMER : DeliveryFilter.Kind.SEND;
+    kind = delivery.hasCall() ? DeliveryFilter.Kind.CALL : kind;
     return filter.type().map(EntityTypes.of(receiver)::equals).orElse(true)
         && filter.receiver().map(receiver::equals).orElse(true)
         && filter.sender().map(id.getPersistenceId()::equals).orElse(true)

@@ -11,6 +11,8 @@ import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.internal.entity.delivery.NodeCalls;
+import io.troupe.sharding.internal.entity.delivery.ServedCall;
 import io.troupe.sharding.internal.entity.delivery.ShardDeliveries;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
@@ -82,6 +84,7 @@ public final class Regions implements Extension {
   private final Differences differences;
   private final AskKeys askKeys;
   private final NodeViews views;
+  private final NodeCalls calls;
   private final org.apache.pekko.actor.typed.ActorRef<ClusterShardingQuery> state;
 
   /** A type has one {@link RegionActor} on a node, however it was started. */
@@ -118,6 +121,7 @@ public final class Regions implements Extension {
     this.ring = store.ring();
     this.askKeys = new AskKeys(system, run);
     this.views = new NodeViews(system, access);
+    this.calls = new NodeCalls(system, run, access);
     store.health().problems().add("the views", views::problems);
     store.health().watchEntityTypes(running);
     this.transport = new RegionTransport(system, run.self(), run.measurements());
@@ -223,6 +227,7 @@ public final class Regions implements Extension {
               .or(
                   () ->
                       entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
+      effects.ifPresent(calls::add);
       behaviors.put(name, id -> withoutHost(entity, id));
       publish(name, startHosting(type, extractorOf(entity)), !hasRole);
       type.once().ifPresent(once -> views.add(once.views(), id -> withoutHost(entity, id)));
@@ -233,6 +238,25 @@ public final class Regions implements Extension {
     }
     typeKeys.put(name, entity.typeKey());
     return Adapter.toTyped(shardRegion(name));
+  }
+
+  /** Has this node carry out a kind of call. Leaders are chosen by it, as by an entity type. */
+  public void serve(ServedCall<?, ?> kind) {
+    calls.serve(kind);
+    String type = NodeCalls.asType(kind.call().name());
+    running.add(type);
+    CoordinatedShutdown.get(system)
+        .addTask(
+            CoordinatedShutdown.PhaseClusterShardingShutdownRegion(),
+            actorName(type),
+            () -> {
+              running.remove(type);
+              return CompletableFuture.completedStage(Done.getInstance());
+            });
+  }
+
+  public Duration keyRetention() {
+    return settings.keyRetention();
   }
 
   private <M> Behavior<M> withoutHost(Entity<M, ?> entity, String entityId) {
@@ -257,7 +281,7 @@ public final class Regions implements Extension {
   private void startDeliveries() {
     LostEnvelopes.watch(system);
     ShardDeliveries.start(
-        run, access, type -> Optional.ofNullable(regions.get(type)).map(Region::actor));
+        run, access, calls, type -> Optional.ofNullable(regions.get(type)).map(Region::actor));
   }
 
   private <M, E> Extractor extractorOf(Entity<M, E> entity) {

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,10 +17,15 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Judges the sends and timers while some time passes, and finds those that would never end. */
+/**
+ * Judges the sends, timers and calls while some time passes, and finds those that would never end.
+ */
 final class DeliveryWatch {
   /** A delivery is given up after so many failures, whose pauses take about 12 minutes. */
   private static final int MAX_FAILURES = 20;
+
+  /** A test may want to see a call through the outage of another system, of a day or so. */
+  private static final int MAX_FAILURES_OF_CALL = 2_000;
 
   /** The most that one timer may fire at one instant, such as to catch up. */
   private static final int MAX_FIRINGS = 1_000;
@@ -64,14 +70,14 @@ final class DeliveryWatch {
   /** Returns if the leaders have no work left at this time of day. */
   void check(Rest rest) throws Restless {
     for (Delivery attempt : rest.attempts()) {
-      count(attempt.getId());
+      count(attempt);
     }
     if (rest.isBusy()) {
       waitForStash(LATER_WAIT_FOR_STASH);
       throw Restless.forNow(
           rest.attempts().isEmpty()
               ? "a shard still works on its sends, timers or keys"
-              : nameOf(rest.attempts().get(0).getId()) + " is still on its way");
+              : nameOf(rest.attempts().get(0)) + " is still on its way");
     }
     Set<Long> now =
         rest.stashed().stream().map(it -> it.getId().getNumber()).collect(Collectors.toSet());
@@ -80,25 +86,32 @@ final class DeliveryWatch {
     }
     stashed = now;
     if (!now.isEmpty() && System.nanoTime() - stashWaitEndNanos < 0) {
-      throw Restless.forNow(nameOf(rest.stashed().get(0).getId()) + " is stashed");
+      throw Restless.forNow(nameOf(rest.stashed().get(0)) + " is stashed");
     }
   }
 
-  private void count(DeliveryId id) throws Restless {
+  private void count(Delivery delivery) throws Restless {
+    DeliveryId id = delivery.getId();
     Series series =
         seen.merge(
-            id.toBuilder().clearNumber().build(),
+            seriesOf(delivery),
             new Series(id.getNumber(), 1),
             (known, one) ->
                 one.lastNumber() > known.lastNumber()
                     ? new Series(one.lastNumber(), known.count() + 1)
                     : known);
-    int limit = id.hasReceiver() ? MAX_SENDS : MAX_FIRINGS;
+    int limit = id.hasReceiver() || delivery.hasCall() ? MAX_SENDS : MAX_FIRINGS;
     if (series.count() > limit) {
       throw Restless.forGood(
           "%s was made anew more than %d times at this instant: end the loop, or give it a delay"
-              .formatted(nameOf(id), limit));
+              .formatted(nameOf(delivery), limit));
     }
+  }
+
+  /** Most calls have random names, so all calls of one kind from one entity are a series. */
+  private static DeliveryId seriesOf(Delivery delivery) {
+    DeliveryId.Builder series = delivery.getId().toBuilder().clearNumber();
+    return (delivery.hasCall() ? series.setReceiver(delivery.getCall().getKind()) : series).build();
   }
 
   /** Returns unless a delivery has failed too often. Call it when the leaders are idle. */
@@ -109,15 +122,22 @@ final class DeliveryWatch {
         long number = delivery.getId().getNumber();
         int earlier = earlierFailures.getOrDefault(number, delivery.getFailures() - 1);
         failing.put(number, earlier);
-        if (delivery.getFailures() - earlier >= MAX_FAILURES) {
+        if (delivery.getFailures() - earlier >= maxFailuresOf(delivery)) {
           throw Restless.forGood(
               "%s has failed %d times: %s"
-                  .formatted(
-                      nameOf(delivery.getId()), delivery.getFailures(), delivery.getLastFailure()));
+                  .formatted(nameOf(delivery), delivery.getFailures(), delivery.getLastFailure()));
         }
       }
     }
     earlierFailures = failing;
+  }
+
+  private static int maxFailuresOf(Delivery delivery) {
+    boolean isUpToOtherSystem =
+        CallRows.isOpen(delivery)
+            && !delivery.getCall().getPause().hasUnusableInRun()
+            && !delivery.getLastFailure().contains(RowLimits.WHY_NOT_SERVED);
+    return isUpToOtherSystem ? MAX_FAILURES_OF_CALL : MAX_FAILURES;
   }
 
   private static List<Delivery> failingIn(Shard shard) throws Restless {
@@ -131,7 +151,11 @@ final class DeliveryWatch {
         .toList();
   }
 
-  private static String nameOf(DeliveryId id) {
+  private static String nameOf(Delivery delivery) {
+    DeliveryId id = delivery.getId();
+    if (delivery.hasCall()) {
+      return "the call '%s' of %s".formatted(delivery.getCall().getKind(), id.getPersistenceId());
+    }
     return id.hasReceiver()
         ? "the send from %s to %s".formatted(id.getPersistenceId(), id.getReceiver())
         : "the timer '%s' of %s".formatted(id.getTimer(), id.getPersistenceId());

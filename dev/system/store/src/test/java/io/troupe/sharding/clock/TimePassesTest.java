@@ -12,6 +12,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.troupe.actors.Troupe;
 import io.troupe.projection.ProjectionWorkers;
 import io.troupe.projection.ReplicatedProjection;
+import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.View;
@@ -119,6 +121,39 @@ class TimePassesTest {
 
     assertGivesUp("the send from Diary|anna to Unknown|ben has failed", "Unknown is not started");
     assertThat(cluster.clock().instant()).isBefore(START.plus(ofHours(1)));
+  }
+
+  @Test
+  void a_call_that_nobody_serves_is_named_and_one_that_fails_is_given_up_at_its_time() {
+    DurableCall<String, String> call = DurableCall.of("charge", String.class, String.class);
+    effects =
+        Diary.EFFECTS
+            .on(
+                Entry.class,
+                (state, entry, out) -> {
+                  if (entry.what() instanceof Note) {
+                    out.call(call, "visa");
+                  }
+                })
+            .onResult(call, (card, paid) -> new Diary.Read(), (card, why) -> new Diary.Read());
+    start();
+    ask("anna", new Note());
+    assertGivesUp("the call 'charge' of Diary|anna has failed", "is not served");
+
+    for (ActorSystem<?> system : cluster.systems()) {
+      ReplicatedSharding.get(system)
+          .serve(
+              call,
+              (card, key) -> {
+                failures.add(cluster.clock().instant());
+                return CompletableFuture.failedFuture(new IllegalStateException("500"));
+              },
+              CallPolicy.backoff(ofHours(1), ofHours(1)).giveUpAfter(ofDays(1)));
+    }
+    cluster.timePasses(YEAR);
+
+    assertThat(failures).hasSizeBetween(24, 30);
+    assertThat(ask("anna", new Diary.Read())).isEqualTo(new State(2, START.plus(ofDays(1))));
   }
 
   @Test

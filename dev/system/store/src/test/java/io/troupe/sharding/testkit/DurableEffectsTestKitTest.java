@@ -3,8 +3,11 @@ package io.troupe.sharding.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.sharding.AskFailure;
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.testkit.DurableEffectsTestKit.Send;
@@ -197,5 +200,34 @@ class DurableEffectsTestKitTest {
 
     assertThat(counter.takeSends(TYPE.asScala(), "ben")).containsExactly(7L);
     assertThat(counter.timePasses(HOUR)).containsExactly("again");
+  }
+
+  @Test
+  void calls_wait_until_they_end_and_share_their_names_with_timers() {
+    DurableCall<Object, String> call = DurableCall.of("charge", Object.class, String.class);
+    var calls =
+        DurableEffectsTestKit.create(
+            ACTORS.system(),
+            DurableEffects.ofEvents(TYPE, Order.class, String.class)
+                .on(Order.class, (state, order, out) -> order.accept(out))
+                .onResult(call, (request, result) -> result, (request, why) -> why.message()),
+            "anna");
+    calls.persist("", out -> List.of("a", "b", "c").forEach(it -> out.call(it, call, it)));
+    var cancelled = calls.calls(call).get(0);
+
+    calls.persist("", out -> out.cancel("a"));
+    calls.persist("", out -> out.schedule("b", HOUR, "ring"));
+    calls.persist("", out -> out.giveUp("c"));
+
+    assertThat(calls.timers()).hasSize(1);
+    assertThat(calls.calls()).singleElement().matches(DurableEffectsTestKit.Call::isGivenUp);
+    var failure = new DurableCall.Failure(AskFailure.Effect.UNKNOWN, "given up");
+    assertThat(calls.fail(calls.calls(call).get(0), failure)).hasValue("given up");
+    assertThatThrownBy(() -> calls.complete(cancelled, "paid")).hasMessageContaining("no more");
+    assertThatThrownBy(() -> calls.persist("", out -> out.call(call, new byte[70_000])))
+        .hasMessageContainingAll("of the call charge takes", "less in one request");
+    assertThatThrownBy(() -> calls.persist("", out -> out.call(call, new Object())))
+        .hasMessageContaining("of the call charge cannot be serialized");
+    assertThat(calls.calls()).isEmpty();
   }
 }

@@ -87,7 +87,8 @@ public final class DeliveryRoutes {
     return switch (word) {
       case "send" -> DeliveryFilter.Kind.SEND;
       case "timer" -> DeliveryFilter.Kind.TIMER;
-      default -> throw new IllegalArgumentException("the kind is send or timer");
+      case "call" -> DeliveryFilter.Kind.CALL;
+      default -> throw new IllegalArgumentException("the kind is send, timer or call");
     };
   }
 

@@ -60,6 +60,7 @@ public final class BackupWriter {
             .setNumber(id.number())
             .setParent(parent.map(Manifests::hash).orElse(ByteString.EMPTY))
             .setHasDigests(parent.filter(Manifest::getHasDigests).isPresent())
+            .setHasCalls(parent.filter(Manifest::getHasCalls).isPresent())
             .setHasRows(buildsOnRows)
             .setAttempt(attempt.name());
   }
@@ -216,6 +217,7 @@ public final class BackupWriter {
     private int count;
     private boolean hasRows;
     private boolean hasDigests;
+    private boolean hasCalls;
 
     private Pending(boolean hasErasures) {
       this.hasErasures = hasErasures;
@@ -236,13 +238,15 @@ public final class BackupWriter {
       count++;
       hasRows |= RowRecords.includes(record);
       hasDigests |= RowRecords.needsLevel4(record);
+      hasCalls |= RowRecords.isCall(record);
     }
 
     private void store() throws IOException {
       if (bytes == 0) {
         return;
       }
-      int checksum = Envelope.writeAround(object, bytes, Envelope.versionOf(hasRows, hasDigests));
+      int checksum =
+          Envelope.writeAround(object, bytes, Envelope.versionOf(hasRows, hasDigests, hasCalls));
       int length = Envelope.OWN_BYTES + bytes;
       String name = attempt.piece(manifest.getPiecesCount());
       if (!create(name, object, length)) {
@@ -256,10 +260,12 @@ public final class BackupWriter {
               .setHasErasures(hasErasures));
       manifest.setHasRows(manifest.getHasRows() || hasRows);
       manifest.setHasDigests(manifest.getHasDigests() || hasDigests);
+      manifest.setHasCalls(manifest.getHasCalls() || hasCalls);
       bytes = 0;
       count = 0;
       hasRows = false;
       hasDigests = false;
+      hasCalls = false;
     }
   }
 }

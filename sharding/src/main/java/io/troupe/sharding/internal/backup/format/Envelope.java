@@ -22,10 +22,11 @@ final class Envelope {
   /** Likewise for receipts with the digests of their commands. */
   private static final int VERSION_OF_DIGESTS = 3;
 
-  /**
-   * The content is a whole object of an earlier version, as {@link EncryptedTarget} encrypts it.
-   */
+  /** The content is a whole object of another version, as {@link EncryptedTarget} encrypts it. */
   static final int VERSION_OF_ENCRYPTION = 4;
+
+  /** As {@link #VERSION_OF_ROWS}, for calls: an earlier release would take them for timers. */
+  private static final int VERSION_OF_CALLS = 5;
 
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
@@ -33,12 +34,17 @@ final class Envelope {
 
   private Envelope() {}
 
-  static int versionOf(boolean hasRows, boolean hasDigests) {
+  static int versionOf(boolean hasRows, boolean hasDigests, boolean hasCalls) {
+    if (hasCalls) {
+      return VERSION_OF_CALLS;
+    }
     return hasDigests ? VERSION_OF_DIGESTS : hasRows ? VERSION_OF_ROWS : FIRST_VERSION;
   }
 
   static byte[] wrap(Manifest manifest) throws IOException {
-    return wrap(manifest, versionOf(manifest.getHasRows(), manifest.getHasDigests()));
+    return wrap(
+        manifest,
+        versionOf(manifest.getHasRows(), manifest.getHasDigests(), manifest.getHasCalls()));
   }
 
   static byte[] wrap(MessageLite content, int version) throws IOException {
@@ -89,7 +95,7 @@ final class Envelope {
   }
 
   static void requireKnown(String name, int version) throws UnreadableBackupException {
-    if (version < FIRST_VERSION || version > VERSION_OF_ENCRYPTION) {
+    if (version < FIRST_VERSION || version > VERSION_OF_CALLS) {
       throw new UnreadableBackupException(
           name,
           "has format "
@@ -97,7 +103,7 @@ final class Envelope {
               + ", but this release reads formats "
               + FIRST_VERSION
               + " to "
-              + VERSION_OF_ENCRYPTION
+              + VERSION_OF_CALLS
               + ": use the release of Troupe that wrote it, or a later one");
     }
   }

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -73,6 +74,11 @@ final class RowChecks {
     Kind kind = id.hasTimer() ? Kind.TIMER : Kind.SEND;
     String type = EntityTypes.of(id.hasTimer() ? owner : id.getReceiver());
     tried.merge(kind, 1L, Long::sum);
+    if (CallRows.isOpen(delivery)) {
+      String call = delivery.getCall().getKind();
+      read(kind, owner, "the request of the call " + call, delivery.getCommand());
+      return;
+    }
     Class<?> expected = commands.get(type);
     if (expected == null) {
       findings.add(

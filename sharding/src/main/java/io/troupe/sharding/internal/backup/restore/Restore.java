@@ -104,11 +104,16 @@ public final class Restore {
 
   private void requireRows(Manifest backup) {
     int level = backup.getHasDigests() ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL;
+    level = backup.getHasCalls() ? RowLimits.LEVEL_OF_CALLS : level;
     if (destination.level() < level) {
       throw new Refusal(
-          ("backup %s holds mends or has keys, sends or timers, which need compatibility level %d:"
+          ("backup %s holds mends or has %s, which need compatibility level %d:"
                   + " upgrade all nodes, and do not set troupe.compatibility.max-level below %d")
-              .formatted(Manifests.describe(backup).id(), level, level));
+              .formatted(
+                  Manifests.describe(backup).id(),
+                  backup.getHasCalls() ? "calls" : "keys, sends or timers",
+                  level,
+                  level));
     }
   }
 

@@ -45,7 +45,9 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     FIRST(10),
     /** The host lets a command wait that the entity stashes, for half of the timeout. */
     WAIT_BRIEFLY(10),
-    WAIT_LONG(50);
+    WAIT_LONG(50),
+    /** As {@link #PLAIN}, for the outcome of a call. It is only in memory until this ends. */
+    OUTCOME(2);
 
     private final Duration timeout;
 

@@ -35,11 +35,28 @@ final class DeliveryLog {
       warn(
           "a {} for an entity of type {} has failed {} times, and is tried until it succeeds or is"
               + " dropped: {}",
-          delivery.getId().hasReceiver() ? "send" : "timer",
+          wordFor(delivery),
           Printable.of(EntityTypes.of(Attempts.receiverOf(delivery.getId()))),
           FAILURE_TO_LOG,
           Printable.of(why));
     }
+  }
+
+  private static String wordFor(Delivery delivery) {
+    if (delivery.hasCall()) {
+      return "call of " + delivery.getCall().getKind();
+    }
+    return delivery.getId().hasReceiver() ? "send" : "timer";
+  }
+
+  /** A call has failed for good, and no entity hears of it. */
+  void callFailed(Delivery call, String why) {
+    warn(
+        "a {} for an entity of type {} has failed for good, and that type had no onResult for it:"
+            + " {}",
+        wordFor(call),
+        Printable.of(EntityTypes.of(call.getId().getPersistenceId())),
+        Printable.of(why));
   }
 
   /**

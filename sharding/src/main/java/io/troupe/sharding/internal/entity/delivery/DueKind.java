@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.delivery;
 import io.troupe.sharding.internal.entity.once.Tickets;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueOrder;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 
 /** A receiver has a queue for each kind, so that no kind of delivery waits behind another. */
@@ -14,7 +15,13 @@ enum DueKind {
   /** Those that the receiver wants to stash. Their attempts wait until the receiver has room. */
   STASHED(DueOrder.TIMED),
   /** Those that have failed, after their pause. */
-  FAILED(DueOrder.TIMED);
+  FAILED(DueOrder.TIMED),
+  /** Calls before their first failure. The receiver of a call is its kind, and not its entity. */
+  NEW_CALLS(DueOrder.TIMED),
+  /** Calls whose function has failed, after their pause. */
+  FAILED_CALLS(DueOrder.TIMED),
+  /** Calls that need only their outcome. They wait for no system that is down. */
+  GIVEN_UP_CALLS(DueOrder.TIMED);
 
   private final DueOrder index;
 
@@ -31,8 +38,23 @@ enum DueKind {
     return this == NEW_SENDS && !place.equals(DuePlace.AFTER_ALL) ? 0 : place.time();
   }
 
+  boolean isOfCalls() {
+    return this == NEW_CALLS || this == FAILED_CALLS || this == GIVEN_UP_CALLS;
+  }
+
+  /** Returns the receiver in whose queue a delivery waits. */
+  static String receiverOf(Delivery delivery) {
+    return CallRows.isOpen(delivery)
+        ? delivery.getCall().getKind()
+        : Attempts.receiverOf(delivery.getId());
+  }
+
   static DueKind of(Delivery delivery) {
-    if (delivery.getId().hasTimer() && delivery.getNextAttempt() == 0) {
+    if (CallRows.isOpen(delivery) && CallRows.isGivenUp(delivery)) {
+      return GIVEN_UP_CALLS;
+    } else if (CallRows.isOpen(delivery)) {
+      return delivery.getFailures() == 0 ? NEW_CALLS : FAILED_CALLS;
+    } else if (delivery.getId().hasTimer() && delivery.getNextAttempt() == 0) {
       return TIMERS;
     } else if (delivery.getFailures() == 0) {
       return NEW_SENDS;

@@ -122,13 +122,13 @@ final class DueQueues {
   /** Returns whether all earlier deliveries of the same receiver are accounted for. */
   private boolean isRead(Delivery delivery) {
     DuePlace place = DuePlace.of(delivery);
-    ReceiverQueue known = queues.get(Attempts.receiverOf(delivery.getId()));
+    ReceiverQueue known = queues.get(DueKind.receiverOf(delivery));
     return place.isBefore(unread) || (known != null && known.reaches(place));
   }
 
   private void sort(Delivery delivery, boolean isUntried, long nowMillis) {
     DuePlace place = DuePlace.of(delivery);
-    String receiver = Attempts.receiverOf(delivery.getId());
+    String receiver = DueKind.receiverOf(delivery);
     ReceiverQueue known = queues.get(receiver);
     if (known == null && skipped.mayHave(receiver)) {
       skipped.passOver(place);
@@ -158,7 +158,7 @@ final class DueQueues {
     } else if (isOfFew && stragglers != null && stragglers.hasCounted(delivery)) {
       arrive(delivery, arrival, isUntried);
     } else {
-      overflow.add(Attempts.receiverOf(delivery.getId()), place, place);
+      overflow.add(DueKind.receiverOf(delivery), place, place);
       if (isOfFew && stragglers != null) {
         stragglers.add(arrival.rank(), place, place, nowMillis);
       }
@@ -187,7 +187,7 @@ final class DueQueues {
 
   private ReceiverQueue queueOf(Delivery delivery, Arrival arrival) {
     return queues.computeIfAbsent(
-        Attempts.receiverOf(delivery.getId()),
+        DueKind.receiverOf(delivery),
         receiver -> new ReceiverQueue(new ReceiverQueue.Name(kind, receiver), arrival));
   }
 
@@ -226,7 +226,7 @@ final class DueQueues {
     if (stragglers != null) {
       stragglers.left(delivery);
     }
-    ReceiverQueue queue = queues.get(Attempts.receiverOf(delivery.getId()));
+    ReceiverQueue queue = queues.get(DueKind.receiverOf(delivery));
     if (queue != null) {
       change(queue, () -> queue.remove(DuePlace.of(delivery)));
     }
@@ -234,7 +234,7 @@ final class DueQueues {
 
   /** Takes a delivery that has changed, and has kept its place. */
   void update(Delivery delivery) {
-    Optional.ofNullable(queues.get(Attempts.receiverOf(delivery.getId())))
+    Optional.ofNullable(queues.get(DueKind.receiverOf(delivery)))
         .flatMap(queue -> queue.find(DuePlace.of(delivery)))
         .ifPresent(item -> item.delivery = delivery);
   }

@@ -2,12 +2,17 @@ package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.proto.rows.CallOutcome;
+import io.troupe.sharding.internal.proto.rows.CallPause;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.EndAttempts;
 import io.troupe.sharding.internal.proto.rows.FailedAttempt;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Command;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +27,9 @@ final class EndedAttempts {
   private static final int ENOUGH = 64;
   private static final int MAX_IN_COMMAND = 256;
 
+  /** A command has at most so many bytes of the outcomes of calls, and one outcome more. */
+  private static final int MAX_OUTCOME_BYTES = 64 << 10;
+
   /** With so many unwritten outcomes, the shard reads no further deliveries. */
   private static final int TOO_MANY = 1_024;
 
@@ -31,6 +39,7 @@ final class EndedAttempts {
   private final Runnable onFailure;
   private final List<DeliveryId> delivered = new ArrayList<>();
   private final Map<Long, FailedAttempt> failed = new LinkedHashMap<>();
+  private final Deque<CallOutcome> ofCalls = new ArrayDeque<>();
   private long nextWriteNanos;
   private boolean isWriting;
 
@@ -52,20 +61,39 @@ final class EndedAttempts {
         FailedAttempt.newBuilder().setId(id).setNextAttempt(nextAttempt).setWhy(why).build());
   }
 
-  boolean isWritten() {
-    return !isWriting && delivered.isEmpty() && failed.isEmpty();
+  void failed(DeliveryId call, long nextAttempt, String why, CallPause pause) {
+    failed(call, nextAttempt, why);
+    failed.computeIfPresent(call.getNumber(), (any, it) -> it.toBuilder().setPause(pause).build());
+  }
+
+  void outcome(DeliveryId call, Serialized command, long nowMillis) {
+    ofCalls.add(
+        CallOutcome.newBuilder().setId(call).setCommand(command).setTime(nowMillis).build());
+  }
+
+  private int size() {
+    return delivered.size() + failed.size() + ofCalls.size();
   }
 
   boolean isFull() {
-    return delivered.size() + failed.size() >= TOO_MANY;
+    return size() >= TOO_MANY;
+  }
+
+  /** Returns whether no call may begin, so that calls never keep the shard from reading timers. */
+  boolean isHalfFull() {
+    return size() >= TOO_MANY / 2;
+  }
+
+  boolean isWritten() {
+    return !isWriting && size() == 0;
   }
 
   void write(boolean hasFollowers) {
-    if (isWriting || (delivered.isEmpty() && failed.isEmpty())) {
+    if (isWriting || size() == 0) {
       return;
     }
     long waitNanos = nextWriteNanos - clock.getAsLong();
-    if (waitNanos > 0 && !hasFollowers && failed.isEmpty() && delivered.size() < ENOUGH) {
+    if (waitNanos > 0 && !hasFollowers && size() == delivered.size() && size() < ENOUGH) {
       lead.wakeWithin(waitNanos);
       return;
     }
@@ -74,6 +102,10 @@ final class EndedAttempts {
     first.clear();
     failed.values().stream().limit(MAX_IN_COMMAND).forEach(outcomes::addFailed);
     outcomes.getFailedList().forEach(attempt -> failed.remove(attempt.getId().getNumber()));
+    for (int bytes = 0; bytes < MAX_OUTCOME_BYTES && !ofCalls.isEmpty(); ) {
+      bytes += ofCalls.element().getSerializedSize();
+      outcomes.addOutcomes(ofCalls.remove());
+    }
     isWriting = true;
     lead.whenDone(
         log.watch(

@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.delivery.ReceiverQueue.Item;
 import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.proto.rows.CallPause;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
@@ -17,6 +18,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 import java.time.Duration;
@@ -41,13 +43,14 @@ import org.apache.pekko.actor.ActorRef;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Delivers the sends and timers of one shard, in one term of this node as its leader. The replica's
- * {@link DueFeed} fills the {@link DueQueues}, {@link Turns} begins the attempts, and their
- * outcomes go through the shard's log. Each attempt is an ask with a key, so it does no harm if an
- * earlier leader still delivers, or if this class forgets everything and starts over.
+ * Delivers the sends, timers and calls of one shard, in one term of this node as its leader. The
+ * replica's {@link DueFeed} fills the {@link DueQueues}, {@link Turns} begins the attempts, and
+ * their outcomes go through the shard's log. Each attempt is an ask with a key, so it does no harm
+ * if an earlier leader still delivers, or if this class forgets everything and starts over. Due
+ * calls go from their queues to the {@link ShardCalls}.
  */
-public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
-  private static final Backoff PAUSES = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
+public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, ShardCalls.Queues {
+  static final Backoff PAUSES = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
 
   /** The bound of {@link DueQueues} for one kind, in all shards together; and the least in one. */
   private static final int MAX_QUEUES = 16_384;
@@ -64,8 +67,13 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   private static final long TAKEOVER_NANOS = Duration.ofSeconds(5).toNanos();
 
   /** The parts that the shards of a node share. */
-  private record Setup(
-      NodeRun run, ShardAccess access, Turns turns, Attempts attempts, DeliveryLog log) {}
+  record Setup(
+      NodeRun run,
+      ShardAccess access,
+      Turns turns,
+      Attempts attempts,
+      NodeCalls calls,
+      DeliveryLog log) {}
 
   /** A timer that pauses in its place. */
   private record Pause(long untilMillis, ReceiverQueue queue, Item item) {}
@@ -75,6 +83,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   private final Shard shard;
   private final DueFeed feed;
   private final EndedAttempts ended;
+  private final ShardCalls calls;
   private final Map<DueKind, DueQueues> queues = new EnumMap<>(DueKind.class);
   private final Deque<DueKind> readers = new ArrayDeque<>(List.of(DueKind.values()));
   private final Queue<Pause> pauses =
@@ -101,7 +110,10 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
    * @param regions finds this node's region for a type
    */
   public static void start(
-      NodeRun run, ShardAccess access, Function<String, Optional<ActorRef>> regions) {
+      NodeRun run,
+      ShardAccess access,
+      NodeCalls calls,
+      Function<String, Optional<ActorRef>> regions) {
     LeaderWork work = access.leaderWork();
     Setup setup =
         new Setup(
@@ -109,6 +121,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
             access,
             new Turns(run.clock(), work::schedule),
             new Attempts(regions, run, access),
+            calls,
             new DeliveryLog(run.clock(), work));
     work.add(lead -> new ShardDeliveries(setup, lead));
   }
@@ -119,6 +132,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
     this.shard = lead.shard();
     this.feed = shard.link().dueFeed();
     this.ended = new EndedAttempts(lead, setup.run().clock(), setup.log(), this::onShardFailure);
+    this.calls = new ShardCalls(setup, lead, ended, this);
     int shards = setup.access().placedNow().orElseThrow().all().size();
     for (DueKind kind : DueKind.values()) {
       queues.put(
@@ -127,7 +141,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
               kind,
               Math.max(MIN_QUEUES, MAX_QUEUES / shards),
               setup.run().clock(),
-              queue -> setup.turns().update(queue, this)));
+              kind.isOfCalls() ? calls::update : queue -> setup.turns().update(queue, this)));
     }
     feed.watch(lead::wake);
   }
@@ -139,6 +153,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   @Override
   public void end() {
     feed.watch(null);
+    calls.end();
     startOver();
   }
 
@@ -181,7 +196,8 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
       }
     }
     setup.turns().begin();
-    ended.write(feed.hasFollowers());
+    calls.advance();
+    ended.write(feed.hasFollowers() || calls.isStopping());
     if (shard.link().deliveries().oldestDue() != WaitingDeliveries.NEVER) {
       long next =
           Math.min(read(), pauses.isEmpty() ? Long.MAX_VALUE : pauses.element().untilMillis());
@@ -209,7 +225,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
     List<Delivery> stashed = new ArrayList<>();
     underWay.values().forEach(item -> (item.isStashed ? stashed : attempts).add(item.delivery));
     boolean isBusy = isReading || !ended.isWritten() || !attempts.isEmpty() || until <= nowMillis;
-    return new Rest(isBusy, attempts, stashed, begun, until);
+    return new Rest(isBusy, attempts, stashed, begun, until).plus(calls.rest());
   }
 
   private void take(DueFeed.Item item) {
@@ -222,6 +238,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
         range.deliveries().forEach(this::checkPause);
       }
     } else {
+      calls.forgetResults();
       startOver();
     }
   }
@@ -236,6 +253,9 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
     }
     if (before != null) {
       queuesOf(DueKind.of(before)).remove(before);
+      if (CallRows.isOpen(before) && (after == null || !CallRows.isOpen(after))) {
+        calls.closed(before);
+      }
     }
     if (after != null) {
       DueKind kind = DueKind.of(after);
@@ -249,9 +269,25 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
 
   /** Ends a pause that is longer than any right clock has made it. */
   private void checkPause(Delivery delivery) {
+    if (CallRows.isOpen(delivery)) {
+      checkPauseOfCall(delivery);
+      return;
+    }
     long longest = PAUSES.pause(delivery.getFailures() - 1L).toMillis() + CLOCK_SLACK_MILLIS;
     if (delivery.getHeld() == 0 && delivery.getNextAttempt() > nowMillis + longest) {
       ended.failed(delivery.getId(), nowMillis, delivery.getLastFailure());
+    }
+  }
+
+  /** A call may pause for any time, so a pause that began in the future begins again now. */
+  private void checkPauseOfCall(Delivery call) {
+    CallPause pause = call.getCall().getPause();
+    if (pause.getSince() > nowMillis + CLOCK_SLACK_MILLIS && call.getNextAttempt() != 0) {
+      ended.failed(
+          call.getId(),
+          nowMillis + call.getNextAttempt() - pause.getSince(),
+          call.getLastFailure(),
+          pause.toBuilder().setSince(nowMillis).build());
     }
   }
 
@@ -301,8 +337,18 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
   }
 
   @Override
-  public void attempt(ReceiverQueue queue, Item item, Turns.Turn turn) {
+  public void begin(ReceiverQueue queue, Item item) {
     queuesOf(queue.name().kind()).change(queue, () -> queue.begin(item));
+  }
+
+  @Override
+  public void putBack(ReceiverQueue queue, Item item, long pauseMillis) {
+    keepInPlace(queue, item, false, pauseMillis);
+  }
+
+  @Override
+  public void attempt(ReceiverQueue queue, Item item, Turns.Turn turn) {
+    begin(queue, item);
     underWay.put(turn, item);
     begun += item.isStashed ? 0 : 1;
     Attempts.Manner manner = mannerOf(queue, item, turn);
@@ -335,7 +381,8 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender {
     return fillsWindow || turn.hasOthersBehind() || queuesOf(queue.name().kind()).isCrowded();
   }
 
-  private CompletionStage<Delivery> withCommand(Delivery delivery) {
+  @Override
+  public CompletionStage<Delivery> withCommand(Delivery delivery) {
     return delivery.hasCommand()
         ? CompletableFuture.completedStage(delivery)
         : readHere(ReadDue.newBuilder().setOnly(delivery.getId()))

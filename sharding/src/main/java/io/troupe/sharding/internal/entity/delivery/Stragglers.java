@@ -47,18 +47,18 @@ final class Stragglers {
 
   /** Returns at least the number of counted deliveries that have the same receiver. */
   int countOf(Delivery delivery) {
-    return counts.of(Attempts.receiverOf(delivery.getId()));
+    return counts.of(DueKind.receiverOf(delivery));
   }
 
   void entered(Delivery delivery) {
     if (hasCounted(delivery)) {
-      counts.add(Attempts.receiverOf(delivery.getId()));
+      counts.add(DueKind.receiverOf(delivery));
     }
   }
 
   void left(Delivery delivery) {
     if (hasCounted(delivery)) {
-      counts.remove(Attempts.receiverOf(delivery.getId()));
+      counts.remove(DueKind.receiverOf(delivery));
     }
   }
 
@@ -67,7 +67,7 @@ final class Stragglers {
     if (range.covers(uncounted)) {
       for (Delivery delivery : range.deliveries()) {
         if (DueKind.of(delivery) == kind && !hasCounted(delivery)) {
-          counts.add(Attempts.receiverOf(delivery.getId()));
+          counts.add(DueKind.receiverOf(delivery));
         }
       }
       uncounted = range.until();

@@ -67,7 +67,10 @@ final class CommandWrite implements WithRows.Source {
   void add(@Nullable Object state, Object event) {
     OnceType type = host.type();
     type.effects()
-        .handle(state, event, new WriteOutbox<>(entityId, type.codec()::serialize, builder));
+        .handle(
+            state,
+            event,
+            new WriteOutbox<>(entityId, type.codec()::serialize, type::newCall, builder));
   }
 
   /** Completes the rows, with the state after the command. */

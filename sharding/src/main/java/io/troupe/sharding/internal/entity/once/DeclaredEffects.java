@@ -13,13 +13,15 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  * The effects and views that the application has declared for a type, without their generic types.
  *
  * @param rows makes the rows of a state in one of the views
+ * @param outcomes by the names of the kinds of call
  */
 public record DeclaredEffects(
     EntityTypeKey<?> typeKey,
     Kind kind,
     Handler handler,
     List<View<?>> views,
-    BiFunction<View<?>, Object, Map<ViewKey, ?>> rows) {
+    BiFunction<View<?>, Object, Map<ViewKey, ?>> rows,
+    Map<String, CallOutcomes<?, ?, ?>> outcomes) {
 
   /**
    * Returns why an entity with this id and kind of behavior cannot have these effects, with the

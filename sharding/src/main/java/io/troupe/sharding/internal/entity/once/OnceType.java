@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
 import io.troupe.sharding.internal.entity.views.TypeViews;
@@ -11,6 +12,7 @@ import io.troupe.sharding.internal.pekko.StoreContract;
 import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
+import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.time.Duration;
@@ -69,6 +71,12 @@ public final class OnceType {
 
   DeclaredEffects.Handler effects() {
     return effects.handler();
+  }
+
+  Call.Builder newCall(DurableCall<?, ?> call) {
+    return Call.newBuilder()
+        .setKey(plugins.run().newKey())
+        .setAwaitsOutcome(effects.outcomes().containsKey(call.name()));
   }
 
   /** Returns whether events may lead to sends, timers or rows of views. */

@@ -20,7 +20,9 @@ final class TimerTicket extends DeliveryTicket {
   @Override
   boolean isVoidedBy(List<TimerChange> changes) {
     return stage().isBeforeHandler()
-        && changes.stream().anyMatch(it -> it.getName().equals(key().getTimer().getName()));
+        && changes.stream()
+            .filter(it -> it.getGivesUp().isEmpty())
+            .anyMatch(it -> it.getName().equals(key().getTimer().getName()));
   }
 
   /** Later timers may pass one whose own command has failed. */

@@ -1,19 +1,24 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.persistence.internal.tracing.Trace;
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import troupe.shaded.protobuf.ByteString;
 
 /**
- * Checks and serializes the sends and timers of one write. Belongs to the entity's actor.
+ * Checks and serializes the sends, timers and calls of one write. Belongs to the entity's actor.
  *
  * @param <M> the entity's commands
  */
@@ -21,16 +26,26 @@ public final class WriteOutbox<M> implements Outbox<M> {
   /** The last millisecond of the year 9999. Later timers are as good as never. */
   private static final long LATEST = 253_402_300_799_999L;
 
+  /** A longer trace has more than the ids of its span, and only those are stored. */
+  private static final int MAX_TRACE_BYTES = 160;
+
   private final String entityId;
+  private final Function<DurableCall<?, ?>, Call.Builder> newCall;
   private final Function<Object, Serialized> serializer;
   private final Rows.Builder rows;
 
   /**
    * Makes the outbox of one entity.
    *
+   * @param newCall gives a call its key, and says whether the entity awaits its outcome
    * @param rows gets the sends and timers, and has the time of the write
    */
-  public WriteOutbox(String entityId, Function<Object, Serialized> serializer, Rows.Builder rows) {
+  public WriteOutbox(
+      String entityId,
+      Function<Object, Serialized> serializer,
+      Function<DurableCall<?, ?>, Call.Builder> newCall,
+      Rows.Builder rows) {
+    this.newCall = newCall;
     this.entityId = entityId;
     this.serializer = serializer;
     this.rows = rows;
@@ -71,6 +86,48 @@ public final class WriteOutbox<M> implements Outbox<M> {
     rows.addTimers(change(name));
   }
 
+  @Override
+  public <Q> void call(DurableCall<Q, ?> call, Q request) {
+    Call.Builder made = newCall.apply(call);
+    add(change(made.getKey()), made, call, request);
+  }
+
+  @Override
+  public <Q> void call(String name, DurableCall<Q, ?> call, Q request) {
+    add(change(name), newCall.apply(call), call, request);
+  }
+
+  private void add(
+      TimerChange.Builder timer, Call.Builder made, DurableCall<?, ?> call, Object request) {
+    if (!call.requestClass().isInstance(Objects.requireNonNull(request, "request"))) {
+      throw new IllegalArgumentException(
+          "%s takes a %s, and not a %s"
+              .formatted(call, call.requestClass().getName(), request.getClass().getName()));
+    }
+    rows.addTimers(
+        timer
+            .setDue(rows.getTime())
+            .setCommand(serialize(request, "request", call.toString(), serializer))
+            .setCall(made.setKind(call.name()).setTrace(small(Trace.current().toBytes()))));
+  }
+
+  private static ByteString small(byte[] trace) {
+    if (trace.length <= MAX_TRACE_BYTES) {
+      return ByteString.copyFrom(trace);
+    }
+    return new String(trace, StandardCharsets.UTF_8)
+        .lines()
+        .filter(line -> line.startsWith("traceparent:") && line.length() < MAX_TRACE_BYTES)
+        .map(line -> ByteString.copyFromUtf8(line + "\n"))
+        .findFirst()
+        .orElse(ByteString.EMPTY);
+  }
+
+  @Override
+  public void giveUp(String name) {
+    rows.addTimers(change(name).setGivesUp("its entity has ended its retries"));
+  }
+
   private TimerChange.Builder change(String name) {
     requireRoom();
     return TimerChange.newBuilder().setName(RowNames.require("timer name", name));
@@ -86,22 +143,33 @@ public final class WriteOutbox<M> implements Outbox<M> {
   }
 
   private Serialized serialize(Object command) {
+    return serialize(command, "command", "a send or a timer", serializer);
+  }
+
+  /**
+   * Returns an object as a row holds it.
+   *
+   * @param role names the object in an error, as {@code owner} names its row
+   * @throws IllegalArgumentException if it has no serializer, or is too large
+   */
+  public static Serialized serialize(
+      Object command, String role, String owner, Function<Object, Serialized> serializer) {
     String name = Objects.requireNonNull(command, "command").getClass().getName();
     Serialized serialized;
     try {
       serialized = serializer.apply(command);
     } catch (Exception e) { // serializers throw checked exceptions, too
       throw new IllegalArgumentException(
-          ("the command %s of a send or a timer cannot be serialized: bind its class to a"
+          ("the %s %s of %s cannot be serialized: bind its class to a"
                   + " serializer in pekko.actor.serialization-bindings (%s)")
-              .formatted(name, e),
+              .formatted(role, name, owner, e),
           e);
     }
     if (serialized.getSerializedSize() > RowLimits.MAX_OBJECT_BYTES) {
       throw new IllegalArgumentException(
-          ("the command %s of a send or a timer takes %d bytes, and at most %d are stored: send"
-                  + " less in one command")
-              .formatted(name, serialized.getSerializedSize(), RowLimits.MAX_OBJECT_BYTES));
+          ("the %s %s of %s takes %d bytes, and at most %d are stored: send" + " less in one %1$s")
+              .formatted(
+                  role, name, owner, serialized.getSerializedSize(), RowLimits.MAX_OBJECT_BYTES));
     }
     return serialized;
   }

@@ -119,7 +119,7 @@ public final class ExportReader {
             () ->
                 JsonFields.wrong(
                     "kind",
-                    "must be history, event, snapshot, state, remembered, key, send, timer or"
+                    "must be history, event, snapshot, state, remembered, key, send, timer, call or"
                         + " end"));
   }
 
@@ -139,6 +139,7 @@ public final class ExportReader {
           case KEY -> builder.setReceipt(RowLines.key(fields)).build();
           case SEND -> builder.setDelivery(RowLines.send(fields)).build();
           case TIMER -> builder.setDelivery(RowLines.timer(fields)).build();
+          case CALL -> builder.setDelivery(RowLines.call(fields)).build();
         };
     if (record.getSerializedSize() > maxObjectBytes) {
       throw new IllegalArgumentException(

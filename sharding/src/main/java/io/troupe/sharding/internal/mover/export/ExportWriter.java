@@ -6,6 +6,7 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
+import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -25,9 +26,10 @@ final class ExportWriter {
   static final String FORMAT = "troupe-export";
 
   /**
-   * That of a file with digests of commands, or mends. Other keys, sends or timers need version 2.
+   * That of a file with calls. Digests of commands and mends need version 3, and other keys, sends
+   * or timers version 2.
    */
-  static final int VERSION = 3;
+  static final int VERSION = 4;
 
   static final String END = "end";
 
@@ -53,7 +55,9 @@ final class ExportWriter {
     JsonLine line =
         new JsonLine()
             .text("format", FORMAT)
-            .number("version", needsLevel4 ? VERSION : hasRows() ? 2 : 1);
+            .number(
+                "version",
+                count(LineKind.CALL) > 0 ? VERSION : needsLevel4 ? 3 : hasRows() ? 2 : 1);
     return (line + "\n").getBytes(UTF_8);
   }
 
@@ -75,8 +79,8 @@ final class ExportWriter {
                   .text("entityId", record.getRemembered().getEntityId()));
       case RECEIPT -> write(RowLines.write(begin(LineKind.KEY), record.getReceipt()));
       case DELIVERY -> {
-        LineKind kind = record.getDelivery().getId().hasTimer() ? LineKind.TIMER : LineKind.SEND;
-        write(RowLines.write(begin(kind), record.getDelivery()));
+        Delivery delivery = record.getDelivery();
+        write(RowLines.write(begin(RowLines.kindOf(delivery)), delivery));
       }
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     }
@@ -166,7 +170,7 @@ final class ExportWriter {
   Copied end() throws IOException {
     JsonLine line = new JsonLine().text("kind", END);
     for (LineKind kind : LineKind.values()) {
-      if (hasRows() || !kind.isOfRows()) {
+      if (kind == LineKind.CALL ? count(kind) > 0 : hasRows() || !kind.isOfRows()) {
         line.number(kind.plural(), count(kind));
       }
     }
@@ -179,7 +183,7 @@ final class ExportWriter {
         count(LineKind.STATE),
         refused,
         count(LineKind.SEND),
-        count(LineKind.TIMER),
+        count(LineKind.TIMER) + count(LineKind.CALL),
         count(LineKind.KEY),
         List.of());
   }

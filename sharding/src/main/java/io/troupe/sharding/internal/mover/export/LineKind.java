@@ -9,7 +9,9 @@ enum LineKind {
   REMEMBERED("remembered", "remembered"),
   KEY("key", "keys"),
   SEND("send", "sends"),
-  TIMER("timer", "timers");
+  TIMER("timer", "timers"),
+  /** Of version 4. The last line counts calls only in a file that has some. */
+  CALL("call", "calls");
 
   private final String word;
   private final String plural;
@@ -19,9 +21,12 @@ enum LineKind {
     this.plural = plural;
   }
 
-  /** Returns whether this kind is of version 2. The last line counts it only in such a file. */
+  /**
+   * Returns whether this kind needs version 2 at least. The last line counts it only in such a
+   * file.
+   */
   boolean isOfRows() {
-    return this == KEY || this == SEND || this == TIMER;
+    return this == KEY || this == SEND || this == TIMER || this == CALL;
   }
 
   /** Returns the value of the field {@code kind}. */

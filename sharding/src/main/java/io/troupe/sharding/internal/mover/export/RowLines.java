@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
+import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Delivery;
@@ -11,11 +12,12 @@ import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.FieldsDigest;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import java.util.List;
 
 /**
- * The fields of the lines for keys, sends and timers. They have no numbers, as an import gives new
- * ones. The methods that read throw {@link IllegalArgumentException} if a field is wrong.
+ * The fields of the lines for keys, sends, timers and calls. They have no numbers, as an import
+ * gives new ones. The methods that read throw {@link IllegalArgumentException} if a field is wrong.
  */
 final class RowLines {
   /** Room for the manifest beside the largest payload. */
@@ -36,11 +38,27 @@ final class RowLines {
     return receipt.hasReply() ? line.verbatim("payload", Payloads.write(receipt.getReply())) : line;
   }
 
+  /** A call that has its outcome is a timer. */
+  static LineKind kindOf(Delivery delivery) {
+    if (CallRows.isOpen(delivery)) {
+      return LineKind.CALL;
+    }
+    return delivery.getId().hasTimer() ? LineKind.TIMER : LineKind.SEND;
+  }
+
   static JsonLine write(JsonLine line, Delivery delivery) {
     DeliveryId id = delivery.getId();
     long due = Math.max(0, delivery.getDue());
     line.text("id", id.getPersistenceId());
-    if (id.hasTimer()) {
+    if (CallRows.isOpen(delivery)) {
+      Call call = delivery.getCall();
+      line.text("name", id.getTimer())
+          .text("call", call.getKind())
+          .text("key", call.getKey())
+          .number("timestamp", due)
+          .verbatim("awaited", Boolean.toString(call.getAwaitsOutcome()))
+          .textUnlessEmpty("givenUp", call.getGivenUp());
+    } else if (id.hasTimer()) {
       line.text("name", id.getTimer()).number("due", due);
     } else {
       line.text("to", id.getReceiver()).number("timestamp", due);
@@ -49,14 +67,11 @@ final class RowLines {
   }
 
   static SavedReceipt key(JsonFields fields) {
-    String persisted = fields.verbatim("persisted");
-    if (!persisted.equals("true") && !persisted.equals("false")) {
-      throw JsonFields.wrong("persisted", "must be true or false");
-    }
+    boolean persisted = flag(fields, "persisted");
     Receipt.Builder receipt =
         Receipt.newBuilder()
             .setFingerprint(hash(fields, "fingerprint"))
-            .setHasPersisted(persisted.equals("true"))
+            .setHasPersisted(persisted)
             .setExpires(fields.number("expires", 0, Long.MAX_VALUE / 2));
     fields.object("digest").map(RowLines::digest).ifPresent(receipt::setDigest);
     if (fields.has("payload")) {
@@ -118,6 +133,29 @@ final class RowLines {
 
   static Delivery timer(JsonFields fields) {
     return delivery(fields, DeliveryId.newBuilder().setTimer(name(fields, "name")), "due");
+  }
+
+  static Delivery call(JsonFields fields) {
+    String kind = fields.text("call");
+    if (!RowLimits.KIND_OF_CALL.matcher(kind).matches()) {
+      throw JsonFields.wrong("call", "must be the name of a DurableCall");
+    }
+    Call.Builder call =
+        Call.newBuilder()
+            .setKind(kind)
+            .setKey(name(fields, "key"))
+            .setAwaitsOutcome(flag(fields, "awaited"))
+            .setGivenUp(fields.has("givenUp") ? name(fields, "givenUp") : "");
+    DeliveryId.Builder id = DeliveryId.newBuilder().setTimer(name(fields, "name"));
+    return delivery(fields, id, "timestamp").toBuilder().setCall(call).build();
+  }
+
+  private static boolean flag(JsonFields fields, String field) {
+    String value = fields.verbatim(field);
+    if (!value.equals("true") && !value.equals("false")) {
+      throw JsonFields.wrong(field, "must be true or false");
+    }
+    return value.equals("true");
   }
 
   private static Delivery delivery(JsonFields fields, DeliveryId.Builder id, String time) {

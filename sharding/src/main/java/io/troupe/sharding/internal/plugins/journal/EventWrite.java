@@ -106,8 +106,10 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       }
       shard = shards.of(persistenceId());
     }
-    if (hasRows && !shard.storesRows()) {
-      shard.awaitRows().whenComplete((reached, failure) -> afterLevel(failure));
+    if (hasRows && !shard.stores(commands.get(0).getRows())) {
+      shard
+          .awaitLevelOf(commands.get(0).getRows())
+          .whenComplete((reached, failure) -> afterLevel(failure));
       return;
     }
     Append.Builder next = commands.get(sent++).setActor(actor.inChange(persistenceId(), shard));

@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.WriteRows;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -136,16 +137,16 @@ public final class Plugins implements Extension {
   public void writeRows(Shard shard, WriteRows.Builder write, WithRows.Source source) {
     Command command =
         Command.newBuilder().setWriteRows(write.setRows(source.begin().orElseThrow())).build();
-    writeWithRows(shard, command)
+    writeWithRows(shard, command, command.getWriteRows().getRows())
         .whenCompleteAsync((done, failure) -> source.end(failure), executor);
   }
 
-  /** Has a command carried out once shards store rows. Fails if the shard refuses it. */
-  static CompletionStage<Done> writeWithRows(Shard shard, Command command) {
+  /** Has a command carried out once shards store its rows. Fails if the shard refuses it. */
+  static CompletionStage<Done> writeWithRows(Shard shard, Command command, Rows rows) {
     CompletionStage<Reply> reply =
-        shard.storesRows()
+        shard.stores(rows)
             ? shard.write(command)
-            : shard.awaitRows().thenCompose(reached -> shard.write(command));
+            : shard.awaitLevelOf(rows).thenCompose(reached -> shard.write(command));
     return reply.thenApply(Results::done);
   }
 

@@ -191,7 +191,7 @@ public final class StateStorage {
     change.setTerm(fence.term()).setTermShard(fence.termShard());
     Command command = Command.newBuilder().setChangeState(change).build();
     return change.hasRows()
-        ? Plugins.writeWithRows(shard, command)
+        ? Plugins.writeWithRows(shard, command, change.getRows())
         : shard.write(command).thenApply(Results::done);
   }
 }

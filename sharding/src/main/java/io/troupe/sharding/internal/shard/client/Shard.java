@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -187,6 +188,20 @@ public final class Shard {
   /** Completes when shards store rows, and fails as a request does if that takes too long. */
   public CompletionStage<?> awaitRows() {
     return awaitLevel(RowLimits.LEVEL, "keys, sends and timers need");
+  }
+
+  /** Returns whether all nodes understand these rows. */
+  public boolean stores(Rows rows) {
+    return level() >= RowLimits.LEVEL_OF_CALLS || (storesRows() && !hasCalls(rows));
+  }
+
+  /** Completes when the shard {@link #stores} these rows, and fails as {@link #awaitRows} does. */
+  public CompletionStage<?> awaitLevelOf(Rows rows) {
+    return hasCalls(rows) ? awaitLevel(RowLimits.LEVEL_OF_CALLS, "calls need") : awaitRows();
+  }
+
+  private static boolean hasCalls(Rows rows) {
+    return rows.getTimersList().stream().anyMatch(it -> it.hasCall() || !it.getGivesUp().isEmpty());
   }
 
   /** Completes when shards take copies from other plugins, and fails as {@link #awaitRows} does. */

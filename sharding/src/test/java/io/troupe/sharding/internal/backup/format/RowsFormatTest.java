@@ -132,6 +132,20 @@ class RowsFormatTest {
   }
 
   @Test
+  void a_chain_has_format_5_from_its_first_call_on() throws IOException {
+    BackupRecord.Builder call = waiting(TIMER).toBuilder();
+    call.getDeliveryBuilder().getCallBuilder().setKind("charge").setKey("k").setAwaitsOutcome(true);
+
+    Manifest first = increment(backups.full(1), List.of(call.build()));
+    Manifest later = backups.increment(first, 3);
+
+    assertObjectsAre(GOLDEN.resolveSibling("backup-5.txt"));
+    assertThat(formatOf(backups.piece(first))).isEqualTo(5);
+    assertThat(formatOf(backups.manifest(later))).isEqualTo(5);
+    assertThat(new Catalog(backups.target).records(first, 0)).containsExactly(call.build());
+  }
+
+  @Test
   void a_row_that_no_shard_could_store_is_damage() throws IOException {
     increment(backups.full(1), List.of(receipt(CommandKey.newBuilder(), Receipt.newBuilder())));
     increment(backups.full(2), List.of(waiting(SEND.toBuilder().clearNumber().build())));

@@ -84,6 +84,16 @@ class ExportFormatTest {
   }
 
   @Test
+  void a_file_of_version_4_is_read_and_written_as_ever_and_a_wrong_call_is_named()
+      throws IOException {
+    String file = Files.readString(WITH_ROWS.resolveSibling("export-4.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    requireRefusal(file.replace("charge", "a b").getBytes(UTF_8), "the name of a DurableCall");
+    requireRefusal(file.replace(":true", ":1").getBytes(UTF_8), "must be true or false");
+  }
+
+  @Test
   void a_file_of_version_3_is_read_and_written_as_ever_and_a_wrong_digest_is_named()
       throws IOException {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-3.jsonl"));
@@ -154,7 +164,7 @@ class ExportFormatTest {
       delimiter = ';',
       textBlock =
           """
-          "version":1; "version":4; line 1: version 4 is of a later release
+          "version":1; "version":5; line 1: version 5 is of a later release
           troupe-export; other; line 1: this is not how an export
           "deletedTo":2; "deletedTo":7; line 2: the field "deletedTo" must be a whole number from 0 to 6
           "tags":["carts","red"]; "tag":["carts"]; line 3: the field "tag" is not known here

@@ -58,6 +58,7 @@ public final class RowImport implements Closeable {
               .setCommand(delivery.getCommand())
               .setDue(delivery.getDue())
               .setHeld(delivery.getHeld())
+              .setCall(delivery.getCall().toBuilder().clearGivenUp())
               .build();
       count++;
       sum += LoadChecksum.add(0, content.toByteString());
@@ -91,6 +92,7 @@ public final class RowImport implements Closeable {
   private final LongAdder leftOut = new LongAdder();
   private boolean hasDeliveries;
   private boolean needsLevel4;
+  private boolean hasCalls;
 
   /** The file's tally for the id whose sends and timers are being held. */
   private Tally inFile = new Tally();
@@ -111,6 +113,7 @@ public final class RowImport implements Closeable {
   /** Sees each record of the file. */
   public void add(BackupRecord record) throws IOException {
     needsLevel4 |= RowRecords.needsLevel4(record);
+    hasCalls |= RowRecords.isCall(record);
     if (record.hasReceipt()) {
       keys.add(record);
 
@@ -127,7 +130,9 @@ public final class RowImport implements Closeable {
 
   /** Refuses rows that some nodes would not understand. */
   public void requireLevel() {
-    if (needsLevel4 || hasDeliveries || keys.count() > 0) {
+    if (hasCalls) {
+      store.requireLevel(RowLimits.LEVEL_OF_CALLS);
+    } else if (needsLevel4 || hasDeliveries || keys.count() > 0) {
       store.requireLevel(needsLevel4 ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL);
     }
   }

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.mover.copy.store;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
@@ -22,9 +23,12 @@ public record StoreRows(NodeRun run, Shards shards) {
   public void requireLevel(int level) {
     if (shards.all().get(0).level() < level) {
       throw new Refusal(
-          ("the file holds mends or has keys, sends or timers, which need compatibility level %d:"
+          ("the file holds mends or has %s, which need compatibility level %d:"
                   + " upgrade all nodes, and do not set troupe.compatibility.max-level below %d")
-              .formatted(level, level));
+              .formatted(
+                  level == RowLimits.LEVEL_OF_CALLS ? "calls" : "keys, sends or timers",
+                  level,
+                  level));
     }
   }
 

@@ -15,6 +15,9 @@ public final class RowsLeftBehind {
   private long sends;
   private long timers;
 
+  /** These count among the timers, too. */
+  private long calls;
+
   public RowsLeftBehind(TypeFilter types) {
     this.types = types;
   }
@@ -29,6 +32,7 @@ public final class RowsLeftBehind {
     keys += record.hasReceipt() ? 1 : 0;
     sends += record.getDelivery().getId().hasReceiver() ? 1 : 0;
     timers += record.getDelivery().getId().hasTimer() ? 1 : 0;
+    calls += record.getDelivery().hasCall() ? 1 : 0;
   }
 
   public void requireNoneWaiting() {
@@ -41,7 +45,11 @@ public final class RowsLeftBehind {
   }
 
   private String waiting() {
-    return counted(sends, "send") + " and " + counted(timers, "timer");
+    return calls == 0
+        ? counted(sends, "send") + " and " + counted(timers, "timer")
+        : "%s, %s and %s"
+            .formatted(
+                counted(sends, "send"), counted(timers - calls, "timer"), counted(calls, "call"));
   }
 
   private static String counted(long count, String noun) {

@@ -24,6 +24,11 @@ public final class RowRecords {
         || record.getSnapshot().getSnapshot().getMendedAt() > 0;
   }
 
+  /** Returns whether a record needs format 5 of backups, and compatibility level 5. */
+  public static boolean isCall(BackupRecord record) {
+    return record.getDelivery().hasCall();
+  }
+
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */
   public static boolean isWellFormed(BackupRecord record) {
     if (record.hasReceipt()) {
@@ -31,7 +36,7 @@ public final class RowRecords {
       return key.hasGiven() || key.hasAutomatic() || key.hasSend();
     } else if (record.hasDelivery()) {
       DeliveryId id = record.getDelivery().getId();
-      return id.getNumber() > 0 && (id.hasReceiver() || id.hasTimer());
+      return id.getNumber() > 0 && (id.hasTimer() || (id.hasReceiver() && !isCall(record)));
     }
     return true;
   }
@@ -52,6 +57,9 @@ public final class RowRecords {
     Delivery.Builder saved = delivery.toBuilder();
     if (delivery.getHeld() == 0) {
       saved.clearFailures().clearNextAttempt().clearLastFailure();
+    }
+    if (delivery.hasCall()) {
+      saved.setCall(delivery.getCall().toBuilder().clearPause());
     }
     return BackupRecord.newBuilder().setDelivery(saved);
   }

@@ -86,10 +86,11 @@ record ImportedRows(
   private void release(Delivery held, long clock) {
     waiting.replace(
         held,
-        Delivery.newBuilder()
-            .setId(held.getId())
-            .setCommand(held.getCommand())
-            .setDue(held.getDue())
+        held.toBuilder()
+            .clearHeld()
+            .clearFailures()
+            .clearNextAttempt()
+            .clearLastFailure()
             .setConfirmed(counters.nextOffset(clock))
             .build());
   }

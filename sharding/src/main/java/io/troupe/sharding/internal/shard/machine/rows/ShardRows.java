@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.rows;
 
 import io.troupe.sharding.internal.proto.backup.EndedDeliveries;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
+import io.troupe.sharding.internal.proto.rows.CallOutcome;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
@@ -167,14 +168,18 @@ public final class ShardRows implements RowWriter {
               .build());
     }
     for (TimerChange timer : rows.getTimersList()) {
+      if (!timer.getGivesUp().isEmpty()) {
+        giveUp(id, timer, clock);
+        continue;
+      }
       cancel(id, timer.getName());
       if (timer.hasCommand()) {
-        Delivery set =
+        Delivery.Builder row =
             Delivery.newBuilder()
                 .setId(newId(id, clock).setTimer(timer.getName()))
                 .setCommand(timer.getCommand())
-                .setDue(timer.getDue())
-                .build();
+                .setDue(timer.getDue());
+        Delivery set = (timer.hasCall() ? row.setCall(timer.getCall()) : row).build();
         waiting.add(set);
         due.noteWrite(set, rows.getTime());
       }
@@ -197,6 +202,29 @@ public final class ShardRows implements RowWriter {
     waiting.timer(id, timer).ifPresent(waiting::remove);
   }
 
+  private void giveUp(String id, TimerChange change, long clock) {
+    waiting
+        .timer(id, change.getName())
+        .filter(it -> CallRows.isOpen(it) && !CallRows.isGivenUp(it))
+        .ifPresent(
+            call ->
+                waiting.replace(
+                    call, CallRows.givenUp(call, change.getGivesUp(), counters.nextOffset(clock))));
+  }
+
+  private void storeOutcome(CallOutcome outcome) {
+    waiting
+        .get(outcome.getId())
+        .filter(it -> CallRows.isOpen(it) && it.getHeld() == 0)
+        .ifPresent(
+            call -> {
+              long clock = TimeUnit.MILLISECONDS.toMicros(Math.max(0, outcome.getTime()));
+              waiting.replace(
+                  call, CallRows.withOutcome(call, outcome, counters.nextOffset(clock)));
+              noteChange(call.getId().getPersistenceId());
+            });
+  }
+
   /** Backups need neither the failures of attempts nor the expiry of receipts. */
   private void noteChange(String id) {
     if (changes.generation() > 0 && streams.noteChangeOfRows(id, changes.generation())) {
@@ -204,13 +232,22 @@ public final class ShardRows implements RowWriter {
     }
   }
 
-  /** Only the write of its command deletes a timer, so one that is named as delivered stays. */
+  /**
+   * Only the write of its command deletes a timer, so one that is named as delivered stays. A call
+   * that awaits no outcome has no such write.
+   */
   public Reply endAttempts(EndAttempts attempts) {
     for (DeliveryId id : attempts.getDeliveredList()) {
       if (id.hasReceiver()) {
         waiting.get(id).ifPresent(this::delete);
+      } else {
+        waiting
+            .get(id)
+            .filter(it -> CallRows.isOpen(it) && !it.getCall().getAwaitsOutcome())
+            .ifPresent(this::delete);
       }
     }
+    attempts.getOutcomesList().forEach(this::storeOutcome);
     attempts.getFailedList().forEach(waiting::fail);
     return Replies.DONE;
   }

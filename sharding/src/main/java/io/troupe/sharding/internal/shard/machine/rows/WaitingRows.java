@@ -170,6 +170,8 @@ final class WaitingRows {
     Delivery before = get(id).orElse(null);
     if (before == null || (!id.hasTimer() && !pairs.isFirst(id.getNumber()))) {
       return;
+    } else if (attempt.hasPause() && !CallRows.isOpen(before)) {
+      return;
     }
     String why = attempt.getWhy();
     Delivery after =
@@ -178,7 +180,7 @@ final class WaitingRows {
             .setNextAttempt(attempt.getNextAttempt())
             .setLastFailure(why.substring(0, Math.min(why.length(), RowLimits.MAX_REASON_CHARS)))
             .build();
-    replace(before, after);
+    replace(before, attempt.hasPause() ? CallRows.paused(after, attempt) : after);
   }
 
   /** Changes a send or a timer, which must be given as it is stored, and keeps its id. */

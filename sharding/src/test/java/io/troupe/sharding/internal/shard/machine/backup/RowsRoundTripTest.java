@@ -44,6 +44,7 @@ import io.troupe.sharding.internal.proto.rows.SendsOfShard;
 import io.troupe.sharding.internal.proto.rows.WaitingSends;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.shard.machine.CallCommands;
 import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
@@ -227,6 +228,24 @@ class RowsRoundTripTest {
           .last()
           .matches(send -> send.getId().getNumber() > passed);
     }
+  }
+
+  @Test
+  void an_increment_has_the_calls_that_were_given_up_or_got_an_outcome_or_ended()
+      throws IOException {
+    MachineStore store = newStore(3);
+    for (String id : IDS) {
+      store(store, id, rows().addTimers(CallCommands.call("pay", !id.equals("a|2"))));
+    }
+    backUp(store);
+    store(store, "a|0", rows().addTimers(CallCommands.giveUp("pay")));
+    store.write("a|1", CallCommands.outcome(waiting(store, "a|1").get(0).getId(), "paid"));
+    store.write("a|2", delivered(waiting(store, "a|2")));
+
+    MachineStore restored = restored(backUp(store), 2);
+
+    assertThat(rowsOf(restored)).isEqualTo(rowsOf(store));
+    assertThat(waiting(restored, "a|3").get(0).getCall().getKey()).isEqualTo("key of pay");
   }
 
   @Test

@@ -1,0 +1,143 @@
+package io.troupe.simulator.actors;
+
+import static java.time.Duration.ofMillis;
+import static java.time.Duration.ofSeconds;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.actors.Payers.Attempt;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Calls while the leaders of their shards change, on three nodes in virtual time. */
+@Tag("ci")
+class CallLeadersTest {
+  private static final CallPolicy POLICY = CallPolicy.backoff(ofSeconds(1), ofSeconds(4));
+  private static final List<String> IDS = IntStream.range(0, 12).mapToObj(i -> "p" + i).toList();
+
+  private final CompletableFuture<Object> answer = new CompletableFuture<>();
+
+  /** Runs a test while each entity has a call under way, some of them on the first node. */
+  private void whileCallsRun(Consumer<Payers> test) {
+    Payers.run(
+        3,
+        "troupe.sharding.shards = 3",
+        payers -> {
+          payers.start(POLICY);
+          payers.world.pass(ofSeconds(3));
+          payers.world.await("leaders are not spread", () -> payers.world.areLeadersSpread(2));
+          payers.provider = request -> answer;
+          IDS.forEach(id -> payers.charge(id, id));
+          payers.world.pass(ofSeconds(1));
+          assertThat(payers.attempts).hasSameSizeAs(IDS).anyMatch(it -> it.node() == 0);
+          test.accept(payers);
+          assertThat(IDS)
+              .allSatisfy(id -> assertThat(payers.notesOf(id)).containsExactly(id + ": paid"));
+          assertThat(payers.attempts.stream().map(Attempt::key).distinct()).hasSameSizeAs(IDS);
+        });
+  }
+
+  private static Shard handOver(Payers payers) {
+    List<NodeId> nodes = payers.world.nodes();
+    Shard shard =
+        payers.world.shardsAt(0).stream()
+            .filter(it -> it.leader().equals(Optional.of(nodes.get(0))))
+            .findFirst()
+            .orElseThrow();
+    shard.group().transferLeadership(Optional.of(nodes.get(1)));
+    return shard;
+  }
+
+  @Test
+  void a_hand_over_waits_for_running_attempts_so_that_none_is_repeated() {
+    whileCallsRun(
+        payers -> {
+          Shard shard = handOver(payers);
+          payers.world.pass(ofMillis(1_500));
+          assertThat(shard.leader()).hasValue(payers.world.nodes().get(0));
+
+          answer.complete("paid");
+          payers.world.pass(ofMillis(400));
+          assertThat(shard.leader()).hasValue(payers.world.nodes().get(1));
+          payers.world.pass(ofSeconds(5));
+          assertThat(payers.attempts).hasSameSizeAs(IDS);
+        });
+  }
+
+  @Test
+  void an_attempt_that_takes_longer_overlaps_with_the_next_and_the_entity_gets_one_outcome() {
+    whileCallsRun(
+        payers -> {
+          Shard shard = handOver(payers);
+          payers.world.pass(ofMillis(2_500));
+          assertThat(shard.leader()).hasValue(payers.world.nodes().get(1));
+          assertThat(payers.attempts).hasSizeGreaterThan(IDS.size());
+
+          answer.complete("paid");
+          payers.world.pass(ofSeconds(10));
+        });
+  }
+
+  @Test
+  void after_a_crash_the_next_leader_makes_the_calls_with_their_keys() {
+    whileCallsRun(
+        payers -> {
+          payers.world.all().get(0).crash(Loss.NOTHING);
+          payers.provider = request -> completedFuture("paid");
+          payers.world.pass(ofSeconds(3));
+          answer.complete("paid");
+          payers.world.pass(ofSeconds(3));
+        });
+  }
+
+  @Test
+  void a_leader_that_applies_its_log_again_makes_no_call_that_has_ended() {
+    Payers.run(
+        3,
+        "",
+        payers -> {
+          payers.start(POLICY);
+          payers.world.pass(ofSeconds(3));
+          for (int round = 0; round < 30; round++) {
+            IDS.forEach(id -> payers.charge(id, id));
+            payers.world.pass(ofMillis(100));
+          }
+          payers.world.pass(ofSeconds(2));
+          assertThat(payers.waiting()).isZero();
+          payers.attempts.clear();
+
+          payers.world.all().forEach(node -> node.crash(Loss.EVERYTHING));
+          payers.world.all().forEach(ActorNode::restart);
+          payers.start(POLICY);
+          payers.world.pass(ofSeconds(10));
+
+          assertThat(payers.attempts).isEmpty();
+        });
+  }
+
+  @Test
+  void shards_move_to_the_only_node_that_serves_a_call() {
+    Payers.run(
+        3,
+        "",
+        payers -> {
+          IntStream.range(0, 3).forEach(payers::init);
+          payers.world.pass(ofSeconds(35));
+          payers.serve(2, POLICY);
+          IDS.forEach(id -> payers.charge(id, id));
+          payers.world.pass(ofSeconds(20));
+
+          assertThat(payers.attempts).hasSameSizeAs(IDS).allMatch(it -> it.node() == 2);
+          assertThat(payers.waiting()).isZero();
+        });
+  }
+}

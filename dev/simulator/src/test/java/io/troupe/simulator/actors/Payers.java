@@ -1,0 +1,223 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.DurableCall;
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.Outbox;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.spi.DeliveryFilter;
+import io.troupe.sharding.spi.StoredDelivery;
+import io.troupe.sharding.spi.StuckDeliveries;
+import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+
+/** Entities that make calls as their commands say, and the other system that gets the calls. */
+@SuppressWarnings("serial") // references can be serialized
+final class Payers {
+  static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Payer");
+
+  /** Its outcome is noted as {@code REQUEST: RESULT}, or {@code REQUEST: EFFECT MESSAGE}. */
+  static final DurableCall<String, Object> CHARGE =
+      DurableCall.of("charge", String.class, Object.class);
+
+  /** Awaits no outcome. */
+  static final DurableCall<String, Void> MAIL = DurableCall.of("mail", String.class, Void.class);
+
+  sealed interface Command extends Serializable {}
+
+  /** Is stored, and has these effects. */
+  non-sealed interface Order extends Command, Consumer<Outbox<Command>> {}
+
+  /** Is stored, and answered with its text if it has a {@code replyTo}. */
+  record Note(String text, ActorRef<Object> replyTo) implements Command {}
+
+  /** Is noted, unless the test has the entities stash or throw. */
+  record Outcome(String request, Object result) implements Command {}
+
+  /** The ways in which entities take outcomes. */
+  enum Mood {
+    TAKES,
+    STASHES,
+    THROWS
+  }
+
+  record Attempt(int node, String request, String key, long millis) {}
+
+  final StoreWorld world;
+  final List<Attempt> attempts = new ArrayList<>();
+  Function<String, CompletableFuture<Object>> provider =
+      request -> CompletableFuture.completedFuture("paid");
+  Mood mood = Mood.TAKES;
+
+  private final Map<String, List<String>> notes = new HashMap<>();
+
+  private Payers(StoreWorld world) {
+    this.world = world;
+  }
+
+  /** Runs a test on a store of one or three nodes, which have started no type and serve no call. */
+  static void run(int nodes, String settings, Consumer<Payers> test) {
+    new StoreWorld(
+            nodes,
+            "ring",
+            (nodes == 1 ? "troupe.sharding { founding-nodes = [n1], replicas = 1 }\n" : "")
+                + "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage ="
+                + " off }\n"
+                + settings,
+            entity -> Behaviors.ignore(),
+            world -> test.accept(new Payers(world)))
+        .run();
+  }
+
+  ReplicatedSharding sharding(int node) {
+    return ReplicatedSharding.get(world.life(node).system());
+  }
+
+  /** Has all nodes serve both calls, and start the type. */
+  void start(CallPolicy policy) {
+    IntStream.range(0, world.nodes().size()).forEach(node -> start(node, policy));
+  }
+
+  void start(int node, CallPolicy policy) {
+    serve(node, policy);
+    init(node);
+  }
+
+  void serve(int node, CallPolicy policy) {
+    sharding(node).serve(CHARGE, (request, key) -> attempt(node, request, key), policy);
+    sharding(node)
+        .serve(MAIL, (request, key) -> attempt(node, request, key).thenApply(any -> null), policy);
+  }
+
+  private CompletableFuture<Object> attempt(int node, String request, String key) {
+    attempts.add(new Attempt(node, request, key, world.timeOfDayMillis(world.nodes().get(node))));
+    return provider.apply(request);
+  }
+
+  void init(int node) {
+    init(
+        node,
+        effects()
+            .onResult(
+                CHARGE,
+                Outcome::new,
+                (request, failure) ->
+                    new Outcome(request, failure.effect() + " " + failure.message())));
+  }
+
+  void init(int node, DurableEffects<Command, Command, String> effects) {
+    sharding(node).init(Entity.of(TYPE, it -> new Payer(it.getEntityId())), effects);
+    world.runAll();
+  }
+
+  /** Returns effects that await no outcome. */
+  static DurableEffects<Command, Command, String> effects() {
+    return DurableEffects.ofEvents(TYPE, Command.class, String.class)
+        .on(Order.class, (state, order, out) -> order.accept(out));
+  }
+
+  void order(String id, Order order) {
+    tell(id, order);
+  }
+
+  void charge(String id, String request) {
+    order(id, out -> out.call(CHARGE, request));
+  }
+
+  /** Sends from the last node, which no test stops. */
+  void tell(String id, Command command) {
+    sharding(world.nodes().size() - 1).entityRefFor(TYPE, id).tell(command);
+    world.runAll();
+  }
+
+  List<String> notesOf(String id) {
+    return notes.computeIfAbsent(id, any -> new ArrayList<>());
+  }
+
+  List<Attempt> attemptsOf(String request) {
+    return attempts.stream().filter(it -> it.request().equals(request)).toList();
+  }
+
+  /** Returns the number of timers and calls that wait. */
+  long waiting() {
+    return world.shardsAt(world.nodes().size() - 1).stream()
+        .mapToLong(shard -> shard.link().deliveries().timers())
+        .sum();
+  }
+
+  List<StoredDelivery> stuck() {
+    return stuck(DeliveryFilter.ALL);
+  }
+
+  List<StoredDelivery> stuck(DeliveryFilter filter) {
+    return Stores.get(
+            world,
+            StuckDeliveries.read(world.life(0).system(), filter, Optional.empty(), 100)
+                .orElseThrow())
+        .items();
+  }
+
+  private final class Payer extends EventSourcedBehavior<Command, Command, String> {
+    private final String id;
+
+    private Payer(String id) {
+      super(PersistenceId.of(TYPE.name(), id));
+      this.id = id;
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<Command, Command, String> commandHandler() {
+      return (state, command) -> onCommand(command);
+    }
+
+    private Effect<Command, String> onCommand(Command command) {
+      if (command instanceof Outcome outcome) {
+        return switch (mood) {
+          case TAKES -> store(outcome.request() + ": " + outcome.result());
+          case STASHES -> Effect().stash();
+          case THROWS -> throw new IllegalStateException("as the test wishes");
+        };
+      } else if (command instanceof Note note && note.replyTo() != null) {
+        return Effect()
+            .persist(new Note(note.text(), null))
+            .thenRun(() -> notesOf(id).add(note.text()))
+            .thenReply(note.replyTo(), state -> note.text());
+      }
+      return command instanceof Note note ? store(note.text()) : Effect().persist(command);
+    }
+
+    private Effect<Command, String> store(String text) {
+      return Effect()
+          .persist(new Note(text, null))
+          .thenRun(() -> notesOf(id).add(text))
+          .thenUnstashAll();
+    }
+
+    @Override
+    public EventHandler<String, Command> eventHandler() {
+      return (state, event) -> state;
+    }
+  }
+}

@@ -1,0 +1,153 @@
+package io.troupe.sharding.internal.entity.delivery;
+
+import io.troupe.sharding.AskFailure;
+import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.DurableCall;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.entity.once.CallOutcomes;
+import io.troupe.sharding.internal.entity.once.WriteOutbox;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a stored call through its function, and makes a {@link CallResult} of the answer. */
+final class CallSteps implements CallAttempt.Steps {
+  private final Delivery call;
+  private final CallPolicy policy;
+  private final @Nullable ServedCall<?, ?> served;
+  private final @Nullable CallOutcomes<?, ?, ?> outcomes;
+  private final PayloadCodec codec;
+  private final LongSupplier timeOfDay;
+
+  private @Nullable Object request;
+
+  /**
+   * @param served empty if the call is given up
+   * @param outcomes empty if the entity awaits none
+   */
+  CallSteps(
+      Delivery call,
+      CallPolicy policy,
+      Optional<ServedCall<?, ?>> served,
+      Optional<CallOutcomes<?, ?, ?>> outcomes,
+      PayloadCodec codec,
+      LongSupplier timeOfDay) {
+    this.call = call;
+    this.policy = policy;
+    this.served = served.orElse(null);
+    this.outcomes = outcomes.orElse(null);
+    this.codec = codec;
+    this.timeOfDay = timeOfDay;
+  }
+
+  /** Returns the message of the failure of a call that is given up. */
+  static String whyGivenUp(Delivery call) {
+    String why = CallRows.isGivenUp(call) ? call.getCall().getGivenUp() : "its time is over";
+    return "the call is given up, and may have taken effect: "
+        + why
+        + (call.getFailures() == 0 ? "" : ". Its last failure: " + call.getLastFailure());
+  }
+
+  /**
+   * Returns a retry after the pause of a timer, for a failure that the other system has no part in.
+   */
+  static CallResult.Retry retrySoon(Delivery call, String why, boolean isUnusable, long nowMillis) {
+    long pause = ShardDeliveries.PAUSES.pause(call.getFailures()).toMillis();
+    return new CallResult.Retry(cut(why), nowMillis + pause, isUnusable);
+  }
+
+  @Override
+  public void begin(CompletableFuture<@Nullable Object> answer) {
+    try {
+      Object read = codec.deserialize(call.getCommand());
+      // A wrong class must show before the other system does any work.
+      request = outcomes == null ? read : outcomes.call().requestClass().cast(read);
+      if (served == null) {
+        throw new DurableCall.FinalFailure(AskFailure.Effect.UNKNOWN, whyGivenUp(call));
+      }
+      served
+          .begin(read, call.getCall().getKey())
+          .whenCompleteAsync( // a stage of Scala would else go on in the common pool
+              (result, failure) -> {
+                if (failure == null) {
+                  answer.complete(result);
+                } else {
+                  answer.completeExceptionally(new CompletionException("", failure));
+                }
+              },
+              Runnable::run);
+    } catch (Throwable thrown) { // whatever users' code throws costs only this attempt
+      answer.completeExceptionally(new CompletionException("", thrown));
+    }
+  }
+
+  @Override
+  public CallResult finish(CompletableFuture<@Nullable Object> answer) {
+    Object result;
+    try {
+      result = answer.join();
+    } catch (RuntimeException failed) {
+      return ofFailure(unwrapped(failed));
+    }
+    return outcomeOf(result, null);
+  }
+
+  private CallResult ofFailure(Throwable cause) {
+    long now = timeOfDay.getAsLong();
+    if (request == null) {
+      return retrySoon(call, "its request cannot be read: " + textOf(cause), false, now);
+    } else if (cause instanceof DurableCall.FinalFailure last) {
+      return outcomeOf(null, last.failure());
+    }
+    long next =
+        cause instanceof DurableCall.RetryAfter named
+            ? CallTimes.afterNamedPause(call, policy, named.pause(), now)
+            : CallTimes.afterFailure(call, policy, now);
+    return new CallResult.Retry(cut(textOf(cause)), next, false);
+  }
+
+  private CallResult outcomeOf(@Nullable Object result, DurableCall.@Nullable Failure failure) {
+    if (outcomes == null) {
+      return new CallResult.Ended(Optional.ofNullable(failure).map(it -> cut(it.message())));
+    }
+    Object read = Objects.requireNonNull(request);
+    try {
+      Object command =
+          failure == null ? outcomes.ofResult(read, result) : outcomes.ofFailure(read, failure);
+      return new CallResult.Outcome(
+          WriteOutbox.serialize(command, "command", "an outcome", codec::serialize));
+    } catch (Throwable thrown) {
+      return retrySoon(
+          call,
+          "its %s has come, but onResult makes no command of it: %s"
+              .formatted(failure == null ? "result" : "failure", textOf(thrown)),
+          true,
+          timeOfDay.getAsLong());
+    }
+  }
+
+  private static Throwable unwrapped(Throwable failure) {
+    Throwable cause = failure.getCause();
+    boolean wraps = failure instanceof CompletionException || failure instanceof ExecutionException;
+    return wraps && cause != null ? unwrapped(cause) : failure;
+  }
+
+  private static String textOf(Throwable thrown) {
+    try {
+      return Objects.requireNonNull(thrown.toString());
+    } catch (Throwable alsoThrown) {
+      return thrown.getClass().getName();
+    }
+  }
+
+  private static String cut(String why) {
+    return why.substring(0, Math.min(why.length(), RowLimits.MAX_REASON_CHARS));
+  }
+}

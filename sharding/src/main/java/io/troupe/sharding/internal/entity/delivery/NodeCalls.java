@@ -1,0 +1,249 @@
+package io.troupe.sharding.internal.entity.delivery;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Surroundings;
+import io.troupe.persistence.internal.tracing.Trace;
+import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.entity.once.CallOutcomes;
+import io.troupe.sharding.internal.entity.once.DeclaredEffects;
+import io.troupe.sharding.internal.node.ShardAccess;
+import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The kinds of call that a node serves, and their attempts. The public methods are thread-safe; all
+ * else belongs to the {@link LeaderWork}.
+ */
+public final class NodeCalls {
+  /** Bounds the attempts of a kind that this node does not serve. */
+  private static final CallPolicy UNSERVED =
+      CallPolicy.backoff(ShardDeliveries.PAUSES.first(), ShardDeliveries.PAUSES.longest());
+
+  private final NodeRun run;
+  private final ShardAccess access;
+  private final LeaderWork work;
+  private final PayloadCodec codec;
+  private final Executor threads;
+
+  private final Map<String, ServedCall<?, ?>> served = new ConcurrentHashMap<>();
+  private final Map<String, DeclaredEffects> types = new ConcurrentHashMap<>();
+
+  private final Map<String, CallTurns> turns = new TreeMap<>();
+  private final Map<Shard, CallHandOver> handOvers = new HashMap<>();
+
+  /** The numbers of the calls whose attempts have a turn, also from an earlier term. */
+  private final Set<Long> running = new HashSet<>();
+
+  public NodeCalls(ActorSystem<?> system, NodeRun run, ShardAccess access) {
+    this.run = run;
+    this.access = access;
+    this.work = access.leaderWork();
+    this.codec = new PayloadCodec(system.classicSystem());
+    Surroundings surroundings = ReplicaHost.get(system).surroundings();
+    this.threads = surroundings.executorOfCalls().orElseGet(() -> CallThreads.of(system));
+  }
+
+  /**
+   * Returns the name under which a kind of call counts as an entity type when leaders are chosen.
+   */
+  public static String asType(String kind) {
+    return "call:" + kind;
+  }
+
+  /**
+   * Has this node carry out a kind of call.
+   *
+   * @throws IllegalArgumentException if it does so already
+   */
+  public void serve(ServedCall<?, ?> kind) {
+    if (served.putIfAbsent(kind.call().name(), kind) != null) {
+      throw new IllegalArgumentException(
+          kind.call() + " is served on this node already: serve it once, or use another name");
+    }
+    work.execute(this::begin);
+  }
+
+  /** Takes the effects of a type that this node has started. */
+  public void add(DeclaredEffects effects) {
+    types.put(effects.typeKey().name(), effects);
+  }
+
+  CallTurns turnsOf(String kind) {
+    return turns.computeIfAbsent(
+        kind,
+        any ->
+            new CallTurns(() -> policyOf(kind), run.clock(), run::currentMillis, work::schedule));
+  }
+
+  private CallPolicy policyOf(String kind) {
+    ServedCall<?, ?> known = served.get(kind);
+    return known == null ? UNSERVED : known.policy();
+  }
+
+  CallHandOver handOverOf(Shard shard) {
+    return handOvers.computeIfAbsent(shard, any -> CallHandOver.of(shard, work));
+  }
+
+  /** Begins all attempts for which there is room. */
+  void begin() {
+    turns.values().forEach(CallTurns::begin);
+  }
+
+  /**
+   * Makes an attempt, and ends its turn.
+   *
+   * @param call with its request
+   * @param onResult is called once, at the timeout at the latest, and maybe before this returns
+   */
+  void attempt(Delivery call, CallTurns.Turn turn, Consumer<CallResult> onResult) {
+    boolean isEnding = turn.purpose() == CallTurns.Purpose.ENDING;
+    Optional<CallResult> known = resultWithoutCode(call, isEnding);
+    if (known.isPresent()) {
+      turn.note(false);
+      turn.end();
+      onResult.accept(known.get());
+    } else {
+      new Running(call, turn, onResult).start(isEnding);
+    }
+  }
+
+  private Optional<CallResult> resultWithoutCode(Delivery call, boolean isEnding) {
+    if (isEnding && !call.getCall().getAwaitsOutcome()) {
+      return Optional.of(new CallResult.Ended(Optional.of(CallSteps.whyGivenUp(call))));
+    }
+    boolean isUnusable =
+        !isEnding
+            && call.getCall().getPause().hasUnusableInRun()
+            && call.getCall().getPause().getUnusableInRun() == run.id();
+    return (isUnusable ? Optional.of(call.getLastFailure()) : obstacle(call, isEnding))
+        .map(why -> CallSteps.retrySoon(call, why, isUnusable, run.currentMillis()));
+  }
+
+  /** A leader that lacks the function or the type says so, and then hands its shard over. */
+  private Optional<String> obstacle(Delivery call, boolean isEnding) {
+    String kind = call.getCall().getKind();
+    String type = EntityTypes.of(call.getId().getPersistenceId());
+    if (!isEnding && !served.containsKey(kind)) {
+      access.usedTypes().of(asType(kind)).asked();
+      return Optional.of(
+          ("the call %s %s %s: call ReplicatedSharding.serve for it on every"
+                  + " node that holds shards")
+              .formatted(kind, RowLimits.WHY_NOT_SERVED, run.self()));
+    } else if (call.getCall().getAwaitsOutcome() && outcomesOf(call).isEmpty()) {
+      access.usedTypes().of(type).asked();
+      return Optional.of(
+          ("its entity awaits the outcome, but node %s has not started that type with an onResult"
+                  + " for the call %s: add it to the type's DurableEffects")
+              .formatted(run.self(), kind));
+    } else if (!isEnding && running.contains(call.getId().getNumber())) {
+      return Optional.of("its function has not returned from an earlier attempt");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<CallOutcomes<?, ?, ?>> outcomesOf(Delivery call) {
+    DeclaredEffects type = types.get(EntityTypes.of(call.getId().getPersistenceId()));
+    return type == null || !call.getCall().getAwaitsOutcome()
+        ? Optional.empty()
+        : Optional.ofNullable(type.outcomes().get(call.getCall().getKind()));
+  }
+
+  /** An attempt that runs users' code. It keeps its turn for as long as that code has a thread. */
+  private final class Running {
+    private final Delivery call;
+    private final CallTurns.Turn turn;
+    private final Consumer<CallResult> onResult;
+    private final CallPolicy policy;
+    private @Nullable Cancellable timeout;
+    private boolean isEnding;
+
+    private Running(Delivery call, CallTurns.Turn turn, Consumer<CallResult> onResult) {
+      this.call = call;
+      this.turn = turn;
+      this.onResult = onResult;
+      this.policy = policyOf(call.getCall().getKind());
+    }
+
+    private void start(boolean endsCall) {
+      isEnding = endsCall;
+      Optional<ServedCall<?, ?>> function =
+          isEnding ? Optional.empty() : Optional.ofNullable(served.get(call.getCall().getKind()));
+      CallAttempt attempt =
+          new CallAttempt(
+              new CallSteps(call, policy, function, outcomesOf(call), codec, run::currentMillis),
+              Trace.fromBytes(call.getCall().getTrace().toByteArray()),
+              threads,
+              result -> work.execute(() -> onEnd(result)),
+              () -> work.execute(this::onLateReturn));
+      if (!isEnding) {
+        running.add(call.getId().getNumber());
+      }
+      Duration time = isEnding ? UNSERVED.timeout() : policy.timeout();
+      timeout = work.schedule(time, () -> onTimeout(attempt, time));
+      attempt.start();
+    }
+
+    private void onEnd(CallResult result) {
+      if (timeout != null) {
+        timeout.cancel();
+      }
+      release();
+      report(result);
+    }
+
+    private void onTimeout(CallAttempt attempt, Duration time) {
+      CallAttempt.AtTimeout found = attempt.timeOut();
+      if (found == CallAttempt.AtTimeout.ENDED) {
+        return;
+      } else if (found == CallAttempt.AtTimeout.WAITING) {
+        release();
+      }
+      String why =
+          "the attempt has not ended within %s ms%s"
+              .formatted(
+                  time.toMillis(),
+                  found == CallAttempt.AtTimeout.BLOCKED ? ", and its thread is interrupted" : "");
+      long now = run.currentMillis();
+      report(
+          isEnding
+              ? CallSteps.retrySoon(call, why, false, now)
+              : new CallResult.Retry(why, CallTimes.afterFailure(call, policy, now), false));
+    }
+
+    private void onLateReturn() {
+      release();
+      begin();
+    }
+
+    private void release() {
+      if (!isEnding) {
+        running.remove(call.getId().getNumber());
+      }
+      turn.end();
+    }
+
+    private void report(CallResult result) {
+      turn.note(!(result instanceof CallResult.Retry));
+      onResult.accept(result);
+      begin();
+    }
+  }
+}

@@ -1,0 +1,129 @@
+package io.troupe.sharding.internal.shard.machine.rows;
+
+import static io.troupe.sharding.internal.shard.machine.CallCommands.call;
+import static io.troupe.sharding.internal.shard.machine.CallCommands.giveUp;
+import static io.troupe.sharding.internal.shard.machine.CallCommands.outcome;
+import static io.troupe.sharding.internal.shard.machine.Commands.erase;
+import static io.troupe.sharding.internal.shard.machine.Commands.object;
+import static io.troupe.sharding.internal.shard.machine.Commands.request;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.TIME;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.delivered;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.deliveriesOf;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.rows;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.timer;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.writeRows;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.shard.machine.OneShard;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A shard stores calls as timers, whose requests give way to their outcomes. */
+class CallRowsTest {
+  private static final Path GOLDEN = Path.of("src/test/resources/golden/shard-level-5-calls.txt");
+  private static final String ANNA = "Account|anna";
+
+  private final OneShard shard;
+
+  /** The bytes of each command, and of the rows after it. */
+  private final List<String> bytes = new ArrayList<>();
+
+  private long requests;
+
+  CallRowsTest(@TempDir Path directory) throws IOException {
+    shard = new OneShard(directory, 7);
+  }
+
+  @AfterEach
+  void close() {
+    shard.close();
+  }
+
+  private List<Delivery> apply(Command command) {
+    requests++;
+    assertThat(shard.apply(request(1, requests, requests, command)).hasDone()).isTrue();
+    List<Delivery> rows = deliveriesOf(shard, ANNA);
+    bytes.add("command " + HexFormat.of().formatHex(command.toByteArray()));
+    rows.forEach(row -> bytes.add("row " + HexFormat.of().formatHex(row.toByteArray())));
+    return rows;
+  }
+
+  private List<Delivery> change(TimerChange... changes) {
+    return apply(writeRows(ANNA, rows().addAllTimers(List.of(changes))));
+  }
+
+  private static Command failed(DeliveryId id, boolean isAfterGivingUp) {
+    Command.Builder command = Command.newBuilder();
+    command
+        .getEndAttemptsBuilder()
+        .addFailedBuilder()
+        .setId(id)
+        .setNextAttempt(TIME + 900)
+        .setWhy("500")
+        .getPauseBuilder()
+        .setSince(TIME)
+        .setUnusableInRun(3)
+        .setIsAfterGivingUp(isAfterGivingUp);
+    return command.build();
+  }
+
+  private long nextAttempt() {
+    return shard.link().deliveries().nextAttempt();
+  }
+
+  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  @Test
+  void giving_up_ends_a_pause_and_the_first_outcome_stays_and_all_keeps_its_bytes()
+      throws IOException {
+    DeliveryId id = change(call("pay", true)).get(0).getId();
+    apply(failed(id, false));
+    assertThat(nextAttempt()).isEqualTo(TIME + 900);
+
+    change(giveUp("pay"));
+    assertThat(nextAttempt()).isEqualTo(TIME);
+    apply(failed(id, false));
+    assertThat(nextAttempt()).as("the attempt began before").isEqualTo(TIME);
+    apply(failed(id, true));
+    assertThat(nextAttempt()).isEqualTo(TIME + 900);
+
+    List<Delivery> withOutcome = apply(outcome(id, "first"));
+    assertThat(withOutcome.get(0).getCommand()).isEqualTo(object("first"));
+    assertThat(shard.link().deliveries().failing()).isZero();
+    assertThat(apply(outcome(id, "second"))).isEqualTo(withOutcome);
+    assertThat(apply(failed(id, true))).isEqualTo(withOutcome);
+    assertThat(change(giveUp("pay"))).isEqualTo(withOutcome);
+    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(GOLDEN)) {
+      Files.write(GOLDEN, bytes);
+    }
+    assertThat(bytes).isEqualTo(Files.readAllLines(GOLDEN));
+  }
+
+  @Test
+  void only_a_call_that_awaits_no_outcome_ends_without_a_write_of_its_entity() {
+    List<Delivery> all = change(call("a", false), call("b", true), timer("c", TIME));
+
+    assertThat(apply(delivered(all))).isEqualTo(all.subList(1, 3));
+  }
+
+  @Test
+  void a_late_outcome_changes_no_call_that_has_taken_the_name_and_an_erasure_removes_calls() {
+    DeliveryId first = change(call("pay", true)).get(0).getId();
+    List<Delivery> later = change(call("pay", true), timer("ring", TIME));
+
+    assertThat(apply(outcome(first, "late"))).isEqualTo(later);
+    assertThat(change(giveUp("ring"), giveUp("unknown"))).isEqualTo(later);
+    assertThat(apply(erase(ANNA))).isEmpty();
+    assertThat(apply(outcome(later.get(0).getId(), "late"))).isEmpty();
+  }
+}
