@@ -30,7 +30,7 @@ public final class BackupModule implements NodeModule {
 
   /** Does the same, but also reads backups that are not encrypted. */
   public static BackupTarget openTrustingClear(URI target, Config config) throws IOException {
-    return Targets.openTrustingClear(target, BackupSettings.read(config).keyFile());
+    return BackupSettings.read(config).openTrustingClear(target);
   }
 
   @Override

@@ -67,6 +67,11 @@ record BackupSettings(
     return Targets.open(uri, keyFile, fileAccess, ofTargets);
   }
 
+  /** Does the same, but also reads backups that are not encrypted. */
+  BackupTarget openTrustingClear(URI uri) throws IOException {
+    return Targets.openTrustingClear(uri, keyFile, ofTargets);
+  }
+
   /** Reads the key file, so that a mistake shows long before the first backup. */
   void checkKeyFile() {
     try {

@@ -49,13 +49,15 @@ public final class Targets {
   }
 
   /** Opens a target to read both its encrypted backups and those from before the encryption. */
-  public static BackupTarget openTrustingClear(URI target, Optional<Path> keyFile)
+  public static BackupTarget openTrustingClear(
+      URI target, Optional<Path> keyFile, Function<String, Optional<String>> settings)
       throws IOException {
     if (keyFile.isEmpty()) {
-      return open(target);
+      return openWithoutKeys(target, FileAccess.OWNER, settings);
     }
     KeyFile keys = KeyFile.read(keyFile.get());
-    return new EncryptedTarget(open(target), keys, /* trustsClear= */ true);
+    return new EncryptedTarget(
+        openWithoutKeys(target, FileAccess.OWNER, settings), keys, /* trustsClear= */ true);
   }
 
   /** Opens a target without keys. A URI without a scheme is a directory. */
