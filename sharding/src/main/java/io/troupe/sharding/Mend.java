@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -24,7 +25,7 @@ public final class Mend {
    * @param version stands for the mend, and for what the entity had stored at the time of the plan
    * @param before the state that the entity recovers without the mend, or why it cannot recover
    * @param after the same with the mend
-   * @param notes what the mend drops, and what it leaves, such as waiting sends and timers
+   * @param notes what the mend drops, and the sends and timers that it leaves as they are
    */
   public record Change(String id, String version, String before, String after, List<String> notes) {
     public Change {
@@ -66,10 +67,30 @@ public final class Mend {
     }
   }
 
+  /**
+   * The entities that {@link ShardingAdmin#findFailing} has found.
+   *
+   * @param tried how many entities this call has tried to recover
+   * @param failing the ids of those that cannot recover, in order, each with the cause
+   * @param next present if the search has ended early, as it has found about 1,000: a call with
+   *     this cursor goes on
+   */
+  public record Findings(long tried, Map<String, String> failing, Optional<String> next) {
+    public Findings {
+      failing = sorted(failing);
+    }
+  }
+
   private final String type;
   private final MendRequest request;
+  private final boolean isEvenIfWritten;
 
   private Mend(String type, MendRequest request) {
+    this(type, request, false);
+  }
+
+  private Mend(String type, MendRequest request, boolean isEvenIfWritten) {
+    this.isEvenIfWritten = isEvenIfWritten;
     this.type = Objects.requireNonNull(type, "type");
     this.request = request;
   }
@@ -125,6 +146,19 @@ public final class Mend {
    */
   public static Mend undo(String type) {
     return new Mend(type, new MendRequest.Undo());
+  }
+
+  /**
+   * Returns the same mend, which also goes on for an entity that has written since the plan. <b>The
+   * entity's state then loses writes that the plan has not shown.</b> {@link #dropSnapshots} loses
+   * no write, and always goes on.
+   */
+  public Mend evenIfWritten() {
+    return new Mend(type, request, true);
+  }
+
+  boolean isEvenIfWritten() {
+    return isEvenIfWritten;
   }
 
   String type() {

@@ -476,16 +476,38 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is mended
-   * wholly or not at all, its actor stops, and its shard saves what is replaced for {@link
-   * Mend#undo}. An entity that has written since the plan is listed in {@link Mend.Result#refused}.
-   * A repeat, also on another node, leaves the entities alone whose last mend was this one.
+   * wholly or not at all, and its shard saves what is replaced for {@link Mend#undo}. Its actor is
+   * passivated, and its messages wait for up to ten seconds; below compatibility level 5 it stops
+   * at once. An entity that would lose a write since the plan is listed in {@link
+   * Mend.Result#refused}, but see {@link Mend#evenIfWritten}. A repeat, also on another node,
+   * leaves the entities alone whose last mend was this one, if they recover.
    *
    * @param versions all or some of {@link Mend.Plan#versions}
    */
   public CompletionStage<AdminResult<Mend.Result>> mend(
       Mend mend, Map<String, String> versions, Consumer<Progress> progress) {
     return data.mend(
-        mend.type(), mend.request(), Map.copyOf(versions), Objects.requireNonNull(progress));
+        mend.type(),
+        mend.request(),
+        Map.copyOf(versions),
+        mend.isEvenIfWritten(),
+        Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Finds the entities of a type that cannot recover with this node's release, whether they run or
+   * not. It recovers copies of their behaviors, which run their {@code setup} but get no command
+   * and no signal. Changes nothing. Refused for classic actors, and while this node runs another
+   * search.
+   *
+   * @param after empty, or a {@link Mend.Findings#next}
+   */
+  public CompletionStage<AdminResult<Mend.Findings>> findFailing(
+      String type, Optional<String> after, Consumer<Progress> progress) {
+    return data.findFailing(
+        Objects.requireNonNull(type),
+        Objects.requireNonNull(after),
+        Objects.requireNonNull(progress));
   }
 
   /**

@@ -14,14 +14,17 @@ import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
+import io.troupe.sharding.internal.proto.store.ReadMendStatus;
 import io.troupe.sharding.internal.proto.store.ReadSnapshot;
 import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -81,6 +84,14 @@ public final class EntityReader {
    */
   public record DeliveryPage(List<StoredDelivery> items, Optional<String> next) {}
 
+  /**
+   * The mark of an entity that was mended.
+   *
+   * @param request its last mend, such as {@code to event 41}; empty if that was in another store
+   * @param sequenceNr of the mend on which its state rests; 0 if all its events count
+   */
+  public record Mended(Optional<String> request, long sequenceNr) {}
+
   private EntityReader(ActorSystem<?> system, RingView ring, Shard shard, String id) {
     this.id = id;
     this.shard = shard;
@@ -131,6 +142,28 @@ public final class EntityReader {
   /** Returns the number of the newest event, deleted or not; 0 if there never was one. */
   public CompletionStage<Long> lastSequenceNr() {
     return shard.newest(id, 0).thenApply(reply -> reply.getDone().getNewest());
+  }
+
+  /** Returns the entity's mark; empty if it was never mended. */
+  public CompletionStage<Optional<Mended>> mended() {
+    if (shard.level() < Mends.LEVEL) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    return shard
+        .read(
+            Query.newBuilder()
+                .setMendStatus(ReadMendStatus.newBuilder().setPersistenceId(id))
+                .build())
+        .thenApply(
+            page ->
+                first(page, MendStatus.parser())
+                    .filter(it -> it.getLast().getMend() != 0 || it.getMendedAt() > 0)
+                    .map(
+                        it ->
+                            new Mended(
+                                Optional.of(it.getLast().getRequest())
+                                    .filter(text -> !text.isEmpty()),
+                                it.getMendedAt())));
   }
 
   /** Returns up to {@code limit} events, as they are stored, from a sequence number on. */

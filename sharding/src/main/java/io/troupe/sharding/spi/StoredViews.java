@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.views.KeptViews;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.records.Mends;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -72,8 +73,10 @@ public final class StoredViews {
 
   private final ViewReads reads;
   private final PayloadCodec codec;
+  private final int level;
 
-  private StoredViews(ActorSystem<?> system) {
+  private StoredViews(ActorSystem<?> system, int level) {
+    this.level = level;
     this.reads = new ViewReads(system, StoreNode.get(system).shards());
     this.codec = new PayloadCodec(system.classicSystem());
   }
@@ -91,7 +94,9 @@ public final class StoredViews {
           "views and lists of entities need compatibility level 3: upgrade all nodes, and do not"
               + " set troupe.compatibility.max-level below 3");
     }
-    return shards == null ? Optional.empty() : Optional.of(new StoredViews(system));
+    return shards == null
+        ? Optional.empty()
+        : Optional.of(new StoredViews(system, shards.all().get(0).level()));
   }
 
   /** Returns the views that any shard keeps, by name. */
@@ -176,5 +181,19 @@ public final class StoredViews {
   /** Lists the entities of a type, and throws, as {@code Views} does. */
   public CompletionStage<EntityPage> entities(String type, int limit, Optional<String> after) {
     return reads.entities(type, limit, after);
+  }
+
+  /**
+   * Does the same for the entities that were mended.
+   *
+   * @throws IllegalStateException if the store is below compatibility level 5
+   */
+  public CompletionStage<EntityPage> mended(String type, int limit, Optional<String> after) {
+    if (level < Mends.LEVEL_OF_HOLDS) {
+      throw new IllegalStateException(
+          "the list of mended entities needs compatibility level 5: upgrade all nodes, and do not"
+              + " set troupe.compatibility.max-level below 5");
+    }
+    return reads.entities(type, /* onlyMended= */ true, limit, after);
   }
 }

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.management.TroupeManagement;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.Mend;
 import io.troupe.sharding.ReplicatedDaemonProcess;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
@@ -13,6 +15,7 @@ import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.StoredProjections;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -20,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -123,6 +127,32 @@ class DashboardEntityTest {
     assertThat(browser.text(".record pre").lines()).hasSize(13).allMatch(it -> it.contains("<img"));
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("entity");
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @Test
+  void the_page_shows_the_mark_of_a_mended_entity() throws IOException {
+    ShardingAdmin admin = ShardingAdmin.get(system);
+    Mend mend = Mend.toEvent(MARKUP, 7);
+    Mend.Plan plan =
+        Waiting.untilPresent(
+            "mends are possible",
+            () ->
+                Waiting.get(admin.planMend(mend, List.of(MARKUP), progress -> {}))
+                        instanceof AdminResult.Done<Mend.Plan> done
+                    ? Optional.of(done.value())
+                    : Optional.empty());
+    Waiting.get(admin.mend(mend, plan.versions(), progress -> {}));
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+    enterToken();
+    browser.type("#entity-type", MARKUP);
+    browser.type("#entity-id", MARKUP);
+    browser.click("#look button");
+
+    browser.await("#found", "Mendedto event 7Its state rests on the mend at event 12");
+
+    browser.checkLayouts("mended");
     assertThat(browser.errors()).isEmpty();
   }
 
@@ -402,6 +432,7 @@ class DashboardEntityTest {
     String settings =
         """
         pekko.persistence.journal.plugin = troupe.sharding.journal
+        pekko.persistence.snapshot-store.plugin = troupe.sharding.snapshot-store
         pekko.management.http.port = 0
         troupe.sharding.shards = 3
         troupe.sharding.entities.overdue-after = 1s

@@ -2,10 +2,6 @@ package io.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.proto.store.Append;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +16,7 @@ class LeaveOutTest {
     try (NotesApplication node = NotesApplication.start(directory.resolve("data"), directory, "")) {
       node.add("anna", "one");
       Waiting.until("the view is ready", () -> node.run("views").out(), it -> it.contains("ready"));
-      storeUnreadableEvent(node, "Notes|sso|7");
+      node.storeUnreadableEvent("Notes|sso|7");
       Waiting.until(
           "it is named", () -> node.run("views"), it -> it.toString().contains("Notes|sso|7"));
 
@@ -35,14 +31,5 @@ class LeaveOutTest {
       assertThat(node.run("views", "notes").done()).contains("Notes|anna").doesNotContain("sso");
       assertThat(node.run("views").toString()).contains("ready", "left out: 1 (Notes|sso|7)");
     }
-  }
-
-  private static void storeUnreadableEvent(NotesApplication node, String id) {
-    Append.Builder append = Append.newBuilder().setPersistenceId(id);
-    append.setRun(StoreNode.get(node.system()).run().id());
-    append.addEventsBuilder().setSequenceNr(1).getEventBuilder().setSerializerId(987_654);
-    Shard shard = Waiting.get(StoreNode.get(node.system()).shards().open()).of(id);
-    assertThat(Waiting.get(shard.write(Command.newBuilder().setAppend(append).build())).hasDone())
-        .isTrue();
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.cli;
 
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.TroupeManagement;
 import io.troupe.rig.Rig;
@@ -11,6 +12,10 @@ import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.shard.client.Shard;
 import java.nio.file.Path;
 import java.util.Map;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -110,6 +115,14 @@ final class NotesApplication implements AutoCloseable {
               .entityRefFor(TYPE, id)
               .<String>ask(replyTo -> new Write(text, replyTo), PATIENCE));
     }
+  }
+
+  void storeUnreadableEvent(String id) {
+    Append.Builder append = Append.newBuilder().setPersistenceId(id);
+    append.setRun(StoreNode.get(system()).run().id());
+    append.addEventsBuilder().setSequenceNr(1).getEventBuilder().setSerializerId(987_654);
+    Shard shard = get(StoreNode.get(system()).shards().open()).of(id);
+    assertThat(get(shard.write(Command.newBuilder().setAppend(append).build())).hasDone()).isTrue();
   }
 
   Ran run(String... arguments) {

@@ -10,7 +10,6 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.spi.EntityReader;
 import io.troupe.testkit.multijvm.Waiting;
 import java.net.URI;
 import java.nio.file.Path;
@@ -18,12 +17,9 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.pattern.Patterns;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,98 +39,13 @@ class MendTest {
   private final MendedBooks books = new MendedBooks();
   private Path directory;
   private Rig cluster;
-  private Node node;
-
-  private record Node(ActorSystem<?> system) {
-    ShardingAdmin admin() {
-      return ShardingAdmin.get(system);
-    }
-
-    String ask(EntityTypeKey<Write> type, String id, String line) {
-      return get(
-          ReplicatedSharding.get(system)
-              .entityRefFor(type, id)
-              .<String>ask(replyTo -> new Write(line, replyTo), Waiting.PATIENCE));
-    }
-
-    /** Writes each letter as an event, and waits for the retention that follows. */
-    void write(String id, String letters) {
-      EntityReader reader = reader("account|" + id);
-      for (char letter : letters.toCharArray()) {
-        ask(MendedBooks.EVENTS, id, String.valueOf(letter));
-        long last = get(reader.lastSequenceNr());
-        if (last % 2 == 0) {
-          Waiting.until(
-              "the retention has ended",
-              () -> snapshots("account|" + id),
-              all ->
-                  all.contains(last)
-                      && all.get(all.size() - 1) > last - (id.startsWith("short") ? 3 : 2));
-        }
-      }
-    }
-
-    String read(String id) {
-      return ask(MendedBooks.EVENTS, id, "");
-    }
-
-    EntityReader reader(String id) {
-      return Waiting.untilPresent("the store is open", () -> EntityReader.of(system, id));
-    }
-
-    List<Long> snapshots(String id) {
-      return get(reader(id).snapshots(Long.MAX_VALUE, 10)).items().stream()
-          .map(EntityReader.Stored::number)
-          .toList();
-    }
-
-    String row(String id) {
-      return Waiting.untilPresent(
-              "the view is ready",
-              () ->
-                  get(
-                      Views.get(system)
-                          .read(MendedBooks.VIEW.all())
-                          .handle((page, failure) -> Optional.ofNullable(page))))
-          .rows()
-          .stream()
-          .filter(row -> row.entityId().equals(id))
-          .findFirst()
-          .orElseThrow()
-          .value();
-    }
-
-    Mend.Plan plan(Mend mend, String... ids) {
-      return done(admin().planMend(mend, List.of(ids), progress -> {}));
-    }
-
-    Mend.Change mend(Mend mend, String id) {
-      Mend.Plan plan = plan(mend, id);
-      assertThat(done(admin().mend(mend, plan.versions(), progress -> {})).mended())
-          .as("%s", plan)
-          .containsExactly(id);
-      return plan.changes().get(0);
-    }
-
-    /** Returns the refusal that both calls give, of the entity or of the whole call. */
-    String refusal(Mend mend, String id) {
-      String why =
-          get(admin().planMend(mend, List.of(id), progress -> {}))
-              .match(
-                  it -> it.value().refused().getOrDefault(id, it.toString()),
-                  AdminResult.Refused::message,
-                  Object::toString);
-      assertThat(get(admin().mend(mend, Map.of(id, "any"), progress -> {})).toString())
-          .contains(why);
-      return why;
-    }
-  }
+  private MendingNode node;
 
   @BeforeAll
   void start(@TempDir Path temporary) {
     directory = temporary;
     cluster = describe("first", "").start();
-    node = new Node(cluster.system("node-1"));
+    node = new MendingNode(cluster.system("node-1"));
   }
 
   private Rig.Builder describe(String name, String settings) {
@@ -287,7 +198,7 @@ class MendTest {
     String settings =
         "pekko.persistence.snapshot-store.local.dir = \"" + directory.resolve("local") + "\"";
     try (Rig own = describe("copying", settings).start()) {
-      Node other = new Node(own.system("node-1"));
+      MendingNode other = new MendingNode(own.system("node-1"));
       other.write("copied", "abc");
       done(other.admin().copyTo(both, false, progress -> {}));
       other.mend(Mend.toEvent("account", 1), "copied");
@@ -301,6 +212,7 @@ class MendTest {
   }
 
   @Test
+  @Tag("ci") // the mend first gives the actor five seconds to end
   void a_late_snapshot_of_the_old_actor_does_not_replace_the_mended_one() {
     writeWithBug("late", "a");
     ReplicatedSharding.get(node.system())
@@ -422,7 +334,7 @@ class MendTest {
     done(node.admin().export(file, "account", "imported", progress -> {}));
 
     try (Rig second = describe("second", "troupe.sharding.await-restore = on").startUnready()) {
-      Node other = new Node(second.system("node-1"));
+      MendingNode other = new MendingNode(second.system("node-1"));
       done(other.admin().restore(target, progress -> {}));
       done(other.admin().importFrom(file, progress -> {}));
       for (String id : List.of("restored", "imported")) {
@@ -434,7 +346,7 @@ class MendTest {
           .contains("another store");
     }
     try (Rig older = describe("older", "troupe.compatibility.max-level = 3").start()) {
-      Node other = new Node(older.system("node-1"));
+      MendingNode other = new MendingNode(older.system("node-1"));
       other.write("early", "a");
       assertThat(other.refusal(DROP, "early")).contains("level 4");
       assertThat(get(other.admin().importFrom(file, progress -> {})).toString())

@@ -62,9 +62,19 @@ public final class EntitiesCommand implements Callable<Integer> {
   private boolean isFailing;
 
   @Option(
+      names = "--try-all",
+      description =
+          "With TYPE and --failing: try to recover a copy of each entity, also of those that"
+              + " sleep.")
+  private boolean triesAll;
+
+  @Option(names = "--mended", description = "List those that were mended, with their last mend.")
+  private boolean isMended;
+
+  @Option(
       names = "--write-ids",
       paramLabel = "FILE",
-      description = "With TYPE and --failing: write up to 10,000 ids to a new file, for a mend.")
+      description = "With TYPE and --failing: write the ids to a new file, for a mend.")
   private @Nullable Path idFile;
 
   /** Gives {@code --failing} the empty TYPE, which stands for all types, if it has none. */
@@ -89,9 +99,18 @@ public final class EntitiesCommand implements Callable<Integer> {
   public Integer call() throws CommandFailure {
     if (idFile != null && (!isFailing || type.isEmpty())) {
       throw CommandFailure.usage("--write-ids needs a TYPE and --failing");
+    } else if (triesAll && (!isFailing || type.isEmpty() || !after.isEmpty() || limit < 1)) {
+      throw CommandFailure.usage(
+          "--try-all needs a TYPE and --failing, no --after, and a --limit from 1");
+    } else if (isMended && isFailing) {
+      throw CommandFailure.usage("give only one of --mended and --failing");
+    } else if (triesAll) {
+      try (Printer out = new Printer(spec)) {
+        new FailingSearch(Arguments.decoded(type), out)
+            .run(connection.client(), limit, isJson, idFile);
+      }
     } else if (isFailing) {
       listFailing();
-
     } else {
       listAll();
     }
@@ -127,8 +146,9 @@ public final class EntitiesCommand implements Callable<Integer> {
 
   private void listAll() throws CommandFailure {
     String route =
-        "/entities?type=%s&limit=%s%s"
+        "/entities%s?type=%s&limit=%s%s"
             .formatted(
+                isMended ? "/mended" : "",
                 Request.encoded(type),
                 limit,
                 after.isEmpty() ? "" : "&after=" + Request.encoded(after));
@@ -138,6 +158,9 @@ public final class EntitiesCommand implements Callable<Integer> {
         out.json(page);
       } else {
         Json.texts(page.path("ids")).forEach(out::line);
+        for (JsonNode it : page.path("entities")) {
+          out.line(it.path("id").asText() + ": " + EntityText.mark(it.path("mend")));
+        }
         if (page.path("next").isTextual()) {
           out.warning("there are more: add --after " + page.path("next").asText());
         }

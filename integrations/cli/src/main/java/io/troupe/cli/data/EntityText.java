@@ -19,6 +19,9 @@ final class EntityText {
                 String.join(", ", Json.texts(entity.path("nodes"))),
                 next.isEmpty() ? "" : ", moving to " + String.join(", ", next),
                 Json.text(entity.path("leader")).orElse("no known node")));
+    if (entity.hasNonNull("mend")) {
+      out.line("mended: " + mark(entity.path("mend")));
+    }
     long last = entity.path("lastSequenceNr").asLong();
     JsonNode events = entity.path("events");
     if (last > 0) {
@@ -48,6 +51,13 @@ final class EntityText {
               .formatted(deliveries.size(), hasMore ? "; more with a higher --limit" : ""));
       deliveries.forEach(delivery -> printDelivery(delivery, "", out));
     }
+  }
+
+  /** Returns the mark of a mended entity in words. */
+  static String mark(JsonNode mend) {
+    long sequenceNr = mend.path("sequenceNr").asLong();
+    return Json.text(mend.path("request")).orElse("in another store")
+        + (sequenceNr > 0 ? "; its state rests on the mend at event " + sequenceNr : "");
   }
 
   /**

@@ -30,7 +30,8 @@ record FailingList(JsonNode json) {
     } else if (json.path("silentNodes").isEmpty()) {
       out.line("no entity is known to fail");
       out.line(
-          "After a deployment or a failover, an entity is listed only once it gets a message.");
+          "After a deployment or a failover, an entity is listed only once it gets a message."
+              + " --try-all tries each entity of a type.");
     }
     for (int i = 0; i < shown; i++) {
       JsonNode it = entities.get(i);

@@ -32,6 +32,7 @@ final class MendBatches {
 
   private final String type;
   private final Map<String, Object> mend;
+  private final boolean isEvenIfWritten;
   private final List<String> ids;
   private final Printer out;
 
@@ -48,10 +49,16 @@ final class MendBatches {
    * @param mend the fields of each request, without ids and versions
    */
   MendBatches(
-      NodeClient client, String type, Map<String, Object> mend, List<String> ids, Printer out) {
+      NodeClient client,
+      String type,
+      Map<String, Object> mend,
+      boolean isEvenIfWritten,
+      List<String> ids,
+      Printer out) {
     this.client = client;
     this.type = type;
     this.mend = mend;
+    this.isEvenIfWritten = isEvenIfWritten;
     this.ids = ids;
     this.out = out;
   }
@@ -89,10 +96,12 @@ final class MendBatches {
 
   void mendPlanned() throws CommandFailure {
     for (Map<String, String> versions : plans) {
-      mended +=
-          run("/mend", Map.of("ids", versions.keySet(), "versions", versions.values()))
-              .path("mended")
-              .size();
+      Map<String, Object> fields =
+          new HashMap<>(Map.of("ids", versions.keySet(), "versions", versions.values()));
+      if (isEvenIfWritten) { // an earlier release refuses the field
+        fields.put("evenIfWritten", true);
+      }
+      mended += run("/mend", fields).path("mended").size();
     }
     plans.clear();
   }

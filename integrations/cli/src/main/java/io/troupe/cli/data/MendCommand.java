@@ -86,6 +86,12 @@ public final class MendCommand implements Callable<Integer> {
   @Option(names = "--undo", description = "Bring back what the last mend has replaced.")
   private boolean isUndo;
 
+  @Option(
+      names = "--even-if-written",
+      description =
+          "Also mend an entity that has written since the plan, and so loses those writes.")
+  private boolean isEvenIfWritten;
+
   @Option(names = "--plan", description = "Show the plan, and change nothing.")
   private boolean isPlan;
 
@@ -95,7 +101,7 @@ public final class MendCommand implements Callable<Integer> {
     NodeClient client = connection.client();
     List<String> ids = ids(client);
     try (Printer out = new Printer(spec)) {
-      MendBatches batches = new MendBatches(client, type, mend, ids, out);
+      MendBatches batches = new MendBatches(client, type, mend, isEvenIfWritten, ids, out);
       while (batches.planNext()) {
         if (confirmation.isGiven() && !isPlan) {
           batches.mendPlanned(); // at once, so that few entities write in between

@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.admin.job.JobRunner;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.NodeBackups;
+import io.troupe.sharding.internal.backup.mend.FailureSearch;
 import io.troupe.sharding.internal.backup.mend.MendRequest;
 import io.troupe.sharding.internal.backup.mend.MendRun;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
@@ -190,16 +191,33 @@ public final class DataJobs {
   }
 
   public CompletionStage<AdminResult<Mend.Result>> mend(
-      String type, MendRequest request, Map<String, String> versions, Consumer<Progress> progress) {
+      String type,
+      MendRequest request,
+      Map<String, String> versions,
+      boolean evenIfWritten,
+      Consumer<Progress> progress) {
+    Order order = order("mend", "mend the entities", type, request, versions.keySet());
     return runner.run(
         JobKind.MEND,
-        order("mend", "mend the entities", type, request, versions.keySet()),
+        evenIfWritten ? order.with("evenIfWritten", true) : order,
         progress,
         (job, shards) -> {
           requireNoRestore();
           return new MendRun(system, job, shards, type, request)
-              .mend(versions)
+              .mend(versions, evenIfWritten)
               .thenApply(AdminResult.Done::new);
+        });
+  }
+
+  public CompletionStage<AdminResult<Mend.Findings>> findFailing(
+      String type, Optional<String> after, Consumer<Progress> progress) {
+    return runner.run(
+        JobKind.SEARCH,
+        Order.of("find-failing", "search for failing entities").on(type),
+        progress,
+        (job, shards) -> {
+          requireNoRestore();
+          return new FailureSearch(system, job, type).run(after).thenApply(AdminResult.Done::new);
         });
   }
 

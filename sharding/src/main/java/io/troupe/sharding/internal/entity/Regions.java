@@ -96,6 +96,8 @@ public final class Regions implements Extension {
   /** Makes the behavior of an entity id, for each typed type. */
   private final Map<String, Function<String, Behavior<?>>> behaviors = new ConcurrentHashMap<>();
 
+  private final Map<String, DeclaredEffects> declared = new ConcurrentHashMap<>();
+
   /** The typed types, by whether they were started with {@link DurableEffects}. */
   private final Set<String> withEffects = ConcurrentHashMap.newKeySet();
 
@@ -186,6 +188,11 @@ public final class Regions implements Extension {
     return Optional.ofNullable(behaviors.get(type));
   }
 
+  /** Returns the effects with which a type was started. */
+  public Optional<DeclaredEffects> effectsOf(String type) {
+    return Optional.ofNullable(declared.get(type));
+  }
+
   public NodeViews views() {
     return views;
   }
@@ -223,6 +230,7 @@ public final class Regions implements Extension {
               .or(
                   () ->
                       entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
+      effects.ifPresent(it -> declared.put(name, it));
       behaviors.put(name, id -> withoutHost(entity, id));
       publish(name, startHosting(type, extractorOf(entity)), !hasRole);
       type.once().ifPresent(once -> views.add(once.views(), id -> withoutHost(entity, id)));

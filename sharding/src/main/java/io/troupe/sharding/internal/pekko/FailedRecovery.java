@@ -57,7 +57,7 @@ public record FailedRecovery(String persistenceId, Position position, String cau
   }
 
   /** Returns the value that the store could not read; empty for all its other failures. */
-  static Optional<Position> unreadableIn(Throwable failure) {
+  public static Optional<Position> unreadableIn(Throwable failure) {
     return causes(failure)
         .flatMap(cause -> Stream.of(cause.getSuppressed()))
         .filter(Unreadable.class::isInstance)
@@ -91,7 +91,7 @@ public record FailedRecovery(String persistenceId, Position position, String cau
   }
 
   /** Returns an exception and its root cause as a short text. */
-  static String describe(Throwable failure) {
+  public static String describe(Throwable failure) {
     String text = textOf(failure);
     String root = textOf(causes(failure).reduce(failure, (outer, inner) -> inner));
     return text.contains(root)
@@ -116,7 +116,8 @@ public record FailedRecovery(String persistenceId, Position position, String cau
             + "...";
   }
 
-  private static Stream<Throwable> causes(Throwable failure) {
+  /** Returns an exception and its causes. */
+  public static Stream<Throwable> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 }

@@ -74,6 +74,20 @@ public final class TrialRecovery {
     }
   }
 
+  /** Takes part in each event of a replay, in the trial's actor. */
+  public interface EventWatch {
+    /**
+     * Returns the state after an event.
+     *
+     * @param handler calls the application's event handler
+     */
+    @Nullable Object apply(
+        long sequenceNr, @Nullable Object state, Object event, Supplier<@Nullable Object> handler);
+  }
+
+  /** Leaves each event to the application. */
+  public static final EventWatch UNWATCHED = (sequenceNr, state, event, handler) -> handler.get();
+
   /**
    * The end of a recovery.
    *
@@ -100,10 +114,12 @@ public final class TrialRecovery {
 
   private final String id;
   private final Stores stores;
+  private final EventWatch watch;
   private @Nullable Storage storage;
   private final CompletableFuture<Recovered> result = new CompletableFuture<>();
 
-  private TrialRecovery(String id, Stores stores) {
+  private TrialRecovery(String id, Stores stores, EventWatch watch) {
+    this.watch = watch;
     this.id = id;
     this.stores = stores;
   }
@@ -115,8 +131,18 @@ public final class TrialRecovery {
    */
   public static CompletableFuture<Recovered> run(
       ActorSystem<?> system, String id, Supplier<Behavior<?>> behavior, Stores stores) {
+    return run(system, id, behavior, stores, UNWATCHED);
+  }
+
+  /** Does the same, and shows each event to a watch. */
+  public static CompletableFuture<Recovered> run(
+      ActorSystem<?> system,
+      String id,
+      Supplier<Behavior<?>> behavior,
+      Stores stores,
+      EventWatch watch) {
     StoreContract.DURABLE_EFFECTS.require(system.classicSystem());
-    TrialRecovery trial = new TrialRecovery(id, stores);
+    TrialRecovery trial = new TrialRecovery(id, stores, watch);
     ActorRef<Object> actor =
         system.systemActorOf(
             Behaviors.intercept(
@@ -181,8 +207,16 @@ public final class TrialRecovery {
     Plugin journal = stores.journal(ownJournal, ownSnapshots);
     Plugin snapshots = stores.snapshotStore(ownSnapshots);
     Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
+    Function2 events =
+        (state, event) ->
+            watch.apply(
+                EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala()),
+                state,
+                event,
+                () -> own.eventHandler().apply(state, event));
     return (Behavior<Object>)
-        ((EventSourcedBehaviorImpl<Object, Object, Object>) WrappedHandlers.copy(own, noCommands))
+        ((EventSourcedBehaviorImpl<Object, Object, Object>)
+                WrappedHandlers.copy(own, noCommands, events))
             // The actor is stopped long before it would restart.
             .onPersistFailure(
                 SupervisorStrategy.restartWithBackoff(MAX_TIME, MAX_TIME, 0)

@@ -38,7 +38,10 @@ public final class EntityRoutes {
       List<String> nodes,
       @Nullable String leader,
       List<String> movingTo,
-      @Nullable Long lastSequenceNr) {}
+      @Nullable Long lastSequenceNr,
+      @Nullable MendView mend) {}
+
+  private record Known(long lastSequenceNr, Optional<MendView> mend) {}
 
   record EntryView(long sequenceNr, String timestamp, List<String> tags, PayloadView payload) {}
 
@@ -79,9 +82,11 @@ public final class EntityRoutes {
 
   private CompletionStage<HttpResponse> place(Call call) {
     EntityReader reader = reader(call);
-    return Timeouts.within(system, Duration.ofSeconds(PLACE_WAIT_SECONDS), reader.lastSequenceNr())
+    CompletionStage<Known> read =
+        reader.lastSequenceNr().thenCombine(reader.mended().thenApply(MendView::of), Known::new);
+    return Timeouts.within(system, Duration.ofSeconds(PLACE_WAIT_SECONDS), read)
         .handle(
-            (last, noAnswer) ->
+            (known, noAnswer) ->
                 Json.ok(
                     new PlaceView(
                         persistenceId(call),
@@ -89,7 +94,8 @@ public final class EntityRoutes {
                         GroupView.names(reader.nodes()),
                         reader.leader().map(NodeId::value).orElse(null),
                         GroupView.names(reader.movingTo()),
-                        last)));
+                        known == null ? null : known.lastSequenceNr(),
+                        known == null ? null : known.mend().orElse(null))));
   }
 
   private CompletionStage<HttpResponse> events(Call call) {

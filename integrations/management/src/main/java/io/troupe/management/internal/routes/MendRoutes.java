@@ -12,14 +12,16 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.jspecify.annotations.Nullable;
 
-/** Starts the jobs that plan a mend, and that carry it out. */
+/** Starts the jobs that find failing entities, plan a mend, and carry it out. */
 public final class MendRoutes {
   /**
    * A job outlives an erasure, so it keeps ids and states only until its client has had time to
@@ -35,6 +37,8 @@ public final class MendRoutes {
   private final Jobs jobs;
   private final Locations locations;
 
+  record FindingsView(long tried, Map<String, String> failing, @Nullable String next) {}
+
   public MendRoutes(ActorSystem<?> system, Store store, Jobs jobs, Locations locations) {
     this.system = system;
     this.store = store;
@@ -48,9 +52,28 @@ public final class MendRoutes {
     // refused{}}`. After a minute the result is `{expired}`. See docs/operate/mending.md.
     router.postToRead("/troupe/mend/plan", this::plan);
     // Takes the fields of `/troupe/mend/plan`, and `versions[]` with the `version` of each id.
+    // With `evenIfWritten`, an entity may lose what it has written since the plan.
     // Starts a job with the result `{mended[], unchanged{}, refused{}}`, which is kept for a
     // minute.
     router.post("/troupe/mend", this::mend);
+    // Takes `{type, after?}`. Starts a job that tries to recover each entity of the type, with the
+    // result `{tried, failing{}, next}`, which is kept for a minute. After about 1,000 failing
+    // entities, `next` is the `after` of a further job.
+    router.postToRead("/troupe/entities/try", this::findFailing);
+  }
+
+  private CompletionStage<HttpResponse> findFailing(Call call) {
+    Body body = Body.of(call, "type", "after");
+    String type = body.text("type");
+    Optional<String> after = body.optionalText("after");
+    ShardingAdmin admin = store.admin();
+    return JobRoutes.begun(
+        call,
+        jobs.start(
+            "find-failing",
+            type,
+            progress -> admin.findFailing(type, after, progress),
+            it -> expiring(new FindingsView(it.tried(), it.failing(), it.next().orElse(null)))));
   }
 
   private CompletionStage<HttpResponse> plan(Call call) {
@@ -69,8 +92,11 @@ public final class MendRoutes {
 
   private CompletionStage<HttpResponse> mend(Call call) {
     Body body =
-        Body.of(call, Stream.concat(FIELDS.stream(), Stream.of("versions")).toArray(String[]::new));
-    Mend mend = mendIn(body);
+        Body.of(
+            call,
+            Stream.concat(FIELDS.stream(), Stream.of("versions", "evenIfWritten"))
+                .toArray(String[]::new));
+    Mend mend = body.flag("evenIfWritten") ? mendIn(body).evenIfWritten() : mendIn(body);
     List<String> ids = body.texts("ids");
     List<String> versions = body.texts("versions");
     if (ids.size() != versions.size()) {

@@ -9,12 +9,15 @@ import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Json;
 import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
+import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.ViewKey;
+import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.StoredViews;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -60,6 +63,10 @@ public final class ViewRoutes {
 
   record Ids(List<String> ids, @Nullable String next) {}
 
+  record MendedEntity(String id, @Nullable MendView mend) {}
+
+  record MendedEntities(List<MendedEntity> entities, @Nullable String next) {}
+
   public ViewRoutes(ActorSystem<?> system, Store store, DataReads reads) {
     this.system = system;
     this.store = store;
@@ -78,6 +85,9 @@ public final class ViewRoutes {
     router.post("/troupe/views/leave-out", this::leaveOut);
     // Takes `?type=T&limit=100&after=C`. Answers `{ids[], next}`: the entities of a type, in order.
     router.get("/troupe/entities", Access.DATA, this::entities);
+    // Takes `?type=T&limit=100&after=C`. Answers `{entities[{id, mend}], next}`: the entities of a
+    // type that were mended, in order, each with the `mend` of its [place](#entities).
+    router.get("/troupe/entities/mended", Access.DATA, this::mended);
   }
 
   private <T> CompletionStage<HttpResponse> read(
@@ -189,6 +199,33 @@ public final class ViewRoutes {
         "The entities",
         views -> views.entities(type, limit, call.parameter("after")),
         page -> Json.ok(new Ids(page.ids(), page.next().orElse(null))));
+  }
+
+  private CompletionStage<HttpResponse> mended(Call call) {
+    String type = required(call, "type");
+    int limit = (int) call.number("limit", 1, MAX_IDS, 100);
+    return read(
+        "The entities",
+        views ->
+            views
+                .mended(type, limit, call.parameter("after"))
+                .thenCompose(page -> withMarks(type, page)),
+        Json::ok);
+  }
+
+  /** Reads one mark after the other, as a shard sends a whole state with each. */
+  private CompletionStage<MendedEntities> withMarks(String type, EntityPage page) {
+    List<MendedEntity> entities = new ArrayList<>();
+    CompletionStage<?> all = CompletableFuture.completedStage(true);
+    for (String id : page.ids()) {
+      EntityReader reader =
+          EntityReader.of(system, type + "|" + id).orElseThrow(DataReads.NOT_OPEN::raised);
+      all =
+          all.thenCompose(before -> reader.mended())
+              .thenAccept(
+                  mark -> entities.add(new MendedEntity(id, MendView.of(mark).orElse(null))));
+    }
+    return all.thenApply(read -> new MendedEntities(entities, page.next().orElse(null)));
   }
 
   private static String required(Call call, String name) {

@@ -74,11 +74,18 @@ function presentState(which, place) {
     failure => [el('li', 'bad', failure.message)]);
 }
 
+function mark({request, sequenceNr}) {
+  return el('li', 'record mend',
+    el('p', '', el('strong', '', 'Mended'), el('span', 'tag', request ?? 'in another store')),
+    ...(sequenceNr > 0 ? [el('p', 'note facts-of', `Its state rests on the mend at event ${count(sequenceNr)}.`)] : []));
+}
+
 async function describe(which) {
   const place = await ask('entity', which);
   const [present, {snapshots}, state, waiting] = await Promise.all([which.type ? presentState(which, place) : [],
     ask('entity/snapshots', {...which, limit: 1}), ask('entity/state', which, {mayLack: true}), ask('entity/deliveries', {...which, limit: MAX_DELIVERIES})]);
   const list = el('ol', 'records',
+    ...(place.mend ? [mark(place.mend)] : []),
     ...present,
     ...waiting.deliveries.map(it => delivery(it, false)),
     ...(waiting.next === null ? [] : [el('li', 'note', 'More sends or timers wait: ', el('code', '', 'troupe entity'), ' lists them.')]),

@@ -22,6 +22,8 @@ public enum JobKind {
   /** A mend or its plan. Two of them could not recover the same entity at once. */
   MEND("a mend", "Each entity is mended wholly or not at all: repeat the mend"),
 
+  SEARCH("a search for failing entities", "It has changed nothing: run it again"),
+
   ERASURE("", "Ask for it again"),
 
   /** A view goes on without an entity. */
@@ -64,7 +66,7 @@ public enum JobKind {
   String withoutLocation(String action) {
     return switch (this) {
       case EXPORT, COPY, EVENT_COPY, RESTORE -> action.split(" ", 2)[0];
-      case MEMBERS, BACKUP, REHEARSAL, MEND, ERASURE, LEAVE_OUT, DROP -> action;
+      case MEMBERS, BACKUP, REHEARSAL, MEND, SEARCH, ERASURE, LEAVE_OUT, DROP -> action;
     };
   }
 }

@@ -94,12 +94,14 @@ record BackedUpEntities(Backup backup, Map<String, SavedEntity> byId) {
 
   private void add(List<BackupRecord> records) throws IOException {
     for (BackupRecord record : records) {
-      boolean makesState =
+      boolean isNeeded =
           record.hasHistory()
               || record.hasSnapshot()
               || record.hasDeletedSnapshots()
-              || record.hasState();
-      SavedEntity entity = makesState ? byId.get(ChainReader.keyOf(record)) : null;
+              || record.hasState()
+              || record.getDelivery().getId().hasTimer()
+              || record.hasEndedDeliveries();
+      SavedEntity entity = isNeeded ? byId.get(ChainReader.keyOf(record)) : null;
       if (entity != null) {
         entity.apply(record);
       }

@@ -12,12 +12,14 @@ import io.troupe.sharding.internal.proto.store.MendRecord;
 import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
+import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +36,24 @@ final class EntityPlan {
   /**
    * A mend that is ready for its shard.
    *
-   * @param change has only its oneof
+   * @param change has only its oneof, and the place of its snapshot
+   * @param rewind present if writes of the entity will no longer count
    */
-  record Planned(MendEntity.Builder change, State before, State after, String note)
-      implements Outcome {}
+  record Planned(
+      MendEntity.Builder change, State before, State after, String note, Optional<Rewind> rewind)
+      implements Outcome {
+    private Planned as(Rewind undone) {
+      return new Planned(change, before, after, note, Optional.of(undone));
+    }
+  }
+
+  /**
+   * The moment to which an entity goes back.
+   *
+   * @param to its last event at that moment; 0 for a durable state
+   * @param backedUp the entity at that moment, if a backup has it
+   */
+  record Rewind(long to, Optional<SavedEntity> backedUp) {}
 
   private final TrialStates trials;
   private final StoredEntity stored;
@@ -61,19 +77,34 @@ final class EntityPlan {
       throw new Refusal(
           "no event and no durable state is stored under TYPE|ID: check the type and the id. An"
               + " entity with another persistence id cannot be mended");
-    } else if (isRepeat() && !comparesStates()) {
+    } else if (isRepeat() && (request instanceof MendRequest.Undo || trials.behavior().isEmpty())) {
       return completedStage(repeated());
     } else if (request instanceof MendRequest.Undo && status.getLast().getMend() == 0) {
       return unchanged("this store has no mend of it to undo");
     }
-    return stored
-        .newestSnapshot()
-        .thenCompose(this::decide)
+    Snapshot present = stored.newestSnapshot();
+    if (!isRepeat()) {
+      return decide(present);
+    } else if (!(request instanceof MendRequest.DropSnapshots)) {
+      return repeatedOr(() -> decide(present));
+    }
+    return decide(present) // the entity may have new wrong snapshots
         .exceptionallyCompose(
             failure ->
-                isRepeat() && Stages.causeOf(failure) instanceof Refusal
-                    ? completedStage(repeated())
+                Stages.causeOf(failure) instanceof Refusal
+                    ? repeatedOr(() -> CompletableFuture.failedStage(failure))
                     : CompletableFuture.failedStage(failure));
+  }
+
+  /** A repeat has nothing to do only while the entity recovers with its mend. */
+  private CompletionStage<Outcome> repeatedOr(Supplier<CompletionStage<Outcome>> otherwise) {
+    return trials
+        .present()
+        .thenCompose(
+            state ->
+                state.hasFailed() || stored.newestSnapshot().getMendedAt() < stored.mendedAt()
+                    ? otherwise.get()
+                    : completedStage(repeated()));
   }
 
   private boolean isRepeat() {
@@ -84,11 +115,6 @@ final class EntityPlan {
     return new Unchanged("its last mend was this one: " + request.text());
   }
 
-  /** Such a mend looks again when it is repeated, as the entity may have new wrong snapshots. */
-  private boolean comparesStates() {
-    return request instanceof MendRequest.DropSnapshots && trials.behavior().isPresent();
-  }
-
   /** Most entities of a search for wrong snapshots need no recovery. */
   private CompletionStage<Outcome> decide(Snapshot present) {
     if (request instanceof MendRequest.DropSnapshots drop
@@ -96,7 +122,9 @@ final class EntityPlan {
         && !isSince(present, drop.since())) {
       return unchanged("this store has no snapshot of it since " + drop.since());
     }
-    return trials.isDurable().thenCompose(isDurable -> isDurable ? ofState() : ofEvents(present));
+    return trials
+        .isDurable(/* needsSnapshots= */ !(request instanceof MendRequest.Undo))
+        .thenCompose(isDurable -> isDurable ? ofState() : ofEvents(present));
   }
 
   private static boolean isSince(Snapshot snapshot, Instant time) {
@@ -111,22 +139,25 @@ final class EntityPlan {
       StateRecord saved = status.getLast().getState();
       long later = revision - saved.getRevision() - 1;
       return replaceState(
-          MendEntity.newBuilder().setUndo(true),
-          saved,
-          undoNote() + (later > 0 ? "; the revisions after that mend are lost: " + later : ""));
+              MendEntity.newBuilder().setUndo(true),
+              saved,
+              undoNote() + (later > 0 ? "; the revisions after that mend are lost: " + later : ""))
+          .thenApply(Outcome.class::cast);
     } else if (backup == null) {
       throw new Refusal(
           "it has a durable state, and neither events nor snapshots: mend it from a backup");
     }
-    StateRecord good = inBackup(it -> it.state().getRevision()).state();
+    SavedEntity saved = inBackup(it -> it.state().getRevision());
+    StateRecord good = saved.state();
     return replaceState(
-        MendEntity.newBuilder().setState(good),
-        good,
-        "revision %d from %s becomes revision %d"
-            .formatted(good.getRevision(), backupName(), revision + 1));
+            MendEntity.newBuilder().setState(good),
+            good,
+            "revision %d from %s becomes revision %d"
+                .formatted(good.getRevision(), backupName(), revision + 1))
+        .thenApply(planned -> planned.as(new Rewind(0, Optional.of(saved))));
   }
 
-  private CompletionStage<Outcome> replaceState(
+  private CompletionStage<Planned> replaceState(
       MendEntity.Builder change, StateRecord state, String note) {
     return trials
         .of(status.getState())
@@ -151,7 +182,8 @@ final class EntityPlan {
     return saveSnapshot(
         present,
         trials.of(saved),
-        "the state is from " + backupName() + ", and " + eventsAfter(saved.highest()));
+        new Rewind(saved.highest(), Optional.of(saved)),
+        "the state is from " + backupName() + ", and ");
   }
 
   /**
@@ -174,16 +206,16 @@ final class EntityPlan {
         .thenCompose(
             kept -> {
               if (kept.equals(present)) {
-                return unchanged("its newest snapshot is that of a mend");
+                return keepSnapshotOfMend(present);
               }
-              requireReplay(present, kept, stored.newest());
+              requireReplay(kept, stored.newest());
               long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
               String note =
                   kept.hasState()
                       ? "its snapshots after event %d are dropped".formatted(from - 1)
                       : "all its snapshots are dropped";
-              return replaceSnapshot(
-                  MendEntity.newBuilder().setDropFrom(from), present, kept, note);
+              return replaceSnapshot(MendEntity.newBuilder().setDropFrom(from), present, kept, note)
+                  .thenApply(Outcome.class::cast);
             })
         .thenApplyAsync(
             outcome ->
@@ -191,6 +223,20 @@ final class EntityPlan {
                     ? new Unchanged("its snapshot gives the same state as its events")
                     : outcome,
             trials.setup().usersCode());
+  }
+
+  private CompletionStage<Outcome> keepSnapshotOfMend(Snapshot present) {
+    return trials
+        .reads(present)
+        .thenApply(
+            isRead -> {
+              if (!isRead) {
+                throw new Refusal(
+                    "it cannot read the snapshot of its mend at event %d: repeat that mend, which `troupe entity TYPE ID` shows"
+                        .formatted(present.getMendedAt()));
+              }
+              return new Unchanged("its newest snapshot is that of a mend");
+            });
   }
 
   private CompletionStage<Outcome> toEvent(Snapshot present, long number) {
@@ -202,23 +248,28 @@ final class EntityPlan {
         stored
             .snapshot(number, Long.MAX_VALUE)
             .thenCompose(
+                start ->
+                    trials
+                        .reads(start)
+                        .thenApply(isRead -> isRead ? start : Snapshot.getDefaultInstance()))
+            .thenCompose(
                 start -> {
-                  requireReplay(present, start, number);
+                  requireReplay(start, number);
                   return trials.of(start, number);
                 });
-    return saveSnapshot(present, good, eventsAfter(number));
+    return saveSnapshot(present, good, new Rewind(number, Optional.empty()), "");
   }
 
-  private String eventsAfter(long number) {
+  private static String eventsAfter(long number, long last) {
     long first = number + 1;
-    if (first > stored.newest()) {
+    if (first > last) {
       return "it has no later event";
     }
-    return first == stored.newest()
+    return first == last
         ? "event %d no longer counts for its state; queries and projections still get it"
             .formatted(first)
         : "the events %d to %d no longer count for its state; queries and projections still get them"
-            .formatted(first, stored.newest());
+            .formatted(first, last);
   }
 
   private CompletionStage<Outcome> undo(Snapshot present) {
@@ -228,10 +279,12 @@ final class EntityPlan {
             ? completedStage(last.getSnapshots(0))
             : stored.snapshot(last.getDropFrom() - 1, Long.MAX_VALUE);
     return old.thenCompose(
-        start -> {
-          requireEvents(start, stored.newest());
-          return replaceSnapshot(MendEntity.newBuilder().setUndo(true), present, start, undoNote());
-        });
+            start -> {
+              requireEvents(start, stored.newest());
+              return replaceSnapshot(
+                  MendEntity.newBuilder().setUndo(true), present, start, undoNote());
+            })
+        .thenApply(Outcome.class::cast);
   }
 
   private String undoNote() {
@@ -240,18 +293,58 @@ final class EntityPlan {
 
   /** The state after the mend is recovered from the new snapshot's bytes, as the entity will do. */
   private CompletionStage<Outcome> saveSnapshot(
-      Snapshot present, CompletionStage<State> good, String note) {
+      Snapshot present, CompletionStage<State> good, Rewind rewind, String origin) {
     return good.thenApplyAsync(trials::asSnapshot, trials.setup().usersCode())
         .thenCompose(
             state ->
-                replaceSnapshot(
-                    MendEntity.newBuilder().setSnapshot(state),
-                    present,
-                    Snapshot.newBuilder().setSequenceNr(stored.newest()).setState(state).build(),
-                    note));
+                replacesLostMend(present, rewind)
+                    .thenCompose(
+                        isAgain -> {
+                          long at = isAgain ? stored.mendedAt() : stored.newest();
+                          Snapshot next =
+                              Snapshot.newBuilder()
+                                  .setSequenceNr(at)
+                                  .setMendedAt(at)
+                                  .setState(state)
+                                  .build();
+                          String note =
+                              origin
+                                  + eventsAfter(rewind.to(), at)
+                                  + (isAgain
+                                      ? "; this replaces its lost mend, and later events count"
+                                      : "");
+                          return replaceSnapshot(changeTo(next), present, next, note)
+                              .thenApply(planned -> isAgain ? planned : planned.as(rewind));
+                        }));
   }
 
-  private CompletionStage<Outcome> replaceSnapshot(
+  /**
+   * Returns whether the entity cannot read its mend any more. A new mend then takes the place of
+   * that one, so that the entity keeps what it has written since.
+   */
+  private CompletionStage<Boolean> replacesLostMend(Snapshot present, Rewind rewind) {
+    long mendedAt = stored.mendedAt();
+    if (rewind.to() >= mendedAt || status.getDeletedTo() > mendedAt) {
+      return completedStage(false);
+    }
+    return present.getMendedAt() < mendedAt
+        ? completedStage(true)
+        : trials.reads(present).thenApply(isRead -> !isRead);
+  }
+
+  private MendEntity.Builder changeTo(Snapshot next) {
+    MendEntity.Builder change = MendEntity.newBuilder().setSnapshot(next.getState());
+    if (next.getSequenceNr() == stored.newest()) {
+      return change;
+    } else if (stored.shard().level() < Mends.LEVEL_OF_HOLDS) {
+      throw new Refusal(
+          "it has written since its lost mend, and to keep those events needs compatibility level"
+              + " 5: upgrade all nodes");
+    }
+    return change.setSnapshotAt(next.getSequenceNr());
+  }
+
+  private CompletionStage<Planned> replaceSnapshot(
       MendEntity.Builder change, Snapshot present, Snapshot next, String note) {
     return trials
         .of(present, stored.newest())
@@ -263,19 +356,23 @@ final class EntityPlan {
   }
 
   /** Only an undo may leave an entity that cannot recover. */
-  private static Outcome planned(
+  private static Planned planned(
       MendEntity.Builder change, State before, State after, String note) {
     return change.hasUndo() && after.hasFailed()
         ? new Planned(
-            change, before, after, note + "; views of its type cannot be read until it recovers")
-        : new Planned(change, before, after.orRefuse(), note);
+            change,
+            before,
+            after,
+            note + "; views of its type cannot be read until it recovers",
+            Optional.empty())
+        : new Planned(change, before, after.orRefuse(), note, Optional.empty());
   }
 
   /**
    * Refuses unless a snapshot and the events up to a number give a state that the entity has had.
    */
-  private void requireReplay(Snapshot present, Snapshot start, long to) {
-    requireKeepsMend(present.getMendedAt(), start, to);
+  private void requireReplay(Snapshot start, long to) {
+    requireKeepsMend(stored.mendedAt(), start, to);
     status
         .getLast()
         .getSnapshotsList()

@@ -16,11 +16,13 @@ import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.MendEntity;
+import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.Mends;
@@ -43,7 +45,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -61,10 +65,22 @@ public final class MendRun {
   private static final int MAX_IDS = 10_000;
   private static final int ENTITIES_AT_ONCE = 32;
   private static final int ENTITIES_IN_STEP = 250;
+  private static final int HALF_VERSION_CHARS = 8;
 
-  /** The work of a job for an entity that needs the mend. */
+  /**
+   * The plan for an entity that needs the mend.
+   *
+   * @param version its first half stands for the mend, and its second for what the entity has
+   *     stored
+   */
+  private record Decision(String entityId, TrialStates trials, Planned planned, String version) {}
+
+  /** The work of a job for such an entity. */
   private interface Step {
-    CompletionStage<?> take(String entityId, StoredEntity stored, Planned planned, String version);
+    /**
+     * @param again makes the plan anew; empty if the entity no longer needs the mend
+     */
+    CompletionStage<?> take(Decision decision, Supplier<CompletionStage<Optional<Decision>>> again);
   }
 
   private final ActorSystem<?> system;
@@ -75,6 +91,7 @@ public final class MendRun {
   private final String type;
   private final MendRequest request;
   private final @Nullable Function<String, Behavior<?>> behaviors;
+  private final @Nullable DeclaredEffects effects;
   private final Map<String, String> unchanged = new ConcurrentHashMap<>();
   private final Map<String, String> refused = new ConcurrentHashMap<>();
 
@@ -89,6 +106,11 @@ public final class MendRun {
     this.request = request;
     Optional<Regions> regions = Regions.ifStarted(system);
     this.behaviors = regions.flatMap(it -> it.behaviorsOf(type)).orElse(null);
+    this.effects =
+        regions
+            .flatMap(it -> it.effectsOf(type))
+            .filter(it -> it.kind() != DeclaredEffects.Kind.NONE)
+            .orElse(null);
     if (shards.all().get(0).level() < Mends.LEVEL) {
       throw new Refusal(
           "a mend needs compatibility level 4: upgrade all nodes, and do not set"
@@ -113,40 +135,56 @@ public final class MendRun {
     return run(
             "planning",
             entityIds,
-            (entityId, stored, planned, version) ->
-                stored
-                    .waiting()
+            (decision, again) ->
+                notesOfRows(decision)
                     .thenAcceptAsync(
-                        waiting ->
-                            changes.put(entityId, shown(entityId, planned, version, waiting)),
+                        notes -> changes.put(decision.entityId(), shown(decision, notes)),
                         steps.executor()))
         .thenApply(all -> new Mend.Plan(List.copyOf(changes.values()), unchanged, refused));
   }
 
-  private static Mend.Change shown(
-      String entityId, Planned planned, String version, List<String> waiting) {
+  private CompletionStage<List<String>> notesOfRows(Decision decision) {
+    Planned planned = decision.planned();
+    return effects != null && planned.rewind().isPresent()
+        ? new RewindNotes(decision.trials(), effects, decision.entityId(), planned.rewind().get())
+            .read(planned.change().getSnapshot())
+        : decision.trials().stored().waiting(steps, 1).thenApply(StoredEntity.Waiting::notes);
+  }
+
+  private static Mend.Change shown(Decision decision, List<String> notesOfRows) {
+    Planned planned = decision.planned();
     String before = planned.before().text();
     String after = planned.after().text();
     return new Mend.Change(
-        entityId,
-        version,
+        decision.entityId(),
+        decision.version(),
         StateText.shortened(before, after),
         StateText.shortened(after, before),
-        Stream.concat(Stream.of(planned.note()), waiting.stream()).toList());
+        Stream.concat(Stream.of(planned.note()), notesOfRows.stream()).toList());
   }
 
-  public CompletionStage<Mend.Result> mend(Map<String, String> versions) {
+  /**
+   * Carries a plan out.
+   *
+   * @param evenIfWritten whether writes since the plan may be lost
+   */
+  public CompletionStage<Mend.Result> mend(Map<String, String> versions, boolean evenIfWritten) {
     Set<String> mended = new ConcurrentSkipListSet<>();
+    boolean takesWrites = evenIfWritten || request instanceof MendRequest.DropSnapshots;
+    Consumer<Decision> check =
+        now -> requireSeen(now.version(), versions.getOrDefault(now.entityId(), ""), takesWrites);
     return run(
             "mending",
             versions.keySet(),
-            (entityId, stored, planned, version) -> {
-              if (!version.equals(versions.get(entityId))) {
-                throw new Refusal(
-                    "it has written since the plan, or the plan was for another mend: make a new"
-                        + " plan");
-              }
-              return write(stored, planned).thenRun(() -> mended.add(entityId));
+            (decision, again) -> {
+              check.accept(decision);
+              return writeAtRest(decision, again, check)
+                  .thenAccept(
+                      isWritten -> {
+                        if (isWritten) {
+                          mended.add(decision.entityId());
+                        }
+                      });
             })
         .thenApply(
             all -> {
@@ -159,9 +197,56 @@ public final class MendRun {
             });
   }
 
-  private CompletionStage<?> write(StoredEntity stored, Planned planned) {
+  private static void requireSeen(String version, String seen, boolean takesWrites) {
+    if (!seen.startsWith(version.substring(0, HALF_VERSION_CHARS))) {
+      throw new Refusal(
+          "the plan was for another mend, or the entity was mended or erased since: make a new"
+              + " plan");
+    } else if (!takesWrites && !seen.equals(version)) {
+      throw new Refusal(
+          "it has written since the plan: make a new plan, or give up those writes with"
+              + " --even-if-written");
+    }
+  }
+
+  /** Returns false if the entity no longer needs the mend. */
+  private CompletionStage<Boolean> writeAtRest(
+      Decision first,
+      Supplier<CompletionStage<Optional<Decision>>> again,
+      Consumer<Decision> check) {
+    StoredEntity stored = first.trials().stored();
+    if (stored.shard().level() < Mends.LEVEL_OF_HOLDS) {
+      return write(first);
+    }
+    Hold hold = new Hold(stored, store.run().newRequest() | 1, steps);
+    return hold.begin()
+        .thenCompose(
+            status ->
+                status.getVersion() == stored.status().getVersion()
+                    ? completedStage(Optional.of(first))
+                    : again.get())
+        .thenCompose(
+            last -> {
+              if (last.isEmpty()) {
+                return completedStage(false);
+              }
+              check.accept(last.get());
+              hold.requireLasts();
+              return write(last.get());
+            })
+        .whenComplete(
+            (isWritten, failure) -> {
+              if (failure != null || !isWritten) {
+                hold.end();
+              }
+            });
+  }
+
+  private CompletionStage<Boolean> write(Decision decision) {
+    StoredEntity stored = decision.trials().stored();
     MendEntity.Builder mend =
-        planned
+        decision
+            .planned()
             .change()
             .setPersistenceId(stored.id())
             .setVersion(stored.status().getVersion())
@@ -172,11 +257,12 @@ public final class MendRun {
     return stored
         .shard()
         .write(Command.newBuilder().setMend(mend).build())
-        .thenAccept(
+        .thenApply(
             reply -> {
               if (reply.hasRefused()) {
-                throw new Refusal("it has written since the plan: make a new plan");
+                throw new Refusal("it has written during the mend: repeat the mend");
               }
+              return true;
             });
   }
 
@@ -273,6 +359,25 @@ public final class MendRun {
   /** A refusal concerns one entity. Any other failure, such as a silent shard, ends the job. */
   private CompletionStage<Boolean> visit(
       String entityId, TrialStates.Setup setup, Optional<BackedUpEntities> backup, Step step) {
+    Supplier<CompletionStage<Optional<Decision>>> plan = () -> decide(entityId, setup, backup);
+    return plan.get()
+        .thenCompose(
+            decision ->
+                decision.isEmpty()
+                    ? completedStage(true)
+                    : step.take(decision.get(), plan).thenApply(taken -> true))
+        .exceptionally(
+            failure -> {
+              if (!(Stages.causeOf(failure) instanceof Refusal refusal)) {
+                throw new CompletionException(Stages.causeOf(failure));
+              }
+              refused.put(entityId, Job.reasonOf(refusal));
+              return false;
+            });
+  }
+
+  private CompletionStage<Optional<Decision>> decide(
+      String entityId, TrialStates.Setup setup, Optional<BackedUpEntities> backup) {
     String id = persistenceIdOf(entityId);
     return StoredEntity.read(shards.of(id), id)
         .thenComposeAsync(
@@ -284,29 +389,21 @@ public final class MendRun {
                       Optional.ofNullable(behaviors).map(of -> () -> of.apply(entityId)));
               return new EntityPlan(trials, request, backup)
                   .decide()
-                  .thenCompose(
+                  .thenApply(
                       outcome -> {
                         if (outcome instanceof EntityPlan.Unchanged same) {
                           unchanged.put(entityId, same.why());
-                          return completedStage(true);
+                          return Optional.empty();
                         }
-                        return step.take(
+                        return Optional.of(
+                            new Decision(
                                 entityId,
-                                stored,
+                                trials,
                                 requireFits((Planned) outcome),
-                                versionOf(stored, backup))
-                            .thenApply(taken -> true);
+                                versionOf(stored.status(), backup)));
                       });
             },
-            steps.executor())
-        .exceptionally(
-            failure -> {
-              if (!(Stages.causeOf(failure) instanceof Refusal refusal)) {
-                throw new CompletionException(Stages.causeOf(failure));
-              }
-              refused.put(entityId, Job.reasonOf(refusal));
-              return false;
-            });
+            steps.executor());
   }
 
   private Planned requireFits(Planned planned) {
@@ -318,14 +415,19 @@ public final class MendRun {
     return planned;
   }
 
-  private String versionOf(StoredEntity stored, Optional<BackedUpEntities> backup) {
-    String all =
-        stored.status().getVersion()
-            + " "
-            + request.text()
-            + " "
-            + backup.map(it -> it.backup().id()).orElse("");
-    return HexFormat.of().formatHex(IdHashes.of(all).toByteArray(), 0, Long.BYTES);
+  private String versionOf(MendStatus status, Optional<BackedUpEntities> backup) {
+    return halfOf(
+            "%s %s %s %s"
+                .formatted(
+                    status.getLast().getMend(),
+                    status.getWasErased(),
+                    request.text(),
+                    backup.map(it -> it.backup().id()).orElse("")))
+        + halfOf(Long.toString(status.getVersion()));
+  }
+
+  private static String halfOf(String text) {
+    return HexFormat.of().formatHex(IdHashes.of(text).toByteArray(), 0, HALF_VERSION_CHARS / 2);
   }
 
   private String persistenceIdOf(String entityId) {

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.plugins.DerivedPlugins;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.DurableState;
+import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -65,8 +67,10 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
 
   /**
    * Returns whether the entity has a durable state. Refuses a behavior that a mend would not reach.
+   *
+   * @param needsSnapshots whether to refuse a behavior that ignores snapshots
    */
-  CompletionStage<Boolean> isDurable() {
+  CompletionStage<Boolean> isDurable(boolean needsSnapshots) {
     if (behavior.isEmpty()) {
       return completedStage(false);
     }
@@ -76,7 +80,7 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
               Storage storage =
                   Objects.requireNonNull(state.orRefuse().recovered()).storage().orElseThrow();
               storage.plugins().forEach(this::requireReplicated);
-              if (!storage.readsNewest()) {
+              if (needsSnapshots && !storage.readsNewest()) {
                 throw new Refusal(
                     "its behavior ignores some or all snapshots: deploy it with Pekko's default"
                         + " recovery");
@@ -98,7 +102,8 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
   }
 
   /**
-   * Returns the state from a snapshot and the stored events that follow it up to a number.
+   * Returns the state from a snapshot and the stored events up to a number. A behavior that passes
+   * over the snapshot gets the events before it, too.
    *
    * @param snapshot the default instance for none
    */
@@ -107,30 +112,63 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
       return CompletableFuture.supplyAsync(
           () -> new State(describe(snapshot, to), false, null), setup.usersCode());
     }
-    SavedEntity entity = empty();
-    CompletionStage<Boolean> begun =
-        snapshot.hasState()
-            ? add(
-                entity,
-                BackupRecord.newBuilder()
-                    .setSnapshot(SavedSnapshot.newBuilder().setSnapshot(snapshot)))
-            : completedStage(true);
-    return begun
-        .thenCompose(added -> setup.steps().repeat(() -> addEvents(entity, to)))
-        .thenCompose(all -> of(entity));
+    return load(snapshot, snapshot.getSequenceNr(), to)
+        .thenCompose(this::of)
+        .thenCompose(
+            state ->
+                state.hasFailed() && snapshot.hasState() && snapshot.getMendedAt() == 0
+                    ? reads(snapshot)
+                        .thenCompose(
+                            isRead ->
+                                isRead
+                                    ? completedStage(state)
+                                    : load(snapshot, 0, to).thenCompose(this::of))
+                    : completedStage(state));
   }
 
-  private CompletionStage<Boolean> addEvents(SavedEntity entity, long to) {
-    long after = Math.max(entity.highest(), entity.snapshotNumber());
-    return after >= to
+  /** Returns the state that the entity recovers without a mend. */
+  CompletionStage<State> present() {
+    return stored.newest() > 0
+        ? of(stored.newestSnapshot(), stored.newest())
+        : of(stored.status().getState());
+  }
+
+  /** Returns whether the behavior takes its state from a snapshot. */
+  CompletionStage<Boolean> reads(Snapshot snapshot) {
+    return behavior.isEmpty() || !snapshot.hasState()
+        ? completedStage(true)
+        : load(snapshot, 0, 0).thenCompose(this::of).thenApply(state -> !state.hasFailed());
+  }
+
+  /** Returns an entity with a snapshot, if that has a state, and the stored events of a range. */
+  CompletionStage<SavedEntity> load(Snapshot snapshot, long after, long to) {
+    SavedEntity entity = empty();
+    AtomicLong loaded = new AtomicLong(after);
+    // Without the highest number, a behavior that passes over the snapshot would seem to be empty.
+    History.Builder highest = History.newBuilder().setHighest(snapshot.getSequenceNr());
+    SavedSnapshot.Builder saved = SavedSnapshot.newBuilder().setSnapshot(snapshot);
+    CompletionStage<Boolean> begun =
+        snapshot.hasState()
+            ? add(entity, BackupRecord.newBuilder().setSnapshot(saved))
+                .thenCompose(added -> add(entity, BackupRecord.newBuilder().setHistory(highest)))
+            : completedStage(true);
+    return begun
+        .thenCompose(added -> setup.steps().repeat(() -> addEvents(entity, loaded, to)))
+        .thenApply(all -> entity);
+  }
+
+  private CompletionStage<Boolean> addEvents(SavedEntity entity, AtomicLong loaded, long to) {
+    return loaded.get() >= to
         ? completedStage(false)
         : stored
-            .events(after, to)
+            .events(loaded.get(), to)
             .thenCompose(
-                page ->
-                    page.getEventsCount() == 0
-                        ? completedStage(false)
-                        : add(entity, BackupRecord.newBuilder().setHistory(page)));
+                page -> {
+                  loaded.set(page.getHighest());
+                  return page.getEventsCount() == 0
+                      ? completedStage(false)
+                      : add(entity, BackupRecord.newBuilder().setHistory(page));
+                });
   }
 
   CompletionStage<State> of(StateRecord state) {
@@ -141,8 +179,12 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
   }
 
   CompletionStage<State> of(SavedEntity entity) {
+    return of(entity, TrialRecovery.UNWATCHED);
+  }
+
+  CompletionStage<State> of(SavedEntity entity, TrialRecovery.EventWatch watch) {
     return SavedRecoveries.get(setup.system())
-        .recover(entity, behavior.orElseThrow())
+        .recover(entity, behavior.orElseThrow(), watch)
         .handleAsync(
             (recovered, failure) ->
                 failure == null

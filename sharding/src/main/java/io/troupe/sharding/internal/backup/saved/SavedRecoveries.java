@@ -49,8 +49,14 @@ public final class SavedRecoveries implements Extension {
    *
    * @throws IllegalStateException if that id is being recovered from a backup already
    */
-  @SuppressWarnings("unchecked") // the behavior gets no command
   public CompletableFuture<Recovered> recover(SavedEntity entity, Supplier<Behavior<?>> behavior) {
+    return recover(entity, behavior, TrialRecovery.UNWATCHED);
+  }
+
+  /** Does the same, and shows each event to a watch. */
+  @SuppressWarnings("unchecked") // the behavior gets no command
+  public CompletableFuture<Recovered> recover(
+      SavedEntity entity, Supplier<Behavior<?>> behavior, TrialRecovery.EventWatch watch) {
     Running recovery = new Running(entity, new CompletableFuture<>());
     if (running.putIfAbsent(entity.id(), recovery) != null) {
       throw new IllegalStateException("it is being recovered from a backup already: try again");
@@ -62,7 +68,7 @@ public final class SavedRecoveries implements Extension {
               return (Behavior<Object>) behavior.get();
             });
     try {
-      return TrialRecovery.run(system, entity.id(), () -> noted, stores)
+      return TrialRecovery.run(system, entity.id(), () -> noted, stores, watch)
           .whenComplete((recovered, failure) -> running.remove(entity.id()));
     } catch (RuntimeException e) {
       running.remove(entity.id());

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.ReadOnlyJournal;
 import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.plugins.journal.SkippedMendException;
 import io.troupe.sharding.internal.plugins.journal.SnapshotStorage;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -106,14 +107,7 @@ final class SavedStores implements TrialRecovery.Stores {
               .map(Snapshot::getMendedAt)
               .orElse(0L);
       if (from <= mendedAt) {
-        replay
-            .end()
-            .completeExceptionally(
-                new SkippedMendException(
-                    ("it was mended at event %d, and has read no snapshot with that mend, so the"
-                         + " bad events would count again: keep its snapshots readable, and recover"
-                         + " from them")
-                        .formatted(mendedAt)));
+        replay.end().completeExceptionally(new SkippedMendException(mendedAt));
       } else {
         replay.pageAfter(from - 1);
       }
@@ -185,15 +179,6 @@ final class SavedStores implements TrialRecovery.Stores {
         }
       }
       return last;
-    }
-  }
-
-  /** A class of its own, as a rehearsal groups its findings by their classes. */
-  private static final class SkippedMendException extends IllegalStateException {
-    private static final long serialVersionUID = 1L;
-
-    private SkippedMendException(String message) {
-      super(message);
     }
   }
 

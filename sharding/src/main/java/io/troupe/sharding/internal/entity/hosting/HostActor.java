@@ -106,6 +106,8 @@ final class HostActor implements ConfirmationRounds.Host {
   private final BiConsumer<String, String> erasureWatcher;
   private final Consumer<String> mendWatcher;
   private final Consumer<String> snapshotWatcher;
+  private final Consumer<String> holdWatcher;
+  private final RestingEntities resting;
   private final KeyedCommands keyed;
   private final RecoveryFailures failures;
 
@@ -117,12 +119,14 @@ final class HostActor implements ConfirmationRounds.Host {
     this.term = new HostTerm(setup.shard().number(), setup.term());
     HostSettings settings = setup.settings();
     ActorRef self = classic.self();
+    this.resting = new RestingEntities(setup, tasks, this::passivateForMend, this::resend);
     this.keyed =
         new KeyedCommands(
             setup,
             tasks,
             entityId -> self.tell(new Task(() -> supply(entityId)), self),
-            this::accept);
+            this::accept,
+            resting::includes);
     this.entities =
         new EntityActors(
             setup.type(),
@@ -145,12 +149,15 @@ final class HostActor implements ConfirmationRounds.Host {
             tasks, setup.lease(), settings.maxUnconfirmed(), setup.run().clock(), this);
     this.starts =
         new EntityStarts(
-            tasks, () -> confirmLeader(true).thenApply(setup.lease()::extend), entities::start);
+            tasks,
+            () -> confirmLeader(true).thenApply(setup.lease()::extend),
+            this::startUnlessResting);
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.run().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
     this.mendWatcher = watcherOfIds(self, this::onMended);
     this.snapshotWatcher = watcherOfIds(self, entities::renew);
+    this.holdWatcher = watcherOfIds(self, resting::update);
     this.erasureWatcher =
         (type, entityId) -> {
           if (type.equals(setup.type().name())) {
@@ -180,6 +187,7 @@ final class HostActor implements ConfirmationRounds.Host {
     setup.shard().link().watchErasures(erasureWatcher);
     setup.shard().link().watchMends(mendWatcher);
     setup.shard().link().watchSnapshots(snapshotWatcher);
+    setup.shard().link().entityHolds().watch(holdWatcher);
     setup.settings().idle().ifPresent(this::passivateIdle);
     if (setup.settings().remembersEntities()) {
       starts.startRemembered(remembered, setup.settings().startRate());
@@ -242,7 +250,7 @@ final class HostActor implements ConfirmationRounds.Host {
 
   /**
    * Gives an entity the commands with keys again that it has lost, and the messages that have
-   * waited for a trial, before all later messages.
+   * waited for a trial or a mend, before all later messages.
    */
   private void resend(String entityId) {
     List<ToHost> again = new ArrayList<>(keyed.resend(entityId));
@@ -389,6 +397,20 @@ final class HostActor implements ConfirmationRounds.Host {
     entities.stopErased(entityId, classic::stop);
   }
 
+  private boolean passivateForMend(String entityId) {
+    entities.renew(entityId);
+    failures.stopIfPassivating(entityId);
+    return entities.ids().contains(entityId);
+  }
+
+  private void startUnlessResting(String entityId) {
+    if (resting.includes(entityId)) {
+      starts.startAfter(setup.settings().restartBackoff(), entityId);
+    } else {
+      entities.start(entityId);
+    }
+  }
+
   private void onMended(String entityId) {
     failures.remove(entityId);
     entities.stopMended(entityId, classic::stop);
@@ -400,6 +422,7 @@ final class HostActor implements ConfirmationRounds.Host {
     keyed.stopped(entityId);
     resend(entityId);
     Ending ending = forget(entityId);
+    resting.settle(entityId);
     if (!setup.settings().remembersEntities()) {
       return;
     }
@@ -473,6 +496,7 @@ final class HostActor implements ConfirmationRounds.Host {
     setup.shard().link().unwatchErasures(erasureWatcher);
     setup.shard().link().unwatchMends(mendWatcher);
     setup.shard().link().unwatchSnapshots(snapshotWatcher);
+    setup.shard().link().entityHolds().unwatch(holdWatcher);
     dropped.report();
     failures.removeAll();
     measured.addEntities(-entities.ids().size());

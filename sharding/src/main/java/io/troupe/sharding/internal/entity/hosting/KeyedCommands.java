@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,23 +26,25 @@ final class KeyedCommands {
   private final Consumer<ToHost> accept;
   private final @Nullable OnceHost host;
   private final Consumer<String> askForResend;
-  private final HeldForTrials held;
+  private final WithheldMessages held;
   private boolean isExpiryDue;
 
   /**
    * @param askForResend has the host call {@link #resend} for an entity; called on any thread
    * @param accept takes a message as if it had just come to the host
+   * @param rests says of an entity's id whether the entity rests for a mend
    */
   KeyedCommands(
       HostActor.Setup setup,
       HostTasks tasks,
       Consumer<String> askForResend,
-      Consumer<ToHost> accept) {
+      Consumer<ToHost> accept,
+      Predicate<String> rests) {
     this.type = setup.type().name();
     this.tasks = tasks;
     this.accept = accept;
     this.askForResend = askForResend;
-    this.held = new HeldForTrials(setup.settings().maxBuffered(), this::isEndangered);
+    this.held = new WithheldMessages(setup.settings().maxBuffered(), rests.or(this::isEndangered));
     this.host =
         setup
             .type()
@@ -61,7 +64,7 @@ final class KeyedCommands {
     return host != null && host.tickets().endangersMessages(entityId);
   }
 
-  HeldForTrials held() {
+  WithheldMessages held() {
     return held;
   }
 

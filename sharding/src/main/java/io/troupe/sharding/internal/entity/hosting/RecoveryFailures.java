@@ -140,9 +140,14 @@ final class RecoveryFailures {
 
   /** Stops the failing entities that were sent their stop message, as they cannot obey it. */
   void stopPassivating() {
-    listed.keySet().stream()
-        .filter(entityId -> !children.containsKey(entityId))
-        .forEach(entityId -> entities.stopIfPassivating(entityId, context::stop));
+    listed.keySet().forEach(this::stopIfPassivating);
+  }
+
+  /** Does the same for one entity. */
+  void stopIfPassivating(String entityId) {
+    if (listed.containsKey(entityId) && !children.containsKey(entityId)) {
+      entities.stopIfPassivating(entityId, context::stop);
+    }
   }
 
   void remove(String entityId) {

@@ -111,13 +111,21 @@ public final class ViewReads {
    * @throws IllegalArgumentException if the type, the limit or the cursor is invalid
    */
   public CompletionStage<EntityPage> entities(String type, int limit, Optional<String> after) {
+    return entities(type, /* onlyMended= */ false, limit, after);
+  }
+
+  /** Does the same, if need be only for the entities that were mended, which needs level 5. */
+  public CompletionStage<EntityPage> entities(
+      String type, boolean onlyMended, int limit, Optional<String> after) {
     Cursors cursors = Cursors.ofEntities(Names.require("entity type", type));
     PageRequest request = new PageRequest(ALL, false, limit, after.map(cursors::decode));
     return shards()
         .thenCompose(
             shards ->
                 MergedPage.read(
-                    shards.stream().map(shard -> entitiesOf(shard, type)).toList(), request, steps))
+                    shards.stream().map(shard -> entitiesOf(shard, type, onlyMended)).toList(),
+                    request,
+                    steps))
         .thenApply(
             page ->
                 new EntityPage(
@@ -125,13 +133,14 @@ public final class ViewReads {
                     page.next().map(cursors::encode)));
   }
 
-  private static MergedPage.Part entitiesOf(Shard shard, String type) {
+  private static MergedPage.Part entitiesOf(Shard shard, String type, boolean onlyMended) {
     return (range, limit) ->
         shard
             .readRows(
                 Query.newBuilder()
                     .setEntities(
                         ReadEntities.newBuilder()
+                            .setOnlyMended(onlyMended)
                             .setType(type)
                             .setFrom(range.from())
                             .setLimit(limit)))

@@ -16,7 +16,8 @@ import org.apache.pekko.Done;
 import org.apache.pekko.persistence.PersistentRepr;
 
 /**
- * Reads the events of one id page by page, and fails if some are deleted between two pages.
+ * Reads the events of one id page by page. Fails if some are deleted between two pages, or if the
+ * replay would pass over a mend.
  *
  * @param run of the actor that has taken the id over; 0 for a reader that has not
  * @param consumer gets the events where users' code runs; if it throws, the replay fails
@@ -106,6 +107,9 @@ record EventReplay(
             Query.newBuilder().setEvents(which),
             isAbandoned,
             page -> {
+              if (page.getMendedAt() >= Math.max(1, from) && page.getMendedAt() <= to) {
+                throw new SkippedMendException(page.getMendedAt());
+              }
               check.accept(page);
               page.getItemsList().stream()
                   .limit(max)

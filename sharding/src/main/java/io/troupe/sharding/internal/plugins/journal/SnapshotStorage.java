@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadSnapshot;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -170,10 +171,18 @@ public final class SnapshotStorage {
         pending.nowOrAfter(
             id,
             () ->
-                plugins.write(
-                    id,
-                    actor,
-                    number -> Command.newBuilder().setDeleteSnapshots(delete.setActor(number))));
+                plugins
+                    .shardOf(id)
+                    .thenCompose(
+                        shard ->
+                            shard.write(
+                                Command.newBuilder()
+                                    .setDeleteSnapshots(
+                                        delete
+                                            .setActor(actor.inChange(id, shard))
+                                            .setKeepsMend(shard.level() >= Mends.LEVEL_OF_HOLDS))
+                                    .build()))
+                    .thenApply(Results::done));
     return plugins.claims().noteDeletion(id, deleted);
   }
 

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
+import io.troupe.sharding.internal.shard.machine.records.EntityHolds;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
@@ -40,6 +41,7 @@ public final class ReplicaLink {
   private final LargeItems largeItems;
   private final OffsetClock offsetClock;
   private final HeldLeases leases;
+  private final EntityHolds entityHolds;
   private final FrozenCuts cuts = new FrozenCuts();
   private final LeaderPromises promises = new LeaderPromises();
   private volatile Status status = new Status(false, false, false, 0, 0);
@@ -60,6 +62,7 @@ public final class ReplicaLink {
 
   public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock, LongSupplier nanos) {
     this.leases = new HeldLeases(nanos);
+    this.entityHolds = new EntityHolds(nanos);
     this.largeItems = largeItems;
     this.offsetClock = offsetClock;
   }
@@ -187,6 +190,10 @@ public final class ReplicaLink {
 
   public HeldLeases leases() {
     return leases;
+  }
+
+  public EntityHolds entityHolds() {
+    return entityHolds;
   }
 
   boolean isWatched() {

@@ -152,7 +152,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             recent,
             changes,
             link.leases()::onStored);
-    this.mends = new Mends(keys, overlay, digest, events, snapshots, states);
+    this.mends = new Mends(keys, overlay, digest, events, snapshots, states, link.entityHolds());
     this.views = new ShardViews(keys, overlay, digest, streams);
     this.filters = new RowFilters(database, overlay, memory.filters());
     this.rows =
@@ -377,6 +377,10 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         yield erasedIds.forget(command.getEraseEntity());
       }
       case MEND -> apply(command.getMend());
+      case HOLD_ENTITY -> {
+        link.entityHolds().apply(command.getHoldEntity());
+        yield Replies.DONE;
+      }
       case PART -> apply(command.getPart(), index);
       case REQUEST -> apply(command.getRequest(), index);
       case CHECKPOINT -> {
@@ -441,6 +445,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         changingHistory(mend.getPersistenceId(), /* keepsState= */ false, mends.apply(mend, rows));
     if (reply.hasDone()) {
       link.mended(mend.getPersistenceId());
+      link.entityHolds().end(mend.getPersistenceId()); // last, or the mend could stop a new actor
     }
     return reply;
   }

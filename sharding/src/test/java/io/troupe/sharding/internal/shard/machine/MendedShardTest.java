@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.FrozenState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.MendStatus;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.Reply;
 import java.io.IOException;
 import java.io.InputStream;
@@ -65,6 +67,53 @@ class MendedShardTest {
 
     shard.apply(MendCommands.liftFence(ID, 4, 1));
     assertThat(shard.apply(new Commands.Writer("new", 1).append(ID, 6, 6)).hasDone()).isTrue();
+  }
+
+  static Command deleteKeepingMend(String id, long maxSequenceNr) {
+    Command.Builder command = Command.newBuilder();
+    command
+        .getDeleteSnapshotsBuilder()
+        .setPersistenceId(id)
+        .setKeepsMend(true)
+        .getCriteriaBuilder()
+        .setMaxSequenceNr(maxSequenceNr)
+        .setMaxTimestamp(Long.MAX_VALUE);
+    return command.build();
+  }
+
+  private long mendedAtOfReplay() {
+    return shard
+        .read(Query.newBuilder().setEvents(ReadEvents.newBuilder().setPersistenceId(ID).setTo(9)))
+        .getMendedAt();
+  }
+
+  @Test
+  void a_replay_learns_of_a_mend_whose_snapshots_were_deleted_at_level_4() {
+    Command.Builder rewind = mend().toBuilder();
+    rewind.getMendBuilder().setRequest("to event 3");
+    Command.Builder deleteAll = deleteKeepingMend(ID, 9).toBuilder();
+    deleteAll.getDeleteSnapshotsBuilder().clearKeepsMend();
+
+    assertThat(shard.applyAll(List.of(rewind.build(), deleteAll.build()))).allMatch(Reply::hasDone);
+
+    assertThat(mendedAtOfReplay()).isEqualTo(5);
+    shard.apply(Commands.deleteEvents(ID, 5));
+    assertThat(mendedAtOfReplay()).isZero();
+  }
+
+  @Test
+  void the_last_snapshot_with_a_mend_can_be_deleted_only_after_the_events() {
+    shard.applyAll(
+        List.of(
+            mend(),
+            Commands.claim(ID, 2, 1),
+            MendCommands.liftFence(ID, 2, 1),
+            MendCommands.snapshotOfRun(ID, 1, 6, "later")));
+
+    assertThat(shard.apply(deleteKeepingMend(ID, 5)).hasDone()).isTrue();
+    assertThat(shard.apply(deleteKeepingMend(ID, 6)).hasRefused()).isTrue();
+    shard.apply(Commands.deleteEvents(ID, 5));
+    assertThat(shard.apply(deleteKeepingMend(ID, 6)).hasDone()).isTrue();
   }
 
   @Test

@@ -32,6 +32,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.HoldEntity;
 import io.troupe.sharding.internal.proto.store.MendEntity;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Snapshot;
@@ -240,6 +241,33 @@ class ShardFormatTest {
       add.accept(Commands.claim("b|1", 2, 1));
     }
     requireGolden("shard-level-4-mends.txt", commands);
+  }
+
+  @Test
+  void a_shard_at_level_5_holds_entities_and_keeps_mends_as_ever(@TempDir Path other)
+      throws IOException {
+    List<Command> commands = new ArrayList<>();
+    try (OneShard shard = new OneShard(other, 7)) {
+      Consumer<Command> add =
+          command -> {
+            commands.add(request(1, commands.size() + 1, 1, command));
+            shard.apply(commands.get(commands.size() - 1));
+          };
+      add.accept(FIRST.append("a|1", 1, 3));
+      add.accept(hold("a|1", 7, HoldEntity.Step.BEGIN));
+      add.accept(hold("a|1", 7, HoldEntity.Step.STOPPED));
+      add.accept(
+          MendCommands.mend(shard, "a|1", 91, MendCommands.snapshot("good").setSnapshotAt(2)));
+      add.accept(hold("a|1", 7, HoldEntity.Step.END));
+      add.accept(MendedShardTest.deleteKeepingMend("a|1", 3));
+    }
+    requireGolden("shard-level-5-mends.txt", commands);
+  }
+
+  private static Command hold(String id, long hold, HoldEntity.Step step) {
+    return Command.newBuilder()
+        .setHoldEntity(HoldEntity.newBuilder().setPersistenceId(id).setHold(hold).setStep(step))
+        .build();
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.stream.LongStream;
 
@@ -26,9 +27,16 @@ public record Mends(
     Digest digest,
     Events events,
     Snapshots snapshots,
-    States states) {
+    States states,
+    EntityHolds holds) {
   /** The compatibility level from which shards know mends. */
   public static final int LEVEL = 4;
+
+  /** The level from which they hold entities, list the mended ones, and keep a mend's snapshot. */
+  public static final int LEVEL_OF_HOLDS = 5;
+
+  /** The beginnings of the requests after which events no longer count. */
+  private static final List<String> REWINDS = List.of("to event ", "from backup ");
 
   /** The newest snapshot is always saved, and gives an undo its state. This bounds the others. */
   private static final int MAX_OLDER_BYTES = 8 << 20;
@@ -43,11 +51,26 @@ public record Mends(
         .setDeletedTo(stream.getDeletedTo())
         .setWasErased(events.erasedNumber(id).isPresent())
         .setState(state)
+        .setMendedAt(stream.getWasMended() ? mendedAt(id, last) : 0)
+        .setStoppedFor(holds.stoppedFor(id))
         .setLast(
             last.toBuilder()
                 .clearSnapshots()
                 .addAllSnapshots(last.getSnapshotsList().stream().limit(1).toList()))
         .build();
+  }
+
+  /** Returns the sequence number up to which a replay would undo a mend; 0 if there is none. */
+  long rewoundUpTo(String id) {
+    StreamRecord stream = events.stream(id);
+    long mendedAt = stream.getWasMended() ? mendedAt(id, lastOf(id)) : 0;
+    return mendedAt > stream.getDeletedTo() ? mendedAt : 0;
+  }
+
+  /** Below level 5, an actor could delete all snapshots. Then only the record knows the mend. */
+  private long mendedAt(String id, MendRecord last) {
+    boolean isRewind = REWINDS.stream().anyMatch(last.getRequest()::startsWith);
+    return Math.max(isRewind ? last.getDropFrom() : 0, snapshots.mendedAt(id, Long.MAX_VALUE));
   }
 
   private StateRecord stateOf(String id) {
@@ -90,16 +113,16 @@ public record Mends(
     switch (mend.getChangeCase()) {
       case DROP_FROM -> saveAndDrop(id, mend.getDropFrom(), record);
       case SNAPSHOT -> {
-        long newest = events.stream(id).getNewest();
-        saveAndDrop(id, newest, record);
+        long at = mend.getSnapshotAt() > 0 ? mend.getSnapshotAt() : events.stream(id).getNewest();
+        saveAndDrop(id, at, record);
         saveEarlierMend(id, record);
         snapshots.put(
             id,
             Snapshot.newBuilder()
-                .setSequenceNr(newest)
+                .setSequenceNr(at)
                 .setTimestamp(mend.getTimestamp())
                 .setState(mend.getSnapshot())
-                .setMendedAt(newest)
+                .setMendedAt(at)
                 .build());
       }
       case STATE -> {

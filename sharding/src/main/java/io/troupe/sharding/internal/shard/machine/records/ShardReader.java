@@ -81,7 +81,7 @@ public final class ShardReader {
         String id = query.getEvents().getPersistenceId();
         yield events.isTakenOver(id, query.getEvents().getRun())
             ? Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id))
-            : reply(events(query.getEvents(), page));
+            : reply(events(query.getEvents(), page).setMendedAt(mends.rewoundUpTo(id)));
       }
       case BY_OFFSET -> reply(byOffset(query.getByOffset(), page));
       case IDS -> reply(ids(query.getIds(), page));

@@ -60,7 +60,7 @@ public final class Snapshots {
   }
 
   /** Returns the mark of the snapshot from which the state at a sequence number derives. */
-  private long mendedAt(String id, long number) {
+  long mendedAt(String id, long number) {
     return newestFirst(id).stream()
         .filter(key -> ShardKeys.lastLongButOne(key) <= number)
         .findFirst()
@@ -119,11 +119,26 @@ public final class Snapshots {
     String id = delete.getPersistenceId();
     if (!events.admitsDeletion(id, delete.getActor(), delete.getRun())) {
       return Replies.refused(Refused.Reason.NOT_NEXT, Events.takenOver(id));
+    } else if (delete.getKeepsMend() && wouldLoseMend(id, delete.getCriteria())) {
+      return Replies.refused(
+          Refused.Reason.NOT_NEXT,
+          "no snapshot with the entity's mend would be left, and its bad events would count again:"
+              + " keep the newest snapshot, delete the events first, or undo the mend");
     }
     if (delete(id, delete.getCriteria().toBuilder())) {
       changes.snapshotsChanged(id);
     }
     return Replies.DONE;
+  }
+
+  private boolean wouldLoseMend(String id, Criteria deleted) {
+    if (!events.stream(id).getWasMended()) {
+      return false;
+    }
+    long mendedAt = mendedAt(id, Long.MAX_VALUE);
+    return mendedAt > events.stream(id).getDeletedTo()
+        && newestFirst(id).stream()
+            .allMatch(key -> ShardKeys.lastLongButOne(key) < mendedAt || matches(key, deleted));
   }
 
   /**

@@ -46,6 +46,21 @@ record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
     Scan scan = new Scan(page.limit());
     scan.add(keys.stream(type + "|"), from, EntityList::hasEvents);
     scan.add(keys.state(type + "|"), from, EntityList::hasState);
+    return listing(page, scan);
+  }
+
+  /** Lists the ids of those entities that were ever mended. */
+  Listing.Builder readMended(String type, ByteString from, int limit) {
+    ListingBuilder page = new ListingBuilder(limit);
+    Scan scan = new Scan(page.limit());
+    scan.add(
+        keys.stream(type + "|"),
+        from,
+        it -> Overlay.parse(it, StreamRecord.parser()).getWasMended());
+    return listing(page, scan);
+  }
+
+  private static Listing.Builder listing(ListingBuilder page, Scan scan) {
     byte[] end = scan.completeTo;
     for (byte[] id : end == null ? scan.found : scan.found.headSet(end, true)) {
       if (!page.add(id)) {

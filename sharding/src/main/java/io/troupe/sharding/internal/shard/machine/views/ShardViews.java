@@ -357,7 +357,9 @@ public final class ShardViews {
   }
 
   private Listing.Builder read(ReadEntities query) {
-    return entities.read(query.getType(), query.getFrom(), query.getLimit());
+    return query.getOnlyMended()
+        ? entities.readMended(query.getType(), query.getFrom(), query.getLimit())
+        : entities.read(query.getType(), query.getFrom(), query.getLimit());
   }
 
   private Listing.Builder read(ReadOutdated query) {

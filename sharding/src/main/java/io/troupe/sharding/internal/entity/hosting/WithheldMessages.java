@@ -9,10 +9,10 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * The messages that wait while their entity has a send or a timer that is likely to throw. In the
- * entity's mailbox or stash, they would be lost with that command. Belongs to the host.
+ * The messages that wait while their entity has a send or a timer that is likely to throw, or rests
+ * for a mend. In the entity's mailbox or stash, they would be lost. Belongs to the host.
  */
-final class HeldForTrials {
+final class WithheldMessages {
   private final int maxMessages;
   private final Predicate<String> isEndangered;
   private final Map<String, List<ToHost>> held = new LinkedHashMap<>();
@@ -22,7 +22,7 @@ final class HeldForTrials {
    * @param maxMessages of all entities. Beyond that, messages go to their entity despite the risk
    * @param isEndangered says of an entity's id whether the entity's messages must wait now
    */
-  HeldForTrials(int maxMessages, Predicate<String> isEndangered) {
+  WithheldMessages(int maxMessages, Predicate<String> isEndangered) {
     this.maxMessages = maxMessages;
     this.isEndangered = isEndangered;
   }

@@ -1,0 +1,317 @@
+package io.troupe.sharding;
+
+import static io.troupe.rig.Jobs.done;
+import static io.troupe.testkit.multijvm.Waiting.get;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.rig.Rig;
+import io.troupe.rig.samples.Notebook.Write;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.spi.FailingEntity;
+import io.troupe.testkit.multijvm.Waiting;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.DeleteSnapshotsFailure;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Mends that meet later releases, busy entities, sends and timers. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LastingMendTest {
+  private static final Mend TO_FIRST = Mend.toEvent("diary", 1);
+
+  private final Diaries diaries = new Diaries();
+  private final MendedBooks books = new MendedBooks();
+  private Path directory;
+  private Rig cluster;
+  private MendingNode node;
+
+  @BeforeAll
+  void start(@TempDir Path temporary) {
+    directory = temporary;
+    cluster = describe("first", "").start();
+    node = new MendingNode(cluster.system("node-1"));
+  }
+
+  private Rig.Builder describe(String name, String settings) {
+    return Rig.of(1, directory.resolve(name))
+        .settings("troupe.sharding.snapshot-store.snapshot-is-optional = on\n" + settings)
+        .onStart(
+            system -> {
+              diaries.init(system);
+              books.init(system);
+            });
+  }
+
+  @AfterAll
+  void stop() {
+    cluster.close();
+  }
+
+  private String write(String id, String... lines) {
+    Stream.of(lines).forEach(line -> node.ask(Diaries.TYPE, id, line));
+    return node.ask(Diaries.TYPE, id, "");
+  }
+
+  /** Leaves the state "ad", with a mend at event 3. */
+  private void writeAndMend(String id) {
+    write(id, "a", "b", "c");
+    node.mend(TO_FIRST, id);
+    assertThat(write(id, "d")).isEqualTo("ad");
+  }
+
+  /** Starts an entity again, and returns why it cannot recover; empty if it can. */
+  private Optional<FailingEntity> restart(MendingNode on, String id) {
+    int before = diaries.recoveries.getOrDefault(id, 0);
+    Waiting.until(
+        "its recovery has ended",
+        () -> {
+          ReplicatedSharding.get(on.system())
+              .entityRefFor(Diaries.TYPE, id)
+              .tell(new Write(Diaries.STOP, on.system().ignoreRef()));
+          return diaries.recoveries.getOrDefault(id, 0) > before || listed(on, id).isPresent();
+        });
+    return listed(on, id);
+  }
+
+  private static Optional<FailingEntity> listed(MendingNode on, String id) {
+    return StoreNode.get(on.system()).run().measurements().failing().all().stream()
+        .filter(it -> it.id().equals(id))
+        .findFirst();
+  }
+
+  private void assertFailsForItsMend(MendingNode on, String id) {
+    assertThat(restart(on, id))
+        .hasValueSatisfying(it -> assertThat(it.cause()).contains("was mended at event 3"));
+  }
+
+  @Test
+  void a_release_that_cannot_read_an_optional_snapshot_fails_the_entity_until_a_repeat() {
+    writeAndMend("optional");
+    for (String state : List.of("ad", "ade")) {
+      diaries.renameState("optional");
+      assertFailsForItsMend(node, "optional");
+
+      Mend.Change change = node.mend(TO_FIRST, "optional");
+
+      assertThat(change.after()).isEqualTo(state);
+      assertThat(change.notes().get(0)).contains("events 2 to 3");
+      assertThat(write("optional", "e")).isEqualTo(state + "e");
+    }
+  }
+
+  @Test
+  void a_release_that_ignores_snapshots_fails_the_entity_until_an_undo() {
+    writeAndMend("ignoring");
+    diaries.ignoringSnapshots.add("ignoring");
+
+    assertFailsForItsMend(node, "ignoring");
+
+    assertThat(node.refusal(TO_FIRST, "ignoring")).contains("ignores some or all snapshots");
+    assertThat(node.mend(Mend.undo("diary"), "ignoring").after()).isEqualTo("abcd");
+    assertThat(write("ignoring")).isEqualTo("abcd");
+  }
+
+  @Test
+  void a_mend_whose_snapshot_is_unreadable_is_made_again_and_never_counts_as_unchanged() {
+    writeAndMend("adapted");
+    diaries.renameState("adapted");
+    assertThat(restart(node, "adapted")).isPresent();
+
+    assertThat(node.plan(Mend.dropSnapshots("diary", Instant.EPOCH), "adapted").refused())
+        .hasEntrySatisfying("adapted", why -> assertThat(why).contains("repeat that mend"));
+    node.mend(TO_FIRST, "adapted");
+
+    assertThat(write("adapted")).isEqualTo("ad");
+    assertThat(node.plan(TO_FIRST, "adapted").unchanged()).containsOnlyKeys("adapted");
+  }
+
+  @Test
+  void a_rewind_to_an_unreadable_snapshot_replays_the_events_before_it() {
+    for (String id : List.of("old-optional", "old-adapted")) {
+      write(id, "a", "s", "b");
+      diaries.renameState(id);
+
+      assertThat(node.mend(Mend.toEvent("diary", 2), id).after()).isEqualTo("as");
+    }
+  }
+
+  @Test
+  void the_last_snapshot_with_a_mend_cannot_be_deleted() {
+    writeAndMend("deleting");
+
+    Object answer =
+        get(
+            Patterns.ask(
+                Persistence.get(node.system().classicSystem())
+                    .snapshotStoreFor("", ConfigFactory.empty()),
+                new SnapshotProtocol.DeleteSnapshots(
+                    "diary|deleting", SnapshotSelectionCriteria.latest()),
+                Waiting.PATIENCE));
+
+    assertThat(answer).isInstanceOf(DeleteSnapshotsFailure.class).asString().contains("mend");
+    assertThat(node.snapshots("diary|deleting")).containsExactly(3L);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_restored_or_imported_mend_is_not_skipped_either_and_can_be_made_again() {
+    writeAndMend("restored");
+    URI target = directory.resolve("backups").toUri();
+    done(node.admin().backup(target, false, progress -> {}));
+    writeAndMend("imported");
+    Path file = directory.resolve("export.jsonl");
+    done(node.admin().export(file, "diary", "imported", progress -> {}));
+
+    try (Rig second = describe("second", "troupe.sharding.await-restore = on").startUnready()) {
+      MendingNode other = new MendingNode(second.system("node-1"));
+      done(other.admin().restore(target, progress -> {}));
+      done(other.admin().importFrom(file, progress -> {}));
+      for (String id : List.of("restored", "imported")) {
+        diaries.renameState(id);
+
+        assertFailsForItsMend(other, id);
+
+        other.mend(TO_FIRST, id);
+        assertThat(other.ask(Diaries.TYPE, id, "")).isEqualTo("ad");
+      }
+    }
+  }
+
+  @Test
+  void the_plan_names_the_timers_and_the_delivered_sends_that_a_rewind_leaves_inconsistent() {
+    write("effects", "set hold P1D", "set soon PT1S", "cancel hold", "set later P1D", "!");
+    write("effects", "send diary bob", "send absent x");
+    Waiting.until(
+        "one timer has fired, and one send has arrived",
+        () ->
+            get(node.reader("diary|effects").deliveries(Optional.empty(), 9)).items().size() == 2);
+    diaries.strict.add("effects");
+
+    List<String> notes = node.plan(Mend.toEvent("diary", 2), "effects").changes().get(0).notes();
+
+    assertThat(notes)
+        .anyMatch(it -> it.matches("event \\d has cancelled its timer hold.*"))
+        .anyMatch(it -> it.matches("event \\d has set its timer later, which still waits.*"))
+        .anyMatch(it -> it.matches("its timer soon was due after event 2, and has fired.*"))
+        .anyMatch(
+            it -> it.matches("event \\d has sent to diary\\|bob, and that send has arrived.*"))
+        .anyMatch(
+            it -> it.matches("event \\d has sent to absent\\|x, and that send still waits.*"));
+  }
+
+  @Test
+  void the_plan_of_a_mend_from_a_backup_compares_the_timers_with_that_backup() {
+    write("backed-up", "set kept P1D", "set hold P1D");
+    URI target = directory.resolve("timers").toUri();
+    done(node.admin().backup(target, false, progress -> {}));
+    long hold =
+        get(node.reader("diary|backed-up").deliveries(Optional.empty(), 1)).items().get(0).number();
+    done(node.admin().dropDelivery("diary", "backed-up", hold));
+    write("backed-up", "set later P1D");
+
+    Mend.Plan plan = node.plan(Mend.fromBackup("diary", target, Instant.MAX), "backed-up");
+
+    assertThat(plan.changes().get(0).notes())
+        .anyMatch(it -> it.startsWith("its timer hold has fired or was cancelled since the backup"))
+        .anyMatch(it -> it.startsWith("event 3 has set its timer later"))
+        .noneMatch(it -> it.contains("kept") && !it.contains("with the number"));
+  }
+
+  @Test
+  void a_search_finds_each_failing_entity_and_starts_none() {
+    List<String> ids = List.of("fine", "Smith, John", "sought-adapted", "sought-optional");
+    ids.forEach(id -> Stream.of("a", "!", "b").forEach(it -> node.ask(Diaries.SEARCHED, id, it)));
+    for (String id : ids.subList(2, 4)) {
+      node.mend(Mend.toEvent("searched", 1), id);
+      diaries.renameState(id);
+    }
+    diaries.strict.add("Smith, John");
+    List<Progress> reports = new CopyOnWriteArrayList<>();
+
+    Mend.Findings found =
+        done(node.admin().findFailing("searched", Optional.empty(), reports::add));
+
+    assertThat(found.failing()).containsOnlyKeys(ids.subList(1, 4));
+    assertThat(found.failing().get("Smith, John")).contains("at event 2", "unknown currency");
+    assertThat(found.failing().get("sought-optional")).contains("was mended at event 3");
+    assertThat(found.next()).isEmpty();
+    assertThat(reports).containsExactly(new Progress("trying entities", 4, 0));
+    assertThat(ids).map(diaries.recoveries::get).containsOnly(1);
+    assertThat(get(node.admin().findFailing(MendedBooks.CLASSIC, Optional.empty(), it -> {})))
+        .isInstanceOf(AdminResult.Refused.class);
+  }
+
+  /** Keeps some commands on their way to an entity, and returns the lines that were sent. */
+  private String writeUntil(CompletableFuture<?> end, String id) {
+    StringBuilder sent = new StringBuilder();
+    List<CompletionStage<String>> replies = new ArrayList<>();
+    while (!end.isDone()) {
+      String line = "x" + replies.size();
+      sent.append(line);
+      replies.add(
+          ReplicatedSharding.get(node.system())
+              .entityRefFor(MendedBooks.EVENTS, id)
+              .ask(replyTo -> new Write(line, replyTo), Waiting.PATIENCE));
+      get(replies.get(Math.max(0, replies.size() - 5)));
+    }
+    replies.forEach(Waiting::get);
+    return sent.toString();
+  }
+
+  @Test
+  void a_busy_entity_loses_its_wrong_snapshots_and_no_command() {
+    books.withBug.add("busy");
+    node.write("busy", "ab");
+    books.withBug.remove("busy");
+    Mend mend = Mend.dropSnapshots("account", Instant.EPOCH);
+
+    CompletableFuture<Mend.Result> result =
+        CompletableFuture.supplyAsync(
+            () -> {
+              Mend.Plan plan = node.plan(mend, "busy");
+              node.ask(MendedBooks.EVENTS, "busy", "-");
+              return done(node.admin().mend(mend, plan.versions(), progress -> {}));
+            },
+            task -> new Thread(task).start());
+    String sent = writeUntil(result, "busy");
+
+    assertThat(get(result).mended()).as("%s", get(result)).containsExactly("busy");
+    assertThat(node.read("busy").replace("-", "")).isEqualTo("ab" + sent);
+  }
+
+  @Test
+  void a_busy_entity_is_rewound_only_on_the_word_that_it_may_lose_its_latest_writes() {
+    node.write("rewound", "ab");
+    Mend mend = Mend.toEvent("account", 1);
+    Mend.Plan plan = node.plan(mend, "rewound");
+    node.write("rewound", "c");
+    assertThat(done(node.admin().mend(mend, plan.versions(), progress -> {})).refused())
+        .hasEntrySatisfying("rewound", why -> assertThat(why).contains("--even-if-written"));
+
+    CompletableFuture<AdminResult<Mend.Result>> result =
+        node.admin().mend(mend.evenIfWritten(), plan.versions(), it -> {}).toCompletableFuture();
+    String sent = writeUntil(result, "rewound");
+
+    assertThat(done(result).mended()).containsExactly("rewound");
+    assertThat(node.read("rewound")).matches("a(x\\d+)*");
+    assertThat(sent).endsWith(node.read("rewound").substring(1));
+  }
+}
