@@ -77,10 +77,15 @@ record DeliveryDrop(Job job, Shards shards) {
                     IntStream.range(0, names.size())
                         .filter(i -> writes.get(i).join())
                         .mapToObj(names::get)
-                        .toList()));
+                        .toList(),
+                    names));
   }
 
-  private static AdminResult<List<DeliveryName>> resultOf(List<DeliveryName> dropped) {
+  private AdminResult<List<DeliveryName>> resultOf(
+      List<DeliveryName> dropped, List<DeliveryName> named) {
+    if (!dropped.containsAll(named)) {
+      job.notePartial();
+    }
     return dropped.isEmpty()
         ? new AdminResult.Refused<>(
             "none of these sends and timers waits. They may have been delivered, cancelled or"

@@ -224,6 +224,9 @@ final class Erasure {
             new Progress(
                 "nodes that have removed it from their files", done, done + awaited.size()));
     if (awaited.isEmpty() && changed.stream().noneMatch(shard -> hasMoved(shard, asked, now))) {
+      if (!left.isEmpty()) { // the nodes that are away still have it in their files
+        job.notePartial();
+      }
       return report.thenApply(reported -> new AdminResult.Done<>(left));
     } else if (steps.nowNanos() - deadlineNanos >= 0) {
       String why =

@@ -35,6 +35,7 @@ public final class Job {
   private final CompletableFuture<String> stopped = new CompletableFuture<>();
 
   private volatile boolean mayHaveChanged;
+  private volatile boolean isPartial;
 
   /**
    * @param action completes the words "cannot" and "the attempt to", as "take a backup" does
@@ -78,6 +79,15 @@ public final class Job {
   /** Call it before the first step that may change anything. */
   public void beginChanges() {
     mayHaveChanged = true;
+  }
+
+  /** Has the audit trail say that the job, if it is done, has left some of its work undone. */
+  public void notePartial() {
+    isPartial = true;
+  }
+
+  boolean isPartial() {
+    return isPartial;
   }
 
   /** Runs work that blocks, on this thread, and returns its result. */

@@ -104,7 +104,8 @@ public final class JobRunner {
             return;
           }
           leave(job); // first, so that the caller can start the next job on seeing this result
-          audit.write(requester.inJob(id), order, JobList.stateOf(outcome));
+          ResultLine.of(order, outcome, job.isPartial())
+              .forEach(line -> audit.write(requester.inJob(id), line.order(), line.result()));
           if (requester.job().isEmpty()) {
             list.end(id, outcome);
           }
