@@ -40,7 +40,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /**
  * One run in which operators mend {@link Trail}s through any node, beside writes, snapshots,
  * backups and erasures, under the faults of a {@link TransferScenario}. A mend must be whole or
- * absent, the same on all replicas, and in each later backup (I62).
+ * absent, the same on all replicas, and in each later backup (I62). Then a {@link BusyMend}
+ * follows.
  */
 public final class MendSimulation extends OutageWorld {
   /** Something that must happen sometimes in a suite of these runs (L4). */
@@ -54,7 +55,9 @@ public final class MendSimulation extends OutageWorld {
     NODE_KILLED_DURING_MEND,
     ERASED_BESIDE_MENDS,
     MEND_FOUND_IN_BACKUP,
-    MENDS_RESTORED
+    MENDS_RESTORED,
+    BUSY_ENTITY_MENDED,
+    HOLD_OUTLIVED_ITS_NODE
   }
 
   private static final List<String> KEPT =
@@ -286,6 +289,9 @@ public final class MendSimulation extends OutageWorld {
       end.run();
     }
     loadAndAudit(120);
+    for (int i = 0; i < 3; i++) {
+      new BusyMend(this, choice, Trail.SPOILED + "|" + (100 + i)).run();
+    }
     scenario
         .shardsOfRestore()
         .ifPresent(

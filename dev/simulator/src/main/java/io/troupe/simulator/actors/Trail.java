@@ -28,6 +28,8 @@ final class Trail {
   /** The type whose snapshots are all wrong. */
   static final String SPOILED = "spoiled";
 
+  private static final String DRAW = "extend";
+
   private Trail() {}
 
   static void init(ActorSystem<?> system, LongSupplier numbers) {
@@ -53,11 +55,20 @@ final class Trail {
 
   /** Has an entity draw a number, unless the message is lost. */
   static void extend(ActorSystem<?> system, String persistenceId) {
+    tell(system, persistenceId, DRAW);
+  }
+
+  /** Does the same for a given number. The entity must have events. */
+  static void extend(ActorSystem<?> system, String persistenceId, int number) {
+    tell(system, persistenceId, Integer.toString(number));
+  }
+
+  private static void tell(ActorSystem<?> system, String persistenceId, String command) {
     ReplicatedSharding.get(system)
         .entityRefFor(
             EntityTypeKey.create(String.class, typeOf(persistenceId)),
             TransferAccount.entityIdOf(persistenceId))
-        .tell("extend");
+        .tell(command);
   }
 
   static String typeOf(String persistenceId) {
@@ -83,7 +94,8 @@ final class Trail {
 
     @Override
     public CommandHandler<String, String, String> commandHandler() {
-      return (state, command) -> Effect().persist(state + " " + numbers.getAsLong());
+      return (state, command) ->
+          Effect().persist(state + " " + (command.equals(DRAW) ? numbers.getAsLong() : command));
     }
 
     @Override
