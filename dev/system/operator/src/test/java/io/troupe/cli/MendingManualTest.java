@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -91,12 +90,8 @@ class MendingManualTest {
   }
 
   private void mendFailing(JvmGroup nodes, Iterator<String> commands, List<String> page) {
-    assertThat(
-            listFailing(
-                nodes,
-                commands.next(),
-                out -> out.lines().filter(it -> it.contains("unknown currency")).count() == 10))
-        .containsPattern("anna: at event 42");
+    assertThat(run(commands.next()).done())
+        .contains("cannot recover: 10 of 10000", "anna: at event 42", "Smith, John: at event 2");
     assertThat(
             run(commands.next())
                 .done()
@@ -106,31 +101,21 @@ class MendingManualTest {
         .hasSize(5)
         .isSubsetOf(page);
     assertThat(run(commands.next()).done()).contains("1 mended");
-    listFailing(
-        nodes, commands.next(), out -> read(directory.resolve("failing.txt")).lines().count() == 9);
+    assertThat(run(commands.next()).done()).contains("failing.txt: 9");
     assertThat(run(commands.next()).done()).contains("9 mended");
     assertThat(run("troupe entities account --failing").out()).doesNotContain("unknown currency");
     assertThat(order(nodes, "node-3", "read failing")).isEqualTo("{100=9, 4100=1}");
-  }
-
-  /** Callers keep trying, as a new leader lists an entity only after a message. */
-  private String listFailing(JvmGroup nodes, String command, Predicate<String> isComplete) {
-    return Waiting.until(
-        "all failing entities are listed",
-        () -> {
-          order(nodes, "node-2", "touch");
-          directory.resolve("failing.txt").toFile().delete();
-          return run(command).out();
-        },
-        isComplete);
+    assertThat(run("troupe entity account Smith").done()).doesNotContain("mended");
+    assertThat(run(commands.next()).done()).contains("Smith, John: from backup");
   }
 
   private void mendSnapshots(JvmGroup nodes, Iterator<String> commands) {
+    order(nodes, "node-3", "be busy");
     assertThat(run(commands.next()).done())
         .contains(
             "before  Balance[cents=300]",
             "after   Balance[cents=200]",
-            "100 to mend, 9900 unchanged, 0 refused");
+            "105 to mend, 9895 unchanged, 0 refused");
     String mend = commands.next();
     order(nodes, "node-1", "die halfway");
     CompletableFuture<Ran> interrupted =
@@ -148,6 +133,10 @@ class MendingManualTest {
 
     assertThat(run(mend).done()).contains("0 refused");
     assertThat(order(nodes, "node-1", "read wrong")).isEqualTo("{200=100}");
+    String[] busy = order(nodes, "node-3", "read busy").split(" ", 2);
+    long deposits = Long.parseLong(busy[0]);
+    assertThat(deposits).isPositive();
+    assertThat(busy[1]).isEqualTo("{%d=5}".formatted((2 + deposits) * ReleaseMain.DEPOSIT));
   }
 
   private Ran run(String command) {

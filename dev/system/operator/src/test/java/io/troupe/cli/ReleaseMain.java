@@ -52,7 +52,9 @@ final class ReleaseMain {
   private final ActorSystem<?> system;
   private final Path directory;
   private final List<CompletableFuture<Long>> load = new ArrayList<>();
+  private CompletableFuture<Long> busyLoad = CompletableFuture.completedFuture(0L);
   private volatile boolean hasLoad;
+  private volatile boolean isBusy;
 
   private ReleaseMain(ActorSystem<?> system, Path directory) {
     this.system = system;
@@ -78,7 +80,20 @@ final class ReleaseMain {
   }
 
   static String idOf(int account) {
-    return account == 1 ? "anna" : "a" + account;
+    return switch (account) {
+      case 1 -> "anna";
+      case 2 -> "Smith";
+      case 1_001 -> "Smith, John";
+      case 2_001 -> "\"Smith\"";
+      case 3_001 -> " Smith ";
+      case 50 -> "busy, \"very\" busy";
+      default -> "a" + account;
+    };
+  }
+
+  /** These get wrong snapshots, too, and write all the time while they are mended. */
+  static boolean isBusy(int account) {
+    return account % 2_000 == 50;
   }
 
   static boolean hasWrongSnapshot(int account) {
@@ -126,21 +141,20 @@ final class ReleaseMain {
         ask(1, Collections.nCopies(40, "deposit")).join();
       }
       case "spoil" -> {
-        askAll(ReleaseMain::hasWrongSnapshot, "bonus");
-        askAll(ReleaseMain::hasWrongSnapshot); // waits for the snapshots
+        askAll(account -> hasWrongSnapshot(account) || isBusy(account), "bonus");
+        askAll(account -> hasWrongSnapshot(account) || isBusy(account)); // waits for the snapshots
         askAll(ReleaseMain::cannotRecover, "doubloons", "doubloons");
       }
-      case "touch" ->
-          accounts(ReleaseMain::cannotRecover)
-              .forEach(
-                  account ->
-                      ReplicatedSharding.get(system)
-                          .entityRefFor(TYPE, idOf(account))
-                          .tell(new Book(List.of(), system.ignoreRef())));
       case "load" -> startLoad();
       case "rest" -> {
         hasLoad = false;
         return String.valueOf(load.stream().mapToLong(CompletableFuture::join).sum());
+      }
+      case "be busy" -> startBusyLoad();
+      case "read busy" -> {
+        isBusy = false;
+        long deposits = busyLoad.join();
+        return deposits + " " + askAll(ReleaseMain::isBusy);
       }
       case "read wrong" -> {
         return askAll(ReleaseMain::hasWrongSnapshot);
@@ -192,6 +206,21 @@ final class ReleaseMain {
     }
   }
 
+  /** Deposits into all busy accounts without a pause, and counts the rounds. */
+  private void startBusyLoad() {
+    isBusy = true;
+    busyLoad =
+        CompletableFuture.supplyAsync(
+            () -> {
+              long rounds = 0;
+              for (; isBusy; rounds++) {
+                askAll(ReleaseMain::isBusy, "deposit");
+              }
+              return rounds;
+            },
+            task -> new Thread(task).start());
+  }
+
   /**
    * Deposits into sound accounts, and returns how often. A failure is noted where a kill leaves it.
    */
@@ -200,7 +229,7 @@ final class ReleaseMain {
     while (hasLoad) {
       int account = random.nextInt(ACCOUNTS);
       try {
-        if (!hasWrongSnapshot(account) && !cannotRecover(account)) {
+        if (!hasWrongSnapshot(account) && !cannotRecover(account) && !isBusy(account)) {
           ask(account, List.of("deposit")).join();
           answered++;
         }
