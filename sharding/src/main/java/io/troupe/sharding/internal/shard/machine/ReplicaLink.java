@@ -50,6 +50,7 @@ public final class ReplicaLink {
   /** One for each entity type, while this node leads the shard. */
   private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
+  private final ErasedTraces erasedTraces = new ErasedTraces();
   private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
   private final Set<Consumer<String>> snapshotWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
@@ -91,6 +92,10 @@ public final class ReplicaLink {
 
   public void unwatchErasures(BiConsumer<String, String> watcher) {
     erasureWatchers.remove(watcher);
+  }
+
+  public ErasedTraces erasedTraces() {
+    return erasedTraces;
   }
 
   void erased(String type, String entityId) {
