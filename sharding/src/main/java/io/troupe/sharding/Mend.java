@@ -156,7 +156,8 @@ public final class Mend {
     return new Mend(
         type,
         new MendRequest.FromBackup(
-            from.source(), from.choice(), from.which(), /* trustsClear= */ true));
+            from.source(), from.choice(), from.which(), /* trustsClear= */ true),
+        isEvenIfWritten);
   }
 
   /**
