@@ -3,8 +3,6 @@ package io.troupe.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.Logged;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -52,8 +50,7 @@ class MendedEntitiesTest {
   }
 
   @Test
-  void a_search_writes_the_entities_that_sleep_and_cannot_recover_to_a_new_file()
-      throws IOException {
+  void a_search_writes_the_entities_that_sleep_and_cannot_recover_to_a_new_file() {
     node.storeUnreadableEvent("Notes|Smith, \"John\"");
     String file = directory.resolve("failing.txt").toString();
     String[] search = {"entities", "Notes", "--failing", "--try-all", "--write-ids", file};
@@ -61,7 +58,8 @@ class MendedEntitiesTest {
     assertThat(node.run(search).done())
         .contains("cannot recover: 1 of", "Smith, \"John\": at event 1", "failing.txt: 1");
 
-    assertThat(Files.readAllLines(Path.of(file))).contains("\"Notes|Smith, \"\"John\"\"\"");
+    assertThat(node.run("mend", "Notes", "--ids", file, "--to-event", "0", "--plan").out())
+        .contains("Notes 'Smith, \"John\"'");
     assertThat(node.run(search).failed(2)).contains("exists");
     assertThat(node.run("entities", "Notes", "--try-all").failed(2)).contains("--failing");
     assertThat(node.run("entities", "Nothing", "--failing", "--try-all").failed(1))
