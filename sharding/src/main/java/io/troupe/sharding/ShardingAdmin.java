@@ -167,6 +167,18 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Lets a node count again that has voted on an old copy of its disk before another node could
+   * tell. <b>The store goes on without the writes that the copy has made it forget.</b> Replicas
+   * that were set aside stay so. Refused while a node of the store is away, and unless {@link
+   * #health} names such a copy.
+   *
+   * @return the placement at the time of the decision
+   */
+  public CompletionStage<AdminResult<Placement>> admitOldCopy(NodeId node) {
+    return members.admitOldCopy(Objects.requireNonNull(node));
+  }
+
+  /**
    * Changes how many replicas each shard has, while the store serves. The store keeps that number,
    * whatever {@code troupe.sharding.replicas} says.
    *
@@ -248,8 +260,9 @@ public final class ShardingAdmin implements Extension {
    * replicas on this node, first that of the ring group and then those of shards, and tries for up
    * to 30 seconds in each of the two steps. The first survivor in the list that holds a group
    * continues it alone. The other survivors delete their replicas once that one serves the group,
-   * and get the state from it. Groups that have a majority among the survivors stay as they are.
-   * Shards without a survivor stay {@linkplain Health#unavailable unavailable}.
+   * and get the state from it. Groups that have a majority among the survivors stay as they are; a
+   * survivor on an old copy of its disk does not count in it. Shards without a survivor stay
+   * {@linkplain Health#unavailable unavailable}.
    *
    * @param survivors all nodes that are left, the one with the newest {@linkplain
    *     ShardingStatus#replicas replicas} first. Refused unless all of them run, and no other node

@@ -90,6 +90,9 @@ public interface ReplicaHost {
   /** Returns which messages, commands and formats this node may use. */
   Compatibility compatibility();
 
+  /** Returns what this node knows of old copies of data directories. */
+  OldCopies oldCopies();
+
   /** Returns whether {@code peer} and this node hear each other, or it is this node. */
   boolean isReachable(NodeId peer);
 

@@ -32,7 +32,9 @@ public record ReplicaReport(
     /** Its state was damaged, and it takes no entries until it has the leader's. */
     LACKS_STATE,
     /** It is a learner, or no member. */
-    NO_VOTER
+    NO_VOTER,
+    /** Its node was started on an old copy of its disk, so the log counts as lost. */
+    OLD_COPY
   }
 
   public ReplicaReport {

@@ -125,6 +125,9 @@ public interface Surroundings {
     StateDatabase.rebuild(directory, name, prefixes, useNative, writeBufferBytes);
   }
 
+  /** This node has found that a node, maybe itself, runs on an old copy of its data directory. */
+  default void oldCopyFound(NodeId node) {}
+
   /** A replica of this node took an input, and is about to carry out what came of it. */
   default void stepped(GroupId group, NodeId node, RaftInput input, List<Output> outputs) {}
 

@@ -50,6 +50,12 @@ public record FaultPlan(
     }
   }
 
+  /** Returns this plan without one kind of fault. */
+  public FaultPlan without(Class<? extends Fault> kind) {
+    List<Timed> kept = faults.stream().filter(timed -> !kind.isInstance(timed.fault)).toList();
+    return new FaultPlan(network, schedule, disk, kept);
+  }
+
   /** Returns whether all clocks go on, nearly at the same speed. */
   public boolean keepsClocks() {
     return faults.stream()

@@ -47,6 +47,14 @@ public final class PersistentState {
     return logName;
   }
 
+  /**
+   * Gives a log that was begun before {@code name} that name, so that its group takes it for a lost
+   * one. No event records this: call it after each recovery, before a replica gets this state.
+   */
+  public void renameLogIfBefore(long name) {
+    logName = logName == 0 ? 0 : Math.max(logName, name);
+  }
+
   public RaftLog log() {
     return log;
   }

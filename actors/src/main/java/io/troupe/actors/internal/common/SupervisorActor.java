@@ -86,7 +86,7 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
   }
 
   /** Something outside an actor ended it; there is no more to say than why. */
-  private static final class StoppedFromOutside extends RuntimeException {
+  public static final class StoppedFromOutside extends RuntimeException {
     private static final long serialVersionUID = 1L;
   }
 

@@ -79,6 +79,7 @@ final class GroupActors {
                 configured,
                 storage,
                 resources,
+                node.witness(),
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 new ReplicaActor.Neighbors(users, gateway, supervisor)));
   }

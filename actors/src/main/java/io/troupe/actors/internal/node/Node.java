@@ -17,6 +17,7 @@ import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
@@ -218,6 +219,11 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public Compatibility compatibility() {
     return running().compatibility();
+  }
+
+  @Override
+  public OldCopies oldCopies() {
+    return running().witness();
   }
 
   @Override

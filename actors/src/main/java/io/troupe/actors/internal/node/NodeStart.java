@@ -15,6 +15,7 @@ import io.troupe.actors.internal.transport.PeerFile;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.transport.direct.TlsCheck;
+import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
@@ -105,8 +106,10 @@ final class NodeStart {
         new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
     long incarnation;
     LeaseFile leaseFile;
+    Witness witness;
     try {
       incarnation = nextIncarnation(directory);
+      witness = openWitness(self, directory, incarnation);
       leaseFile =
           new LeaseFile(directory, settings.gateway().timing().lease(), surroundings::nanoTime);
     } catch (IOException unreadable) {
@@ -134,6 +137,7 @@ final class NodeStart {
                 met,
                 level,
                 filter,
+                witness,
                 onDuplicate);
     ActorRef<NodeCommand> actor =
         system.systemActorOf(NodeActor.create(gateway), "troupe", TroupeDispatcher.SELECTOR);
@@ -141,7 +145,8 @@ final class NodeStart {
     onEnd(system, journal::close);
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
-    return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level, port);
+    return new RunningNode(
+        self, isGuest, directory, journal, actor, paxos, support, level, port, witness);
   }
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {
@@ -153,6 +158,22 @@ final class NodeStart {
       directory.close();
       throw wrong;
     }
+  }
+
+  private Witness openWitness(NodeId self, DataDirectory directory, long incarnation)
+      throws IOException {
+    Witness witness =
+        new Witness(
+            new Witness.Setup(
+                self,
+                directory.id(),
+                incarnation,
+                directory.resolve("histories"),
+                directory::format,
+                surroundings,
+                system.dispatchers().lookup(TroupeDispatcher.IO)));
+    onEnd(system, witness::close);
+    return witness;
   }
 
   private PeerFile openPeerFile(DataDirectory directory) {

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.protocols.NodeId;
@@ -22,4 +23,5 @@ record RunningNode(
     PaxosStart paxos,
     SupportTable support,
     Compatibility compatibility,
-    Optional<DirectPort> direct) {}
+    Optional<DirectPort> direct,
+    Witness witness) {}

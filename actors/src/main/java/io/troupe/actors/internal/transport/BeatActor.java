@@ -54,6 +54,7 @@ final class BeatActor {
         beat -> {
           long now = setup.surroundings().nanoTime();
           peers.forEach(peer -> peer.beat(peers.size(), now));
+          setup.witness().storeIfDue();
           if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
             gateway.tell(new GatewayCommand.CheckSupport());
           }

@@ -6,6 +6,7 @@ import io.troupe.actors.internal.wire.ClientReply;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Item;
+import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.protocols.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -70,7 +71,11 @@ final class Envelopes {
   boolean receiveBeat(Envelope envelope) {
     Optional<Peer> sender = sender(envelope);
     sender.ifPresent(peer -> onBeat(peer, envelope));
-    return sender.isEmpty() || !envelope.items().isEmpty() || !envelope.round().isEmpty();
+    if (sender.isEmpty() || !envelope.items().isEmpty() || !envelope.round().isEmpty()) {
+      return true;
+    }
+    sender.get().onHistories(envelope.histories());
+    return false;
   }
 
   void receive(Envelope envelope) {
@@ -91,7 +96,12 @@ final class Envelopes {
   private void receive(Peer peer, Envelope envelope, boolean answersAtOnce) {
     peer.heard();
     onBeat(peer, envelope);
-    envelope.items().forEach(item -> deliver(envelope.from(), item));
+    boolean takesRaft = peer.onHistories(envelope.histories());
+    for (Item item : envelope.items()) {
+      if (takesRaft || !(item instanceof RaftItem)) {
+        deliver(envelope.from(), item);
+      }
+    }
     peer.rounds().receive(envelope.round());
     if (answersAtOnce) {
       peer.flush();

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
@@ -21,6 +22,7 @@ import java.util.function.Consumer;
  * @param met the other nodes; the gateway writes it, others read it
  * @param level this node's compatibility level
  * @param filter turns other nodes away
+ * @param witness notices old copies of disks
  * @param onDuplicate gets the address of an older node that has this node's id
  */
 public record GatewaySetup(
@@ -34,6 +36,7 @@ public record GatewaySetup(
     Map<NodeId, MetNode> met,
     NodeLevel level,
     PeerFilter filter,
+    Witness witness,
     Consumer<String> onDuplicate) {
   /** Returns this node's id. */
   public NodeId self() {

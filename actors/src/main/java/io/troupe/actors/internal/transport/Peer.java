@@ -1,8 +1,11 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.transport.history.Exchange;
+import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.internal.wire.HistoryNews;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.protocols.NodeId;
@@ -41,6 +44,10 @@ final class Peer {
   private final PeerRounds rounds = new PeerRounds();
   private final BeatPace pace;
   private final PeerSilence silence;
+
+  /** Empty if one of the two nodes is a guest, which keeps nothing. */
+  private final Optional<Exchange> exchange;
+
   private List<Item> items = new ArrayList<>();
   private int bytes;
   private volatile long heardNanos;
@@ -67,6 +74,8 @@ final class Peer {
     this.support = setup.support().meet(hello.node(), timing.lease().toNanos(), now);
     this.pace = new BeatPace(timing, now);
     this.silence = new PeerSilence(timing.lease());
+    boolean isOfGuest = hello.isGuest() || setup.identity().isGuest();
+    this.exchange = isOfGuest ? Optional.empty() : Optional.of(setup.witness().meet(hello));
     this.watchedNanos = now;
     this.reachability = new Reachability(support, STALL_BEATS * timing.beat().toNanos(), now);
     heard();
@@ -165,6 +174,13 @@ final class Peer {
         links.artery().setRefused(false);
       }
     }
+  }
+
+  /** Takes the histories of an envelope; returns whether its Raft messages may be delivered. */
+  boolean onHistories(Optional<HistoryNews> news) {
+    return exchange.isEmpty()
+        || news.isEmpty()
+        || setup.witness().receive(exchange.get(), news.get());
   }
 
   /** Returns whether the recipients were last told that the node is reachable. */
@@ -272,7 +288,9 @@ final class Peer {
     // The level may have risen while the node was lost.
     if (understands(level)) {
       long incarnation = setup.identity().incarnation();
-      links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round));
+      Optional<HistoryNews> news =
+          level < Witness.LEVEL ? Optional.empty() : exchange.map(setup.witness()::newsFor);
+      links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round, news));
     }
   }
 

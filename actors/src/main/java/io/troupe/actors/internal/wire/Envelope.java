@@ -18,6 +18,7 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * @param beat asks the receiver's node for support, now and then
  * @param level the compatibility level that the sender uses, and that the items may be of
  * @param round confirms leaders
+ * @param histories by which old copies of disks are noticed
  */
 public record Envelope(
     NodeId from,
@@ -26,15 +27,28 @@ public record Envelope(
     List<Item> items,
     Optional<Beat> beat,
     int level,
-    SharedRound round)
+    SharedRound round,
+    Optional<HistoryNews> histories)
     implements DeadLetterSuppression {
-  /** Bytes that an envelope takes beyond its items, at most. */
-  public static final int OVERHEAD_BYTES = 224;
+  /** Bytes that an envelope takes beyond its items and histories, at most. */
+  public static final int OVERHEAD_BYTES = 288;
 
   public Envelope {
     items = List.copyOf(items);
     if (fromIncarnation < 0) {
       throw new IllegalArgumentException("incarnation must not be negative: " + fromIncarnation);
     }
+  }
+
+  /** Makes an envelope without histories. */
+  public Envelope(
+      NodeId from,
+      long fromIncarnation,
+      NodeId to,
+      List<Item> items,
+      Optional<Beat> beat,
+      int level,
+      SharedRound round) {
+    this(from, fromIncarnation, to, items, beat, level, round, Optional.empty());
   }
 }

@@ -132,6 +132,20 @@ public final class Samples {
             Optional.empty(),
             5,
             SharedRound.NONE));
+    RunHistory history =
+        new RunHistory(
+            NODE, new UUID(1, -2), 5, true, List.of(new RunHistory.Run(3, 40)), /* settled= */ 2);
+    all.put(
+        "Envelope-with-histories",
+        new Envelope(
+            NODE,
+            5,
+            PEER,
+            List.of(),
+            Optional.empty(),
+            5,
+            SharedRound.NONE,
+            Optional.of(new HistoryNews(9, 8, 1, 6, 7, List.of(history)))));
     all.put(
         "Envelope-level-2",
         new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 2, SharedRound.NONE));

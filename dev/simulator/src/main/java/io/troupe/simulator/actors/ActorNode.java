@@ -104,6 +104,8 @@ final class ActorNode<P> implements FaultyNode {
   /** Whether the disk was emptied, and nobody was asked to take the node in again. */
   private boolean hasLostData;
 
+  private boolean hadOldCopy;
+
   ActorNode(Parts parts, ActorWorld<P> world) {
     this.parts = parts;
     this.world = world;
@@ -130,6 +132,11 @@ final class ActorNode<P> implements FaultyNode {
     return life != null
         && life.groups().stream()
             .anyMatch(group -> ((GroupHandle<?, ?, ?>) group).callers().requests() > 0);
+  }
+
+  /** Returns whether an old copy of the disk was ever put back. */
+  boolean hadOldCopy() {
+    return hadOldCopy;
   }
 
   int lives() {
@@ -167,9 +174,14 @@ final class ActorNode<P> implements FaultyNode {
     life = new Life<>(process, disk, world.start(id(), process.system()));
   }
 
-  /** A replica stops until people restart its node only if its journal or a snapshot is damaged. */
+  /**
+   * A replica stops until people restart its node only if its journal or a snapshot is damaged, or
+   * if it is set aside because of an old copy.
+   */
   private void requireReason(String why) {
-    if (!parts.disk().hasRefusedToBeRead() && !snapshots.wereSpoiled()) {
+    boolean isSetAside =
+        why.contains("is set aside") && world.all().stream().anyMatch(ActorNode::hadOldCopy);
+    if (!isSetAside && !parts.disk().hasRefusedToBeRead() && !snapshots.wereSpoiled()) {
       throw new InvariantViolation(
           "L6", id() + " has stopped for good, although its disk is sound: " + why);
     }
@@ -316,6 +328,7 @@ final class ActorNode<P> implements FaultyNode {
   public void restoreCopy() {
     wipe();
     hasLostData = false;
+    hadOldCopy = true;
     copy.run();
     world.trace().record(id().value(), "restored", "an old copy");
   }

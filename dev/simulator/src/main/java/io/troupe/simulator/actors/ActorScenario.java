@@ -3,6 +3,7 @@ package io.troupe.simulator.actors;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
+import io.troupe.simulator.DiskFault;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.RandomFaults;
 import io.troupe.simulator.Recipe;
@@ -63,6 +64,13 @@ public record ActorScenario(
         interval * recipe.every(),
         settings(root.stream("settings"), leases),
         recipe.reduce(plan));
+  }
+
+  /** Returns this run without old copies of disks. */
+  ActorScenario onOwnDisks() {
+    FaultPlan kept = plan.without(DiskFault.OldCopy.class);
+    return new ActorScenario(
+        recipe, nodes, moves, horizonNanos, operationIntervalNanos, settings, kept);
   }
 
   /** Tight bounds, so that each of them is met. */

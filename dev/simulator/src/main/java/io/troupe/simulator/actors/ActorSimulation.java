@@ -3,6 +3,8 @@ package io.troupe.simulator.actors;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Group;
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.InvariantViolation;
@@ -36,6 +38,7 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
   private final ActorOperator operator;
   private final AppliedOrder order = new AppliedOrder();
   private final Map<NodeId, RandomGenerator> randoms = new HashMap<>();
+  private int level = 1;
 
   ActorSimulation(ActorScenario scenario, Optional<Appendable> traceSink) {
     super(
@@ -54,6 +57,12 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
     Seed seed = new Seed(scenario.recipe().seed());
     this.clients = new ActorClients(this, seed.stream("clients"));
     this.operator = new ActorOperator(this, seed.stream("operator"));
+  }
+
+  /** Has the nodes look for old copies of disks, as those of a store do (I75). */
+  ActorSimulation atNewestLevel() {
+    level = Compatibility.NEWEST;
+    return this;
   }
 
   private static String voters(int count) {
@@ -79,6 +88,7 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
     RandomGenerator random =
         randoms.computeIfAbsent(
             node, id -> new Seed(scenario.recipe().seed()).stream("snapshots of " + id));
+    ReplicaHost.get(system).compatibility().require(level);
     return Troupe.get(system).start(SwapMachine.group(NAME, node, order, random));
   }
 

@@ -428,6 +428,14 @@ abstract class ActorWorld<P> implements FaultyWorld {
     newestMembers.clear();
   }
 
+  /** I75: a node takes another, or itself, for an old copy only if that is one. */
+  void oldCopyFound(NodeId finder, NodeId copy) {
+    trace.record(finder.value(), "old copy", copy);
+    if (!node(copy).hadOldCopy()) {
+      fail("I75", finder + " takes " + copy + " for an old copy, which it is not");
+    }
+  }
+
   /** An actor has found a violation. The run ends after its turn. */
   final void fail(String invariant, String finding) {
     if (violation == null) {

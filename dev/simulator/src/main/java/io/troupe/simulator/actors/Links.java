@@ -118,6 +118,13 @@ final class Links implements Surroundings {
   }
 
   @Override
+  public void oldCopyFound(NodeId node) {
+    if (!world.isOver(parts.id(), life)) {
+      world.oldCopyFound(parts.id(), node);
+    }
+  }
+
+  @Override
   public void stepped(GroupId group, NodeId self, RaftInput input, List<Output> outputs) {
     world.stepped(group, self, life, input, outputs);
   }

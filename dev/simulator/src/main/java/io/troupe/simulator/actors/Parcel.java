@@ -100,7 +100,8 @@ final class Parcel {
             kept,
             all.beat(),
             all.level(),
-            all.round());
+            all.round(),
+            all.histories());
     return new Parcel(sender, path, rest, number);
   }
 

@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 /** The simulations with real actors. */
 public enum ActorSimulations implements Simulation {
   GROUP,
+  OWN_DISKS,
+  OLD_COPIES,
   ENTITIES,
   READERS,
   LATE_TYPES,
@@ -33,7 +35,7 @@ public enum ActorSimulations implements Simulation {
   @Override
   public Recipe recipe(long seed) {
     return switch (this) {
-      case GROUP, STORE, CONNECTIONS, REPAIRS, STOPS -> Recipe.of(seed);
+      case GROUP, OWN_DISKS, OLD_COPIES, STORE, CONNECTIONS, REPAIRS, STOPS -> Recipe.of(seed);
       default -> Recipe.of(seed, EntityScenario.HORIZON_MILLIS);
     };
   }
@@ -47,6 +49,9 @@ public enum ActorSimulations implements Simulation {
     long seed = recipe.seed();
     return switch (this) {
       case GROUP -> new ActorSimulation(ActorScenario.draw(recipe), trace);
+      case OWN_DISKS ->
+          new ActorSimulation(ActorScenario.draw(recipe).onOwnDisks(), trace).atNewestLevel();
+      case OLD_COPIES -> new OldCopySimulation(recipe, trace);
       case ENTITIES -> new EntitySimulation(EntityScenario.draw(recipe), trace);
       case READERS -> new EntitySimulation(EntityScenario.draw(recipe), trace).withReaders();
       case LATE_TYPES ->
@@ -95,7 +100,8 @@ public enum ActorSimulations implements Simulation {
       case MENDS -> Stream.of(MendSimulation.Case.values());
       case REPAIRS -> Stream.of(RepairCase.values());
       case STOPS -> Stream.of(StopSimulation.YES, StopSimulation.NO);
-      case GROUP, LATE_TYPES, LEAVES, REPLICA_FAULTS -> Stream.empty();
+      case OLD_COPIES -> Stream.of(OldCopySimulation.Case.values());
+      case GROUP, OWN_DISKS, LATE_TYPES, LEAVES, REPLICA_FAULTS -> Stream.empty();
     };
   }
 

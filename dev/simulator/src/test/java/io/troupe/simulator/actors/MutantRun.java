@@ -15,6 +15,16 @@ public final class MutantRun {
     return violationOf(() -> ActorSimulations.GROUP.run(seed));
   }
 
+  /** Returns what a run finds in which no old copy of a disk is put back, or an empty string. */
+  public static String violationOfOwnDisks(long seed) {
+    return violationOf(() -> ActorSimulations.OWN_DISKS.run(seed));
+  }
+
+  /** Returns what a run with an old copy of a disk finds, or an empty string. */
+  public static String violationOfOldCopies(long seed) {
+    return violationOf(() -> ActorSimulations.OLD_COPIES.run(seed));
+  }
+
   /** Returns what a run of entities finds, or an empty string. */
   public static String violationOfEntities(long seed) {
     return violationOf(() -> ActorSimulations.ENTITIES.run(seed));

@@ -85,6 +85,18 @@ class PlantedBugsTest {
   }
 
   @Test
+  void a_count_that_is_told_and_not_durable_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("Witness", "store", "write", "true");
+    requireFound(bug, "violationOfOwnDisks", 2, 30, "I75");
+  }
+
+  @Test
+  void a_witness_that_follows_an_old_copy_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("ReplicaBehavior", "onCommand", "setAsideIfOutvoted");
+    requireFound(bug, "violationOfOldCopies", 5, 30, "I76");
+  }
+
+  @Test
   void a_late_request_of_an_earlier_leader_is_found() throws ReflectiveOperationException {
     OmittedCall bug = new OmittedCall("Events", "isTakenWithType", "isOther");
     requireFound(bug, "violationOfEntities", 1, 60, "I30");

@@ -117,6 +117,15 @@ class RecoverCommandTest {
   }
 
   @Test
+  void survivors_that_are_a_majority_and_elect_nobody_go_on_from_the_newest() {
+    String both = "'a','b'";
+    a.on("/status", 200, status("a", both, replica("shard-1", 1, 5)));
+    b.on("/status", 200, status("b", both, replica("shard-1", 1, 9)));
+
+    assertThat(recover().out()).startsWith("b continues");
+  }
+
+  @Test
   void the_operator_may_choose_the_order() {
     bIsNewer("'a','c','d'");
 

@@ -6,6 +6,7 @@ import io.troupe.cli.client.Polling;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.client.StatusView;
 import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.Confirmation;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
@@ -36,12 +38,30 @@ public final class AdmitCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NODE", description = "Its troupe.node-id.")
   private String node = "";
 
+  @Option(
+      names = "--old-copy",
+      description =
+          "Instead, let a node count that has voted on an old copy of its disk, if `troupe status`"
+              + " asks for that. Gives up writes, and asks first.")
+  private boolean isOldCopy;
+
+  @Mixin private Confirmation confirmation = new Confirmation();
+
   private long busyNanos;
 
   @Override
   public Integer call() throws CommandFailure {
     NodeClient client = connection.client();
     try (Printer out = new Printer(spec)) {
+      if (isOldCopy) {
+        confirmation.require(
+            "The store goes on without the acknowledged writes that the old copy has made it"
+                + " forget. They stay only in the replicas that `troupe status` names as set"
+                + " aside.");
+        client.send(Request.post("/nodes/" + Request.encoded(node) + "/admit-old-copy"));
+        out.done(node + " counts again. Now follow `troupe status`");
+        return ExitCode.OK;
+      }
       client.send(request(node));
       busyNanos = System.nanoTime();
       Polling.follow(client, out, () -> look(client.status(), out));

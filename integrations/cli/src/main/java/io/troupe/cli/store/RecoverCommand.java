@@ -33,7 +33,8 @@ import picocli.CommandLine.Spec;
       "",
       "Stop the nodes whose disks are lost, and name every other node with --at. Each shard without"
           + " a majority goes on from one survivor; writes that this one lacks are lost. The"
-          + " command compares the survivors, shows its plan, and asks."
+          + " command compares the survivors, shows its plan, and asks. Nodes that were started on"
+          + " old copies of their disks are survivors."
     })
 public final class RecoverCommand implements Callable<Integer> {
   /** A survivor may run out of time while it waits for another one. */

@@ -50,11 +50,14 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
         !ring.isEmpty()
             && ring.stream()
                 .noneMatch(it -> it.leader().isPresent() || hasMajority(it.voters(), names));
-    if (isLostByLogs || !hasMajority(placement.ringVoters(), names)) {
+    if (isLostByLogs
+        || isLeaderless(GroupView.RING, replicas)
+        || !hasMajority(placement.ringVoters(), names)) {
       holders.put(GroupView.RING, ringHolders(placement.ringVoters(), ring));
     }
     for (StatusView.Shard shard : placement.table()) {
       if (!hasMajority(shard.nodes(), names)
+          || isLeaderless(shard.group(), replicas)
           || (!shard.movingTo().isEmpty() && !hasMajority(shard.movingTo(), names))) {
         holders.put(shard.group(), shard.nodes());
       }
@@ -79,6 +82,16 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
       left.remove(next);
     }
     return new RecoveryPlan(order, groups, List.copyOf(holders.keySet()));
+  }
+
+  /**
+   * Survivors on old copies of their disks seem to be a majority, and elect nobody. The nodes
+   * decide whether such a group is lost; the plan must have its newest replica first in case it is.
+   */
+  private static boolean isLeaderless(String group, List<GroupView> replicas) {
+    List<GroupView> ofGroup = replicas.stream().filter(it -> it.group().equals(group)).toList();
+    return ofGroup.stream().anyMatch(GroupView::hasLog)
+        && ofGroup.stream().allMatch(it -> it.leader().isEmpty());
   }
 
   /** The ring group may have stopped before its voters in the placement had any entries. */

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.Order;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -62,6 +63,28 @@ public final class MemberJobs {
     return run(
         Order.of("admit", "admit node " + node).on(node.value()),
         shards -> Attempts.once(() -> store.ring().client().admit(node)));
+  }
+
+  public CompletionStage<AdminResult<Placement>> admitOldCopy(NodeId node) {
+    return run(
+        Order.of("admit-old-copy", "admit the old copy of node " + node).on(node.value()),
+        shards -> CompletableFuture.completedStage(acceptOldCopy(node)));
+  }
+
+  /** A node that is away could not set its replicas aside any more when it returns. */
+  private AdminResult<Placement> acceptOldCopy(NodeId node) {
+    Placement placement = store.ring().placement().orElseThrow();
+    List<NodeId> away = placement.nodes().stream().filter(isReachable.negate()).toList();
+    if (!away.isEmpty()) {
+      return new AdminResult.Refused<>(
+          "the nodes %s are away, and may hold writes that the old copy lacks: start or drain them"
+              .formatted(away));
+    }
+    return host.oldCopies().accept(node)
+        ? new AdminResult.Done<>(placement)
+        : new AdminResult.Refused<>(
+            "node %s knows of no old copy on which node %s has voted: follow `troupe status`"
+                .formatted(store.run().self(), node));
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {

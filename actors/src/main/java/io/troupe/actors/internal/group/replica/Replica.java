@@ -61,7 +61,7 @@ final class Replica {
   private final Role follower;
   private final Role candidate;
   private final Role leader;
-  private final ReplicaReports reports = new ReplicaReports();
+  private final ReplicaReports reports;
 
   /** The protocol's role at the end of the last message. */
   private Role role;
@@ -71,12 +71,14 @@ final class Replica {
       ActorRef<ReplicaCommand> self,
       ReplicaData data,
       RaftReplica raft,
+      OldCopyGuard guard,
       long incarnation) {
     this.context = setup.context();
     this.raft = raft;
     this.incarnation = incarnation;
     this.brokenMark = setup.brokenMark();
     this.data = data;
+    this.reports = new ReplicaReports(guard);
     this.users = setup.neighbors().users();
     Gateway gateway = setup.neighbors().gateway();
     Codec<Object> queries = setup.group().queries();
@@ -109,6 +111,7 @@ final class Replica {
             data,
             peers,
             operatorLog,
+            guard,
             writes,
             reads,
             membersChange,

@@ -17,6 +17,7 @@ import io.troupe.actors.internal.group.snapshot.ReplicaSnapshots;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.actors.internal.group.snapshot.SnapshotReply;
 import io.troupe.actors.internal.transport.Gateway;
+import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftReplica;
@@ -55,6 +56,7 @@ public final class ReplicaActor {
       Members configured,
       ReplicaStorage storage,
       NodeResources node,
+      Witness witness,
       Promises promises,
       Neighbors neighbors) {
     /** Returns the file that says that this replica failed a safety check. */
@@ -103,6 +105,10 @@ public final class ReplicaActor {
   public static Behavior<ReplicaCommand> create(Setup setup) {
     return Behaviors.setup(
         actor -> {
+          if (setup.witness().isSetAside(setup.context().group())) {
+            return ReplicaBehavior.stopped(
+                actor, setup.neighbors().supervisor(), OldCopyGuard.setAside());
+          }
           try {
             BrokenReplicaException.requireNone(setup.brokenMark());
           } catch (BrokenReplicaException broken) {
@@ -170,6 +176,8 @@ public final class ReplicaActor {
       stash.stash(recovered);
       return Behaviors.same();
     }
+    long firstLogName = setup.witness().firstLogName();
+    recovered.state().renameLogIfBefore(firstLogName);
     RaftReplica raft =
         new RaftReplica(
             context.settings().raft(),
@@ -180,15 +188,17 @@ public final class ReplicaActor {
             context.surroundings().newRandom(),
             setup.promises(),
             data.catchUp());
-    long incarnation =
-        Math.max(recovered.state().incarnation() + 1, context.surroundings().currentTimeMillis());
-    Replica replica = new Replica(setup, actor.getSelf(), data, raft, incarnation);
+    long earlier = Math.max(recovered.state().incarnation(), firstLogName);
+    long incarnation = Math.max(earlier + 1, context.surroundings().currentTimeMillis());
+    OldCopyGuard guard = new OldCopyGuard(setup.witness(), context.group(), raft, firstLogName);
+    Replica replica = new Replica(setup, actor.getSelf(), data, raft, guard, incarnation);
     replica.start(stored.reaches(raft.log().snapshot()));
     if (raft.lacksState() && raft.members().all().equals(List.of(context.self()))) {
       replica.stop();
       return fail(stored.lostForGood(raft.log().snapshot()));
     }
-    return stash.unstashAll(new ReplicaBehavior(actor, replica, setup.neighbors().supervisor()));
+    return stash.unstashAll(
+        new ReplicaBehavior(actor, replica, guard, setup.neighbors().supervisor()));
   }
 
   private Behavior<ReplicaCommand> fail(ReplicaCommand.Failed failure) {

@@ -16,12 +16,17 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 /** Gives a running {@link Replica} its messages, until it fails, retires or is stopped. */
 final class ReplicaBehavior extends AbstractBehavior<ReplicaCommand> {
   private final Replica replica;
+  private final OldCopyGuard guard;
   private final ActorRef<SupervisorCommand> supervisor;
 
   ReplicaBehavior(
-      ActorContext<ReplicaCommand> actor, Replica replica, ActorRef<SupervisorCommand> supervisor) {
+      ActorContext<ReplicaCommand> actor,
+      Replica replica,
+      OldCopyGuard guard,
+      ActorRef<SupervisorCommand> supervisor) {
     super(actor);
     this.replica = replica;
+    this.guard = guard;
     this.supervisor = supervisor;
   }
 
@@ -56,6 +61,12 @@ final class ReplicaBehavior extends AbstractBehavior<ReplicaCommand> {
   private Behavior<ReplicaCommand> onCommand(ReplicaCommand command) {
     if (command instanceof ReplicaCommand.Failed failure) {
       return fail(failure);
+    } else if (guard.setAsideIfOutvoted()) {
+      command.giveUp("this node's replica is set aside");
+      return fail(OldCopyGuard.setAside());
+    } else if (guard.needsNewName()) {
+      command.giveUp("this node's replica starts again");
+      return Behaviors.stopped(); // the supervisor starts it again
     } else if (command instanceof ClientCommand.Retire retire && !replica.isNeeded()) {
       return retire(retire);
     }

@@ -27,6 +27,7 @@ final class ReplicaOutputs implements Output.Handler {
   private final ReplicaData data;
   private final PeerSender peers;
   private final OperatorLog operatorLog;
+  private final OldCopyGuard guard;
   private final LeaderWrites writes;
   private final LeaderReads reads;
   private final MembersChange membersChange;
@@ -44,6 +45,7 @@ final class ReplicaOutputs implements Output.Handler {
       ReplicaData data,
       PeerSender peers,
       OperatorLog operatorLog,
+      OldCopyGuard guard,
       LeaderWrites writes,
       LeaderReads reads,
       MembersChange membersChange,
@@ -54,6 +56,7 @@ final class ReplicaOutputs implements Output.Handler {
     this.data = data;
     this.peers = peers;
     this.operatorLog = operatorLog;
+    this.guard = guard;
     this.writes = writes;
     this.reads = reads;
     this.membersChange = membersChange;
@@ -74,6 +77,7 @@ final class ReplicaOutputs implements Output.Handler {
   /** Frees what the compactions up to this write have replaced. */
   void persisted(long write) {
     data.log().persisted(write);
+    guard.onPersisted(write);
     while (!compactions.isEmpty() && compactions.element().write <= write) {
       data.machine().prune(compactions.remove().frees);
     }
@@ -95,6 +99,7 @@ final class ReplicaOutputs implements Output.Handler {
         frees(output.write(), installed.snapshot(), installed.snapshot());
       }
     }
+    guard.onPersist(output);
     data.log().append(output, raft.log());
   }
 

@@ -22,7 +22,12 @@ import org.jspecify.annotations.Nullable;
 final class ReplicaReports {
   private record Shown(ReplicaReport report, AtomicReference<@Nullable ReplicaReport> place) {}
 
+  private final OldCopyGuard guard;
   private @Nullable Shown shown;
+
+  ReplicaReports(OldCopyGuard guard) {
+    this.guard = guard;
+  }
 
   /** A report is not shown while the machine has work, as it may fall behind without a message. */
   void answer(ClientCommand.GetReport get, NodeId self, RaftReplica raft, ReplicaMachine machine) {
@@ -54,7 +59,7 @@ final class ReplicaReports {
   }
 
   /** Returns empty if the group was destroyed. */
-  private static Optional<ReplicaReport> of(NodeId self, RaftReplica raft, boolean keepsUp) {
+  private Optional<ReplicaReport> of(NodeId self, RaftReplica raft, boolean keepsUp) {
     Members latest = raft.members();
     if (latest.isDestroyed()) {
       return Optional.empty();
@@ -78,14 +83,14 @@ final class ReplicaReports {
         : Stream.of(members.voters());
   }
 
-  private static Condition condition(NodeId self, RaftReplica raft) {
+  private Condition condition(NodeId self, RaftReplica raft) {
     long knownLog = raft.members().logOf(self);
     if (raft.log().last().index() == 0) {
       return Condition.EMPTY;
     } else if (!raft.members().quorums().contains(self)) {
       return Condition.NO_VOTER;
     } else if (knownLog != 0 && knownLog != raft.header().log()) {
-      return Condition.LOST_LOG;
+      return guard.isRenamed() ? Condition.OLD_COPY : Condition.LOST_LOG;
     }
     return raft.lacksState() ? Condition.LACKS_STATE : Condition.COUNTS;
   }

@@ -147,6 +147,7 @@ final class GatewayCodec {
               .setAnswered(round.answered())
               .setSupport(round.support()));
     }
+    envelope.histories().ifPresent(news -> builder.setHistories(HistoryCodec.encode(news)));
     return builder.build();
   }
 
@@ -159,7 +160,10 @@ final class GatewayCodec {
         envelope.getItemsList().stream().map(GatewayCodec::decode).toList(),
         envelope.hasBeat() ? Optional.of(decode(envelope.getBeat())) : Optional.empty(),
         decodeLevel(envelope.getLevel()),
-        decode(envelope.getRound()));
+        decode(envelope.getRound()),
+        envelope.hasHistories()
+            ? Optional.of(HistoryCodec.decode(envelope.getHistories()))
+            : Optional.empty());
   }
 
   private static SharedRound decode(GatewayProto.SharedRound round) {

@@ -10,10 +10,12 @@ import io.troupe.actors.internal.wire.ClientReply;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Encoded;
 import io.troupe.actors.internal.wire.Envelope;
+import io.troupe.actors.internal.wire.HistoryNews;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.PaxosItem;
 import io.troupe.actors.internal.wire.RaftItem;
 import io.troupe.actors.internal.wire.RegisterItem;
+import io.troupe.actors.internal.wire.RunHistory;
 import io.troupe.actors.internal.wire.Samples;
 import io.troupe.actors.internal.wire.SharedRound;
 import io.troupe.protocols.Bytes;
@@ -38,11 +40,14 @@ import io.troupe.protocols.raft.RaftMessage.AppendEntries;
 import io.troupe.protocols.raft.RaftMessage.AppendRejected;
 import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
 import io.troupe.protocols.raft.SnapshotFile;
+import io.troupe.protocols.support.Beat;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -155,6 +160,26 @@ class SizeBoundTest {
             .bytes();
 
     assertThat(bytes.length).isLessThanOrEqualTo(bound);
+  }
+
+  @Test
+  void a_history_takes_no_more_bytes_than_its_bound() {
+    List<RunHistory.Run> runs =
+        Collections.nCopies(RunHistory.MAX_RUNS, new RunHistory.Run(MAX, MAX));
+    RunHistory history = new RunHistory(LONGEST_NODE, new UUID(-1, -1), MAX, true, runs, MAX);
+    Envelope envelope =
+        new Envelope(
+            LONGEST_NODE,
+            MAX,
+            LONGEST_NODE,
+            List.of(),
+            Optional.of(new Beat(MAX, MAX, MAX)),
+            5,
+            new SharedRound(MAX, MAX, MAX),
+            Optional.of(new HistoryNews(MAX, MAX, MAX, MAX, MAX, List.of(history))));
+
+    assertThat(bytesOf(envelope))
+        .isLessThanOrEqualTo(Envelope.OVERHEAD_BYTES + history.encodedBytesAtMost());
   }
 
   @Test

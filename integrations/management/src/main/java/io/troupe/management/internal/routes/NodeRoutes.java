@@ -58,6 +58,11 @@ public final class NodeRoutes {
     router.post(
         "/troupe/nodes/{node}/admit",
         call -> store.admin().admit(node(call)).thenCompose(this::decided));
+    // Answers a status, once a node that has voted on an old copy of its disk counts again. The
+    // store goes on without the writes that the copy has made it forget.
+    router.post(
+        "/troupe/nodes/{node}/admit-old-copy",
+        call -> store.admin().admitOldCopy(node(call)).thenCompose(this::decided));
   }
 
   static NodeId node(Call call) {

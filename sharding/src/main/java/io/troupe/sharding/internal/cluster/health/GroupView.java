@@ -167,6 +167,7 @@ public final class GroupView {
       case COUNTS -> Optional.empty();
       case EMPTY -> Optional.of(Trouble.EMPTY);
       case LOST_LOG -> Optional.of(Trouble.LOST_LOG);
+      case OLD_COPY -> Optional.of(Trouble.OLD_COPY);
       case LACKS_STATE -> Optional.of(Trouble.LACKS_STATE);
       case NO_VOTER -> Optional.of(Trouble.LEARNING);
     };

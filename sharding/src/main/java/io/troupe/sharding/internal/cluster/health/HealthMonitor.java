@@ -143,6 +143,7 @@ public final class HealthMonitor {
   /** Begins to answer other nodes, and to ask them. Call it once. */
   public void start(ActorSystem<?> system) {
     ownProblems.add("Artery", () -> artery.problems(knownNodes()));
+    ownProblems.add("old copies", host.oldCopies()::problems);
     surveyor.listen(system);
     tickLater();
   }
@@ -496,6 +497,7 @@ public final class HealthMonitor {
       return HealthAnswer.unless(
           List.of("troupe.sharding.dispatcher is stuck: take a thread dump, and restart the node"));
     } else if (failed != null
+        && !host.oldCopies().hasSetAsideReplicas() // a restart would not start them
         && known != null
         && known.now().report(self).filter(own -> own.replicas().isEmpty()).isPresent()) {
       return HealthAnswer.unless(

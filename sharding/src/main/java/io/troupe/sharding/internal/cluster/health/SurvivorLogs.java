@@ -8,6 +8,7 @@ import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.sharding.internal.common.Majority;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -29,18 +30,21 @@ public final class SurvivorLogs {
   /**
    * Returns whether the logs show that this node's replica will never have a leader. One log may be
    * behind, so the logs of all survivors must show it, and each survivor that shall hold the group
-   * must have reported.
+   * must have reported. A survivor on an old copy of its disk has a log, and no vote.
    */
   public boolean cannotElectLeader(GroupId id) {
     GroupView group = survey.group(id).orElseThrow();
     ReplicaReport own = logOf(group, self).orElse(null);
+    // The replica of a survivor that has begun its recovery may be stopped, and so not report.
+    boolean areMostOldCopies = Majority.of(group.holders(), node -> isOldCopy(group, node));
     return own != null
-        && Stream.concat(group.holders().stream(), group.target().stream())
-            .filter(survivors::contains)
-            .allMatch(node -> group.replica(node).isPresent() || isEmpty(group, node))
+        && (areMostOldCopies
+            || Stream.concat(group.holders().stream(), group.target().stream())
+                .filter(survivors::contains)
+                .allMatch(node -> group.replica(node).isPresent() || isEmpty(group, node)))
         && survivors.stream()
             .flatMap(node -> logOf(group, node).stream())
-            .allMatch(log -> !hasMajorities(log) || isContinued(log, own));
+            .allMatch(log -> !hasMajorities(group, log) || isContinued(log, own));
   }
 
   /**
@@ -63,8 +67,20 @@ public final class SurvivorLogs {
     return survivors.stream().filter(node -> known.contains(node) && !isEmpty(ring, node)).toList();
   }
 
-  private boolean hasMajorities(ReplicaReport log) {
-    return log.majorities().stream().allMatch(voters -> Majority.of(voters, survivors::contains));
+  private boolean hasMajorities(GroupView group, ReplicaReport log) {
+    Predicate<NodeId> votes = node -> survivors.contains(node) && !isOldCopy(group, node);
+    return log.majorities().stream().allMatch(voters -> Majority.of(voters, votes));
+  }
+
+  /** A replica that does not report is judged by the others of its node. */
+  private boolean isOldCopy(GroupView group, NodeId node) {
+    Stream<ReplicaReport> ofNode =
+        survey.report(node).stream().flatMap(it -> it.replicas().values().stream());
+    return group
+        .replica(node)
+        .map(Stream::of)
+        .orElse(ofNode)
+        .anyMatch(it -> it.condition() == Condition.OLD_COPY);
   }
 
   /** A survivor that goes on alone begins a new group, which the old replicas do not follow. */

@@ -50,6 +50,11 @@ public enum Trouble {
       Outlook.LASTS,
       "has lost its disk, and does not count in majorities: run `troupe replace %1$s`; stop no"
           + " other node"),
+  OLD_COPY(
+      Vote.LOST,
+      Outlook.LASTS,
+      "was started on an old copy of its disk, and does not count in majorities: run `troupe"
+          + " replace %1$s`; stop no other node"),
   LACKS_STATE(
       Vote.DELAYED,
       Outlook.MAY_PASS,
@@ -106,7 +111,7 @@ public enum Trouble {
 
   /** Returns whether this is never a passing stage of a healthy start or move. */
   public boolean isCertain() {
-    return this == LOST_LOG || this == LACKS_STATE || this == DAMAGED;
+    return this == LOST_LOG || this == OLD_COPY || this == LACKS_STATE || this == DAMAGED;
   }
 
   /** Returns whether a majority is out of the question that needs this replica. */

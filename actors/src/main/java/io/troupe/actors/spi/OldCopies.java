@@ -1,0 +1,27 @@
+package io.troupe.actors.spi;
+
+import io.troupe.protocols.NodeId;
+import java.util.List;
+
+/**
+ * A node's knowledge of nodes that were started on old copies of their data directories, and could
+ * not simply be treated as lost disks. Implemented by Troupe only. Thread-safe; nothing blocks.
+ */
+public interface OldCopies {
+  /** Returns lines for health; mostly none. */
+  List<String> problems();
+
+  /**
+   * Returns whether replicas of this node stay stopped, because they may hold acknowledged writes
+   * that an old copy has made their groups forget.
+   */
+  boolean hasSetAsideReplicas();
+
+  /**
+   * Lets a node count as it is, although it has voted on an old copy. All nodes then hear each
+   * other again. Replicas that are set aside stay so.
+   *
+   * @return false, and changes nothing, if this node knows of no such copy
+   */
+  boolean accept(NodeId node);
+}
