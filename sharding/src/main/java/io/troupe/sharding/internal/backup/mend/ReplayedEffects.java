@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.mend;
 
+import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.once.WriteOutbox;
@@ -62,7 +63,7 @@ final class ReplayedEffects implements TrialRecovery.EventWatch {
     }
     Rows.Builder rows = Rows.newBuilder().setTime(timeOf(sequenceNr));
     try {
-      effects.handle(next, event, new WriteOutbox<>(entityId, ReplayedEffects::asText, rows));
+      effects.handle(next, event, new WriteOutbox<>(entityId, ReplayedEffects::asText, call -> Call.newBuilder().setKey("call-" + sequenceNr + "-" + rows.getTimersCount()), rows));
     } catch (Exception thrown) {
       onFailure.accept(sequenceNr);
     }
