@@ -25,7 +25,14 @@ final class NativeLibrary {
 
   private NativeLibrary() {}
 
-  static synchronized void load(Path database) throws IOException {
+  /** Fails if the library does not load, or is one of the {@link BadVersions}. */
+  static void load(Path database) throws IOException {
+    loadOnce(database);
+    RocksDB.Version version = RocksDB.rocksdbVersion();
+    BadVersions.refuse(version.getMajor(), version.getMinor(), version.getPatch());
+  }
+
+  private static synchronized void loadOnce(Path database) throws IOException {
     if (isLoaded) {
       return;
     }
