@@ -17,6 +17,7 @@
   <properties>
     <javadoc.internalSources>
       **/internal/**,**/commit/**,**/database/**,**/snapshot/**,**/store/**,**/upgrade/**,
+      **/DirectoryAnchor.java,**/DiskGauge.java,**/DiskSpace.java,**/FilePlace.java,
       **/ChunkStream.java,**/Directories.java,**/FileAccess.java,**/FreeNames.java,**/Printable.java,**/ScratchFile.java,**/Varints.java,
       **/Envelopes.java,**/Leases.java,**/ObjectCodec.java,**/Pending.java,**/Serialized.java,
       **/GuardedReplay.java,**/Interception.java,**/Recoveries.java,**/Recovery.java,

@@ -22,13 +22,19 @@ public final class Directories {
 
   private Directories() {}
 
-  /** Creates the directory and its missing parents. All of them are durable when this returns. */
+  /**
+   * Creates the directory and its missing parents. All of them are durable when this returns.
+   *
+   * @throws DataDirectoryException below a {@link DirectoryAnchor} that does not hold
+   */
   public static void create(Path directory) throws IOException {
+    DirectoryAnchor.require(directory);
     create(directory, FileAccess::inheritedBy);
   }
 
   /** Does the same, with a given access in the place of the inherited one. */
   public static void create(Path directory, FileAccess access) throws IOException {
+    DirectoryAnchor.require(directory);
     create(directory, missing -> access);
   }
 

@@ -45,6 +45,7 @@ public final class DurableFileWriter implements AutoCloseable {
 
   /** Starts to write a file, whose directory must exist. */
   public static DurableFileWriter create(Path file) throws IOException {
+    DirectoryAnchor.require(file);
     String name = file.getFileName() + "." + WRITERS.incrementAndGet() + TEMPORARY_SUFFIX;
     Path temporary = DurableFile.parentOf(file).resolve(name);
     FileChannel channel =

@@ -21,7 +21,10 @@ public abstract sealed class JournalException extends RuntimeException {
     return message == null ? null : Printable.of(message);
   }
 
-  /** The queue of writes is full. Nothing of this write was stored. */
+  /**
+   * The queue of writes is full, or the disks of a replicated store are short of room. Nothing of
+   * this write was stored.
+   */
   public static final class Overloaded extends JournalException {
     private static final long serialVersionUID = 1L;
 

@@ -22,11 +22,13 @@ public final class ScratchFile implements AutoCloseable {
 
   private final Path path;
   private final FileChannel channel;
+  private final DiskGauge gauge;
   private long length;
 
   private ScratchFile(Path path, FileChannel channel) {
     this.path = path;
     this.channel = channel;
+    this.gauge = new DiskGauge(DurableFile.parentOf(path));
   }
 
   /** Says where some bytes are in the file, and what their CRC-32C is. */
@@ -58,8 +60,12 @@ public final class ScratchFile implements AutoCloseable {
     return length;
   }
 
-  /** Appends all of {@code bytes}. */
+  /** Appends all of {@code bytes}, unless that takes room which a node on this disk would need. */
   public Place append(byte[] bytes) throws IOException {
+    DiskSpace disk = gauge.now();
+    if (disk.freeBytes() < disk.spareBytes()) {
+      throw new IOException("less than " + DiskSpace.inMib(disk.spareBytes()) + " are free");
+    }
     long offset = length;
     ByteBuffer left = ByteBuffer.wrap(bytes);
     while (left.hasRemaining()) {

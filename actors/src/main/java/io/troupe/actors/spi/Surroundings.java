@@ -90,6 +90,11 @@ public interface Surroundings {
    */
   default void reconnect(String address) {}
 
+  /** Returns whether the node watches the room on its disk, which would spoil a simulation. */
+  default boolean hasRealDisk() {
+    return false;
+  }
+
   /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
   default StateDatabase openStates(Path directory, StateOptions options) throws IOException {
     return options.isLeveldb()

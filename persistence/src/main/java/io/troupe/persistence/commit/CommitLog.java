@@ -1,7 +1,9 @@
 package io.troupe.persistence.commit;
 
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.FileAccess;
+import io.troupe.persistence.FilePlace;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.LogFile;
@@ -20,6 +22,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +69,11 @@ final class CommitLog implements AutoCloseable {
    */
   private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 << 10);
 
+  /** Writes to files that were deleted or moved are acknowledged for so long at most. */
+  private static final long PLACE_CHECK_NANOS = 100_000_000;
+
   private final Path directory;
+  private final FilePlace highWaterPlace;
   private final HighWater highWater;
   private final boolean fsync;
   private final long fileBytes;
@@ -78,6 +85,8 @@ final class CommitLog implements AutoCloseable {
   private FileChannel channel;
   private long end;
   private long reserved;
+  private FilePlace place;
+  private long placeCheckedNanos = System.nanoTime() - PLACE_CHECK_NANOS;
 
   /** Completes with the number of the next file, which is then begun at once. */
   private volatile CompletableFuture<Long> wantedFile = CompletableFuture.completedFuture(0L);
@@ -102,7 +111,7 @@ final class CommitLog implements AutoCloseable {
           fileOf(found.directory(), inTables + 1),
           "is missing, and LevelDB has only the entries up to " + inTables);
     }
-    CommitLog log = new CommitLog(found, database, HighWater.open(highWater), settings);
+    CommitLog log = new CommitLog(found, database, FilePlace.of(highWater), settings);
     try {
       log.goOn(found, inTables);
       return log;
@@ -113,10 +122,11 @@ final class CommitLog implements AutoCloseable {
   }
 
   private CommitLog(
-      FoundLog found, Database database, HighWater highWater, JournalSettings settings)
+      FoundLog found, Database database, FilePlace highWaterPlace, JournalSettings settings)
       throws IOException {
     this.directory = found.directory();
-    this.highWater = highWater;
+    this.highWaterPlace = highWaterPlace;
+    this.highWater = HighWater.open(highWaterPlace.path());
     this.fsync = settings.fsync();
     this.fileBytes = settings.logFileBytes();
     this.recent = database.recent();
@@ -125,6 +135,7 @@ final class CommitLog implements AutoCloseable {
     this.first = found.files().lastKey();
     Path file = fileOf(directory, first);
     this.end = Files.size(file);
+    this.place = FilePlace.of(file);
     this.channel = FileChannel.open(file, StandardOpenOption.WRITE);
     this.writer = new LogWriter(channel, first, end);
   }
@@ -211,6 +222,7 @@ final class CommitLog implements AutoCloseable {
    * @param logBytes how many bytes they take in the log
    */
   void append(List<Puts> changes, int entries, long logBytes) throws IOException {
+    requireInPlace();
     mover.requireSound();
     mover.keepPace(
         Math.max((double) logBytes / fileBytes, (double) entries / MAX_ENTRIES), logBytes);
@@ -236,6 +248,22 @@ final class CommitLog implements AutoCloseable {
     }
     recent.add(at, lastNumber + 1, changes);
     lastNumber += entries;
+  }
+
+  private void requireInPlace() throws IOException {
+    long now = System.nanoTime();
+    if (now - placeCheckedNanos >= PLACE_CHECK_NANOS) {
+      requireInPlaceNow();
+      placeCheckedNanos = now;
+    }
+  }
+
+  private void requireInPlaceNow() throws IOException {
+    DirectoryAnchor.require(directory);
+    Optional<String> lost = place.whyLost().or(highWaterPlace::whyLost);
+    if (lost.isPresent()) {
+      throw new IOException(lost.get() + " while the journal was open");
+    }
   }
 
   /**
@@ -288,10 +316,12 @@ final class CommitLog implements AutoCloseable {
   }
 
   private void beginNext() throws IOException {
+    requireInPlaceNow(); // the next file would hide that the last one is gone
     first = lastNumber + 1;
     Path unneeded = mover.takeUnneeded();
     channel = unneeded == null ? newFile(directory, first) : renamed(unneeded, directory, first);
     writer.moveTo(channel, first);
+    place = FilePlace.of(fileOf(directory, first));
     end = 0;
     reserved = channel.size();
     recent.begin(LogPart.open(first, fileOf(directory, first)));

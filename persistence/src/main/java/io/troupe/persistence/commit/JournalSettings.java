@@ -3,6 +3,7 @@ package io.troupe.persistence.commit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.database.DatabaseOptions;
 import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.persistence.internal.settings.Section;
@@ -75,6 +76,19 @@ public record JournalSettings(
         journal.bytes("max-queued-bytes", 1 << 10, 1 << 30),
         journal.count("max-queued-events"),
         journal.bytes("write-buffer-size", 64 << 10, 1 << 30));
+  }
+
+  /** Returns these settings with a write buffer that suits a volume. */
+  JournalSettings fittedTo(DiskSpace disk) {
+    return new JournalSettings(
+        directory,
+        fsync,
+        verifyChecksums,
+        useNative,
+        maxBatchBytes,
+        maxQueuedBytes,
+        maxQueuedEvents,
+        disk.journalBufferBytes(writeBufferBytes));
   }
 
   /** Returns how large a file of the commit log gets. Space is freed by whole files. */

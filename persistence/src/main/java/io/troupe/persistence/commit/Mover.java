@@ -65,6 +65,9 @@ final class Mover {
   /** The log may have so many files to write over. */
   private static final int UNNEEDED_FILES = 4;
 
+  /** While the disk lacks room, entries wait in the log, which bears a full disk better. */
+  private static final long ROOM_PAUSE_NANOS = 100_000_000;
+
   private static final int MAX_FLUSHES = 20;
 
   /** The key under which LevelDB has the number of the last entry that it got. */
@@ -157,7 +160,8 @@ final class Mover {
       failure =
           new IOException(
               String.format(
-                  "no write has completed for %d s; the end of %s may say why",
+                  "no write has completed for %d s; the disk is nearly full, or the end of %s may"
+                      + " say why",
                   secondsWithoutAnEntry, database.path().resolve("LOG")));
     }
     requireSound();
@@ -232,6 +236,9 @@ final class Mover {
 
   /** Gives LevelDB entries, after which it has all up to the last. */
   private void write(Puts entries, long last) {
+    while (!closing && !database.hasRoomToMerge()) {
+      LockSupport.parkNanos(ROOM_PAUSE_NANOS);
+    }
     if (!closing) {
       Puts numbers =
           new Puts().putNumbers(LAST_ENTRY, last).putNumbers(CommitLog.NEWEST_ENTRY, recent.last());

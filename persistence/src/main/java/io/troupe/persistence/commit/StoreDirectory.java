@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.database.Database;
 import io.troupe.persistence.database.FoundDatabase;
@@ -75,7 +76,7 @@ public final class StoreDirectory implements AutoCloseable {
   public static StoreDirectory open(JournalSettings settings) throws IOException {
     DataDirectory directory = DataDirectory.openToFill(settings.directory(), OWNER);
     try {
-      return open(settings, directory);
+      return open(settings.fittedTo(DiskSpace.of(directory.path())), directory);
     } catch (Throwable e) {
       directory.close();
       throw e;

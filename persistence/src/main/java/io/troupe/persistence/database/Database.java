@@ -1,5 +1,7 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.DiskGauge;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
@@ -37,6 +39,7 @@ public final class Database implements AutoCloseable {
 
   private final Path path;
   private final Opener opener;
+  private final DiskGauge gauge;
   private final LiveManifest manifest;
   private final WritePace pace;
   private final ReplacedTables replaced;
@@ -65,6 +68,8 @@ public final class Database implements AutoCloseable {
   public Database(Path path, Opener opener) throws IOException {
     this.path = path;
     this.opener = opener;
+    this.gauge = new DiskGauge(path);
+    requireRoom();
     this.db = opener.open();
     this.manifest = new LiveManifest(path);
     this.replaced = new ReplacedTables(path, manifest);
@@ -273,6 +278,11 @@ public final class Database implements AutoCloseable {
    * fail.
    */
   public void write(List<Puts> changes) {
+    try {
+      requireRoom();
+    } catch (IOException full) {
+      throw new JournalException.Unavailable(path + " cannot be written: " + full.getMessage());
+    }
     using(
         open -> {
           writing.readLock().lock();
@@ -290,6 +300,21 @@ public final class Database implements AutoCloseable {
           return true;
         });
     pace.written(changes.stream().mapToLong(Puts::bytes).sum());
+  }
+
+  /** Native LevelDB writes through mapped memory, so a full disk would end the process. */
+  private void requireRoom() throws IOException {
+    DiskSpace disk = gauge.now();
+    if (disk.freeBytes() < disk.lastBytes()) {
+      throw new IOException(
+          "its disk has less than " + DiskSpace.inMib(disk.lastBytes()) + " free");
+    }
+  }
+
+  /** Returns whether the disk has room for the flush and the merge that a write may cause. */
+  public boolean hasRoomToMerge() {
+    DiskSpace disk = gauge.now();
+    return disk.freeBytes() >= disk.floorBytes();
   }
 
   /** Returns how long a writer should pause, so that LevelDB need not stop all writers later. */

@@ -168,6 +168,14 @@ public interface StateDatabase extends AutoCloseable {
   }
 
   /**
+   * Returns whether the engine puts off a merge, because the disk has too little room for it. Ask
+   * each second or so: the engine may learn of new room only then.
+   */
+  default boolean isWaitingForRoom() {
+    return false;
+  }
+
+  /**
    * Asks that the space of deleted entries between two keys, both included, is given back. Returns
    * at once: the work begins within seconds, and rewrites the live entries of the range. Requests
    * that wait are merged. They are forgotten when the database is closed.

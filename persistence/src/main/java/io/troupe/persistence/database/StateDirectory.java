@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.ProgressListener;
 import java.io.IOException;
@@ -32,16 +33,13 @@ final class StateDirectory {
 
   private static final List<byte[]> ALL_KEYS = List.of(new byte[0]);
 
-  /** A change of the engine leaves so much of the disk to the journal. */
-  private static final long SPARE_BYTES = 64 << 20;
-
   private StateDirectory() {}
 
   /** See {@link StateDatabase#open}. */
   static StateDatabase open(Path path, StateOptions options) throws IOException {
     DataDirectory directory = DataDirectory.openToFill(path, OWNER);
     try {
-      return open(directory, options);
+      return open(directory, options.fittedTo(DiskSpace.of(path)));
     } catch (Throwable e) {
       directory.close();
       if (e instanceof CorruptFileException
@@ -100,9 +98,9 @@ final class StateDirectory {
       }
       Path files = directory.resolve(FILES);
       long bytes = StateRebuild.bytesOf(files);
-      requireSpace(path, bytes + SPARE_BYTES);
+      requireSpace(path, bytes);
       Runnable afterStep = () -> progress.at(2 * bytes, 2 * bytes);
-      StateRebuild.copy(files, ALL_KEYS, options, progress);
+      StateRebuild.copy(files, ALL_KEYS, options.fittedTo(DiskSpace.of(path)), progress);
       afterStep.run();
       writeFormat(directory, ANY_ENGINE_FORMAT);
       afterStep.run();
@@ -114,9 +112,11 @@ final class StateDirectory {
     }
   }
 
-  private static void requireSpace(Path path, long bytes) throws IOException {
-    long free = path.toFile().getUsableSpace();
-    if (free < bytes && path.toFile().getTotalSpace() > 0) {
+  private static void requireSpace(Path path, long copyBytes) throws IOException {
+    DiskSpace disk = DiskSpace.of(path);
+    long free = disk.freeBytes();
+    long bytes = copyBytes + disk.reserveBytes();
+    if (free < bytes && disk.totalBytes() > 0) {
       throw new IOException(
           "the copy needs "
               + (bytes >> 20)
@@ -140,7 +140,7 @@ final class StateDirectory {
     try (DataDirectory directory = DataDirectory.openToFill(path, OWNER)) {
       Path files = directory.resolve(FILES);
       StateRebuild.finish(files);
-      StateRebuild.copy(files, prefixes, options, (done, total) -> {});
+      StateRebuild.copy(files, prefixes, options.fittedTo(DiskSpace.of(path)), (done, total) -> {});
       if (!options.isLeveldb()) {
         writeFormat(directory, ANY_ENGINE_FORMAT);
       }

@@ -1,5 +1,7 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.DiskSpace;
+
 /**
  * The options with which a {@link StateDatabase} is opened.
  *
@@ -15,6 +17,12 @@ public record StateOptions(
 
   public static StateOptions leveldb(boolean useNative, int writeBufferBytes) {
     return new StateOptions(LEVELDB, useNative, writeBufferBytes, 0);
+  }
+
+  /** Returns these options with a write buffer that suits a volume. */
+  StateOptions fittedTo(DiskSpace disk) {
+    return new StateOptions(
+        engine, useNative, disk.stateBufferBytes(writeBufferBytes), memoryBytes);
   }
 
   public boolean isLeveldb() {

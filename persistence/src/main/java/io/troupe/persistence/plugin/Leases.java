@@ -2,6 +2,7 @@ package io.troupe.persistence.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.FileAccess;
 import io.troupe.persistence.JournalException;
 import java.io.IOException;
@@ -67,19 +68,24 @@ public final class Leases<S, V extends Leases.Shared> {
   public static final class Lease<S, V extends Shared> {
     private final Leases<S, V> owner;
     private final Path key;
+    private final Path directory;
     private final S settings;
     private final Opener<S, V> opener;
 
     /** Null until it could be opened for the first time. */
     private volatile @Nullable V value;
 
+    /** Keeps later openings to the directory of the first. */
+    private @Nullable DirectoryAnchor anchor;
+
     private @Nullable JournalException refusal;
     private long refusedNanos;
     private int users;
 
-    private Lease(Leases<S, V> owner, Path key, S settings, Opener<S, V> opener) {
+    private Lease(Leases<S, V> owner, Path key, Path directory, S settings, Opener<S, V> opener) {
       this.owner = owner;
       this.key = key;
+      this.directory = directory;
       this.settings = settings;
       this.opener = opener;
     }
@@ -107,7 +113,7 @@ public final class Leases<S, V extends Leases.Shared> {
         closeFailed(present);
       }
       try {
-        V opened = opener.open(settings);
+        V opened = open(opener);
         value = opened;
         refusal = null;
         LOG.info("{} failed, and was opened again", key);
@@ -121,6 +127,19 @@ public final class Leases<S, V extends Leases.Shared> {
         refuse(unavailable);
         throw unavailable;
       }
+    }
+
+    private V open(Opener<S, V> by) throws IOException {
+      V opened = by.open(settings);
+      if (anchor == null) {
+        try {
+          anchor = DirectoryAnchor.of(directory);
+        } catch (IOException failed) {
+          closeFailed(opened);
+          throw failed;
+        }
+      }
+      return opened;
     }
 
     /** A disk that fails may fail this, too; the files are closed then, and that is enough. */
@@ -139,6 +158,9 @@ public final class Leases<S, V extends Leases.Shared> {
     }
 
     private void close() {
+      if (anchor != null) {
+        anchor.close();
+      }
       V present = value;
       if (refusal == null && present != null) {
         present.close();
@@ -161,7 +183,7 @@ public final class Leases<S, V extends Leases.Shared> {
     Lease<S, V> lease = join(directory, settings, opener);
     if (lease.value == null) {
       try {
-        lease.value = opener.open(settings);
+        lease.value = lease.open(opener);
         lease.refusal = null;
       } finally {
         if (lease.value == null) {
@@ -184,7 +206,7 @@ public final class Leases<S, V extends Leases.Shared> {
     Lease<S, V> lease = join(directory, settings, opener);
     if (lease.value == null) {
       try {
-        lease.value = opener.open(settings);
+        lease.value = lease.open(opener);
         lease.refusal = null;
       } catch (IOException | RuntimeException failed) {
         lease.refuse(
@@ -201,7 +223,7 @@ public final class Leases<S, V extends Leases.Shared> {
     Path key = keyOf(directory);
     Lease<S, V> lease = open.get(key);
     if (lease == null) {
-      lease = new Lease<>(this, key, settings, opener);
+      lease = new Lease<>(this, key, directory, settings, opener);
       open.put(key, lease);
     } else if (!lease.settings.equals(settings)) {
       throw new IllegalArgumentException(

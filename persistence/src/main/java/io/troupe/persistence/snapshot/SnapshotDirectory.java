@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.plugin.Leases;
 import java.io.IOException;
@@ -65,6 +66,7 @@ final class SnapshotDirectory implements Leases.Shared {
 
   /** Returns the snapshots of a persistence id, newest first. */
   List<Entry> list(String persistenceId) throws IOException {
+    DirectoryAnchor.require(directory.path()); // a directory that is gone would seem empty
     List<Entry> entries = new ArrayList<>();
     try (var files = Files.newDirectoryStream(directoryOf(persistenceId))) {
       for (Path file : files) {

@@ -20,6 +20,7 @@ import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
+import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTable;
@@ -116,6 +117,9 @@ final class NodeStart {
     }
     Optional<DirectPort> port = Optional.ofNullable(direct).map(here -> openPort(here, directory));
     onEnd(system, leaseFile::close);
+    if (!isGuest) {
+      anchor(dataDir);
+    }
     Optional<PeerFile> peerFile = port.map(open -> openPeerFile(directory));
     Optional<ArteryStreams> artery =
         surroundings instanceof ThisMachine machine ? machine.artery() : Optional.empty();
@@ -142,6 +146,15 @@ final class NodeStart {
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
     return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level, port);
+  }
+
+  private void anchor(Path dataDir) {
+    try {
+      onEnd(system, DirectoryAnchor.ofOpen(dataDir)::close);
+    } catch (IOException gone) {
+      throw new TroupeConfigurationException(
+          "troupe.data-dir: a file cannot be read: " + gone, gone);
+    }
   }
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {

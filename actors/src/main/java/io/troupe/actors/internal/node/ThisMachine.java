@@ -80,6 +80,11 @@ final class ThisMachine implements Surroundings {
   }
 
   @Override
+  public boolean hasRealDisk() {
+    return true;
+  }
+
+  @Override
   public void reconnect(String peer) {
     artery().ifPresent(streams -> streams.reconnect(AddressFromURIString.parse(peer)));
   }

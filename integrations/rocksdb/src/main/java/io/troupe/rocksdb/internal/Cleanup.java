@@ -1,6 +1,7 @@
 package io.troupe.rocksdb.internal;
 
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.KeyRanges;
 import io.troupe.persistence.database.KeyRanges.Range;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import org.rocksdb.Snapshot;
 /** Removes deleted entries from the files. Blocks. Threads: any. */
 final class Cleanup {
   private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final Duration ROOM_PAUSE = Duration.ofSeconds(3);
   private static final Duration MAX_WAIT_FOR_DELETION = Duration.ofMinutes(10);
 
   private final Handle handle;
@@ -35,10 +37,20 @@ final class Cleanup {
     this.writes = writes;
   }
 
-  /** Gives back the space of deleted entries. */
+  /** Gives back the space of deleted entries. Waits for room to do so, until RocksDB is closed. */
   void freeSpace(List<Range> ranges) {
     awaitEarlierSnapshots();
-    compact(ranges, BottommostLevelCompaction.kForceOptimized);
+    while (true) {
+      try {
+        compact(ranges, BottommostLevelCompaction.kForceOptimized);
+        return;
+      } catch (JournalException.Unavailable failed) {
+        if (!writes.isWaitingForRoom()) {
+          throw failed;
+        }
+        handle.pause(ROOM_PAUSE);
+      }
+    }
   }
 
   /**

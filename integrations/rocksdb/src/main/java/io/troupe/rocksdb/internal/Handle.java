@@ -66,7 +66,7 @@ final class Handle implements AutoCloseable {
     if (mode != Mode.CREATE) {
       requireWholeManifest(files);
     }
-    NativeOptions owned = new NativeOptions(state);
+    NativeOptions owned = new NativeOptions(files, state);
     Options options =
         owned.get().setCreateIfMissing(mode == Mode.CREATE).setParanoidChecks(mode != Mode.READ);
     String path = files.toString();
@@ -101,6 +101,11 @@ final class Handle implements AutoCloseable {
 
   Path files() {
     return files;
+  }
+
+  /** Returns the limit of merges. Use it only within a {@link #call}. */
+  MergeRoom room() {
+    return options.room();
   }
 
   /** Returns the most that the first level below the new tables holds. */

@@ -1,7 +1,9 @@
 package io.troupe.rocksdb.internal;
 
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.database.StateOptions;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Properties;
@@ -11,12 +13,15 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksObject;
+import org.rocksdb.SstFileManager;
 import org.rocksdb.WriteBufferManager;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +40,9 @@ final class NativeOptions implements AutoCloseable {
       new org.rocksdb.Logger(InfoLogLevel.ERROR_LEVEL) {
         @Override
         protected void log(InfoLogLevel level, String message) {
-          LOG.warn("RocksDB reports: {}", message);
+          if (!message.contains("Compaction too large")) { // health tells of that, see MergeRoom
+            LOG.warn("RocksDB reports: {}", message);
+          }
         }
       };
 
@@ -45,6 +52,7 @@ final class NativeOptions implements AutoCloseable {
   /** The memory divided by this is left to compactions and open tables, which no cache counts. */
   private static final int SHARE_OF_UNCOUNTED = 8;
 
+  private static final int MAX_JOBS = 16;
   private static final int CACHE_SHARD_BITS = 3;
   private static final double CACHE_SHARE_OF_INDEXES = 0.5;
   private static final int FILTER_BITS_PER_KEY = 10;
@@ -67,8 +75,9 @@ final class NativeOptions implements AutoCloseable {
 
   private final Deque<RocksObject> owned = new ArrayDeque<>();
   private final Options options;
+  private final MergeRoom room;
 
-  NativeOptions(StateOptions state) throws IOException {
+  NativeOptions(Path files, StateOptions state) throws IOException {
     options = own(new Options(own(withoutSetters()), own(new ColumnFamilyOptions())));
     options
         .setLogger(ERRORS)
@@ -82,7 +91,18 @@ final class NativeOptions implements AutoCloseable {
         .setStatsDumpPeriodSec(0)
         .setStatsPersistPeriodSec(0);
     setMemory(state);
-    setCompactions();
+    setCompactions(DiskSpace.of(files));
+    SstFileManager limits = own(newLimits());
+    options.setSstFileManager(limits);
+    room = new MergeRoom(files, limits);
+  }
+
+  private static SstFileManager newLimits() throws IOException {
+    try {
+      return new SstFileManager(Env.getDefault());
+    } catch (RocksDBException e) {
+      throw new IOException("RocksDB cannot keep count of its tables: " + e.getMessage(), e);
+    }
   }
 
   /**
@@ -131,17 +151,29 @@ final class NativeOptions implements AutoCloseable {
                 .setFilterPolicy(own(new BloomFilter(FILTER_BITS_PER_KEY))));
   }
 
-  private void setCompactions() {
-    long tableBytes = Math.max(MIN_TABLE_BYTES, options.writeBufferSize());
+  private void setCompactions(DiskSpace disk) {
+    long tableBytes = Math.max(disk.stateBufferBytes(MIN_TABLE_BYTES), options.writeBufferSize());
     options
         .setCompressionType(CompressionType.NO_COMPRESSION)
-        .setMaxBackgroundJobs(3) // a flush, and two compactions if one falls behind
+        .setMaxBackgroundJobs(backgroundJobs(Runtime.getRuntime().availableProcessors()))
         .setLevel0FileNumCompactionTrigger(NEW_TABLES_PER_MERGE)
         .setLevel0SlowdownWritesTrigger(2 * NEW_TABLES_PER_MERGE)
         .setLevel0StopWritesTrigger(4 * NEW_TABLES_PER_MERGE)
         .setMaxBytesForLevelMultiplier(LEVEL_FACTOR)
         .setTargetFileSizeBase(tableBytes)
         .setMaxBytesForLevelBase(NEW_TABLES_PER_MERGE * tableBytes);
+  }
+
+  /**
+   * Returns a job for every other core, and two more, as flushes mostly wait for the disk. RocksDB
+   * gives a quarter of the jobs to flushes, and uses several for merges only while it is behind.
+   */
+  static int backgroundJobs(int cores) {
+    return Math.min(MAX_JOBS, cores / 2 + 2);
+  }
+
+  MergeRoom room() {
+    return room;
   }
 
   Options get() {

@@ -59,6 +59,15 @@ final class RocksdbStateDatabase implements StateDatabase {
   }
 
   @Override
+  public boolean isWaitingForRoom() {
+    try {
+      return writes.isWaitingForRoom();
+    } catch (JournalException failed) { // the next write meets it, too
+      return false;
+    }
+  }
+
+  @Override
   public void compact(byte[] from, byte[] to) {
     compactor.request(from, to);
   }

@@ -59,7 +59,10 @@ final class Writes {
 
   private void write(WriteBatch batch) {
     while (!handle.call(db -> tryWrite(db, batch))) {
-      requireWorking();
+      if (isWaitingForRoom()) {
+        throw new JournalException.Unavailable(
+            "RocksDB takes no writes until " + handle.files() + " has room to merge its tables");
+      }
       handle.pause(PAUSE);
     }
   }
@@ -95,7 +98,8 @@ final class Writes {
    * Lets RocksDB delay a write while compactions are behind. Returns false if it has stopped all
    * writes.
    */
-  private static boolean tryWrite(RocksDB db, WriteBatch batch) throws RocksDBException {
+  private boolean tryWrite(RocksDB db, WriteBatch batch) throws RocksDBException {
+    handle.room().update();
     try {
       db.write(AT_ONCE, batch);
     } catch (RocksDBException e) {
@@ -182,19 +186,33 @@ final class Writes {
                 - db.getLongProperty("rocksdb.num-entries-imm-mem-tables"));
   }
 
-  /** Fails if a flush or a compaction has failed. An empty write mostly gives the reason. */
-  private void requireWorking() {
-    handle.run(
+  /** Returns whether a merge is put off for lack of room. Fails as {@link #requireWorking} does. */
+  boolean isWaitingForRoom() {
+    long errors = requireWorking();
+    return handle.call(db -> handle.room().isAwaited(errors));
+  }
+
+  /**
+   * Fails if an error of a flush or a merge has stopped RocksDB, which an empty write shows. A
+   * merge that lacks room counts as an error, too, but RocksDB goes on and repeats it.
+   *
+   * @return the number of such errors so far
+   */
+  private long requireWorking() {
+    return handle.call(
         db -> {
-          if (db.getLongProperty("rocksdb.background-errors") > 0) {
+          handle.room().update();
+          long errors = db.getLongProperty("rocksdb.background-errors");
+          if (errors > 0) {
             try (WriteBatch nothing = new WriteBatch()) {
               db.write(AT_ONCE, nothing);
+            } catch (RocksDBException e) {
+              if (!Failures.has(e, Status.Code.Incomplete)) { // which only says that writes wait
+                throw e;
+              }
             }
-            throw new JournalException.Unavailable(
-                "RocksDB could not write a table in "
-                    + handle.files()
-                    + "; the log has the reason");
           }
+          return errors;
         });
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.StoreSettings;
@@ -39,8 +40,11 @@ record ShardGroups(
     List<LocalReplica<?, ?, ?>> replicas = new ArrayList<>();
     List<ReplicaLink> links = new ArrayList<>();
     int count = first.table().keys().shards();
-    ShardMemory memory =
-        new ShardMemory(shared.settings().unwrittenBytes(), shared.settings().cacheBytes());
+    int unwritten = shared.settings().unwrittenBytes();
+    if (host.surroundings().hasRealDisk()) {
+      unwritten = DiskSpace.of(host.directory("shards")).stateBufferBytes(unwritten);
+    }
+    ShardMemory memory = new ShardMemory(unwritten, shared.settings().cacheBytes());
     for (int number = 0; number < count; number++) {
       ReplicaLink link = new ReplicaLink(largeItems, shared.offsetClock(), shared.clock());
       LocalReplica<Command, Query, Reply> replica =

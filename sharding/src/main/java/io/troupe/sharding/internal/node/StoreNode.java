@@ -29,6 +29,7 @@ import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.client.ShortNodes;
 import io.troupe.sharding.internal.shard.database.EngineChange;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.internal.shard.machine.OffsetClock;
@@ -91,6 +92,7 @@ public final class StoreNode implements Extension {
             new Semaphore(settings.maxUploadBytes()),
             new ConcurrencyLimit(StoreSettings.MAX_LARGE_WRITES, executor),
             new Activity(),
+            new ShortNodes(run.clock(), host::isReachable),
             host.compatibility(),
             run.clock(),
             new OffsetClock(run::currentMicros),
@@ -132,6 +134,7 @@ public final class StoreNode implements Extension {
         FitnessActor.start(system, () -> ring.placement().map(nodesOf).orElse(List.of()), health);
     StoreParts.start(system, this);
     health.start(system);
+    watchDisk();
     new Departure(system, run.id(), health, ring::placement, ring::client).register();
     if (system.settings().classicSettings().HasCluster()) {
       followCluster();
@@ -208,6 +211,13 @@ public final class StoreNode implements Extension {
           .error("The store could not start, so this node ends", failure);
       system.terminate();
     }
+  }
+
+  private void watchDisk() {
+    ExecutionContextExecutor blocking = system.dispatchers().lookup(ShardingDispatcher.IO);
+    DiskWatch watch = new DiskWatch(host, database, shared.shortNodes(), health.notes(), blocking);
+    health.problems().add("the disk", watch::problems);
+    watch.start(self.holds());
   }
 
   private void followCluster() {

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.group.snapshot;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.persistence.CorruptFileException;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.DurableFile;
 import io.troupe.persistence.DurableFileWriter;
 import io.troupe.protocols.GroupId;
@@ -72,6 +73,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private final Map<LogPosition, FrozenSnapshot> frozen = new HashMap<>();
   private boolean isFreezing;
   private boolean isWatching;
+  private boolean hasLackedRoom;
 
   private SnapshotActor(ActorContext<SnapshotCommand> context, Setup setup) {
     super(context);
@@ -211,7 +213,12 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private Behavior<SnapshotCommand> onStoreChunk(SnapshotCommand.StoreChunk command) {
     SnapshotFile file = command.chunk().file();
     try {
-      boolean complete = files.exists(file.position()) || keep(command.chunk());
+      boolean exists = files.exists(file.position());
+      if (!exists && !hasRoomFor(file)) {
+        endIncoming(); // without an answer, the leader waits before it sends again
+        return this;
+      }
+      boolean complete = exists || keep(command.chunk());
       long kept = complete ? file.lengthBytes() : keptOf(file);
       tell(new RaftInput.SnapshotChunkStored(file, kept, complete));
     } catch (CorruptFileException altered) {
@@ -232,6 +239,24 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       endIncoming();
     }
     return this;
+  }
+
+  /** A state on disk is read from the file into the database, so it needs its room twice. */
+  private boolean hasRoomFor(SnapshotFile file) {
+    DiskSpace disk = DiskSpace.of(setup.directory());
+    long needed =
+        (freezeState == null ? disk.lastBytes() : disk.spareBytes() + file.lengthBytes())
+            + file.lengthBytes();
+    boolean hasRoom = disk.totalBytes() == 0 || disk.freeBytes() + keptOf(file) >= needed;
+    if (!hasRoom && !hasLackedRoom) {
+      LOG.warn(
+          "group {}: this replica stays behind until {} are free for the leader's snapshot in {}",
+          setup.group(),
+          DiskSpace.inMib(needed),
+          setup.directory());
+    }
+    hasLackedRoom = !hasRoom;
+    return hasRoom;
   }
 
   private Behavior<SnapshotCommand> onRestore(SnapshotCommand.Restore command) {

@@ -18,6 +18,7 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftInput.SnapshotChunkStored;
 import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
+import io.troupe.protocols.raft.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -180,6 +181,22 @@ class SnapshotActorTest {
     ActorRef<SnapshotCommand> snapshots = spawn(node);
     save(snapshots, state);
     return snapshots;
+  }
+
+  @Test
+  void a_snapshot_is_not_received_if_the_disk_has_no_room_for_it() {
+    ActorRef<SnapshotCommand> follower = spawn("without-room");
+    SnapshotFile huge = new SnapshotFile(POSITION, MEMBERS, 1L << 60, 0);
+    SnapshotFile small = new SnapshotFile(POSITION, MEMBERS, 100, 0);
+
+    for (SnapshotFile file : List.of(huge, small)) {
+      follower.tell(
+          new SnapshotCommand.StoreChunk(
+              new Output.StoreSnapshotChunk(file, 0, Bytes.wrap(new byte[10]))));
+    }
+
+    assertThat(replica.expectMessageClass(ReplicaCommand.Happened.class).input())
+        .isEqualTo(new SnapshotChunkStored(small, 10, false));
   }
 
   private void save(ActorRef<SnapshotCommand> snapshots, String state) {

@@ -39,6 +39,7 @@ public final class DiskLoader extends ClassLoader {
           "newDirectoryStream",
           "readString",
           "readAllBytes",
+          "readAttributes",
           "size",
           // Modes are no part of the recorded disk.
           "getAttribute",

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.spi.ReplicaReport;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.util.List;
@@ -95,16 +96,12 @@ public record NodeReport(
 
   /** The file system of the data directory; both sizes are 0 if they are not known. */
   public record Disk(long freeBytes, long totalBytes) {
-    private static final long ENOUGH_BYTES = 2L << 30;
-    private static final int ENOUGH_PERCENT = 5;
-    private static final long FULL_BYTES = 32 << 20;
-
     boolean isFull() {
-      return isShort() && freeBytes < FULL_BYTES;
+      return freeBytes < new DiskSpace(freeBytes, totalBytes).floorBytes();
     }
 
     boolean isShort() {
-      return freeBytes < Math.min(ENOUGH_BYTES, totalBytes / 100 * ENOUGH_PERCENT);
+      return freeBytes < new DiskSpace(freeBytes, totalBytes).lowBytes();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.common.ProjectionIds;
 
 /** The durable states that Troupe keeps for itself. Lists of ids and copies leave them out. */
 public final class OwnStates {
@@ -11,7 +12,7 @@ public final class OwnStates {
   public static final String COPY_PLAN = "troupe-copy|plan";
 
   /** Begins the persistence ids of the states of projections. */
-  public static final String PROJECTIONS = "troupe-projection|";
+  public static final String PROJECTIONS = ProjectionIds.PREFIX;
 
   /** The id of Pekko's serializer for arrays of bytes, so that any reader can load the states. */
   public static final int BYTES_SERIALIZER = 4;

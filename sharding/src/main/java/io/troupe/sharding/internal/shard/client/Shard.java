@@ -75,6 +75,7 @@ public final class Shard {
       Semaphore uploadBytes,
       ConcurrencyLimit largeReads,
       Activity activity,
+      ShortNodes shortNodes,
       Compatibility compatibility,
       LongSupplier clock,
       OffsetClock offsetClock,
@@ -270,8 +271,9 @@ public final class Shard {
 
   /**
    * Has a command carried out, at most once. Fails with {@link JournalException.Overloaded} if it
-   * is too large, and with {@link JournalException.Unavailable} if it had no answer in time. Then
-   * it may be carried out or not, but never after a later command from this node.
+   * is too large or the disks lack room for it, and with {@link JournalException.Unavailable} if it
+   * had no answer in time. Then it may be carried out or not, but never after a later command from
+   * this node.
    */
   public CompletionStage<Reply> write(Command command) {
     ShardWrites.Staged staged = new ShardWrites.Staged();
@@ -281,6 +283,11 @@ public final class Shard {
 
   /** Does the same as {@link #write(Command)}, without a future. */
   public void write(Command command, WriteCallback callback) {
+    Optional<JournalException> refusal = shared.shortNodes().refusal(command, number, nodes);
+    if (refusal.isPresent()) {
+      callback.onFailure(refusal.get());
+      return;
+    }
     writes.increment();
     commands.write(command, callback);
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.database;
 
+import io.troupe.persistence.FilePlace;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.shard.machine.Durability;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Opening {
   private final StateDatabase database;
+  private final Optional<FilePlace> files;
   private final Map<Integer, Durability> durabilities = new ConcurrentHashMap<>();
 
   /** Stops the newest machine of each shard. */
@@ -27,8 +29,17 @@ public final class Opening {
   private final AtomicBoolean isClosed = new AtomicBoolean();
   private volatile @Nullable RuntimeException failure;
 
-  Opening(StateDatabase database) {
+  /**
+   * @param files the directory of the engine's files; empty if they are on no disk
+   */
+  Opening(StateDatabase database, Optional<FilePlace> files) {
     this.database = database;
+    this.files = files;
+  }
+
+  /** Returns what has become of the engine's files; empty if they are in their place. */
+  Optional<String> whyLost() {
+    return files.flatMap(FilePlace::whyLost);
   }
 
   StateDatabase database() {

@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.shard.database;
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.Directories;
+import io.troupe.persistence.DirectoryAnchor;
+import io.troupe.persistence.FilePlace;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
@@ -17,6 +19,7 @@ import io.troupe.sharding.internal.shard.machine.Transfer;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
@@ -75,6 +79,10 @@ public final class ShardDatabase implements AutoCloseable {
   /** The failure of the last attempt to open, until one succeeds. */
   private volatile @Nullable Exception notOpened;
 
+  /** Why the database must not be used at the moment. */
+  private volatile @Nullable String hindrance;
+
+  private final DirectoryAnchor anchor;
   private final AtomicInteger reopenings = new AtomicInteger();
 
   private long attemptNanos;
@@ -115,6 +123,7 @@ public final class ShardDatabase implements AutoCloseable {
         damage.note(found);
         this.notOpened = found;
       }
+      this.anchor = DirectoryAnchor.of(directory);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -139,11 +148,13 @@ public final class ShardDatabase implements AutoCloseable {
       StateDatabase opened = surroundings.openStates(directory, settings.stateOptions());
       try {
         engine = StateDatabase.engineOf(directory);
+        Path files = directory.resolve("db");
+        return new Opening(
+            opened, Files.exists(files) ? Optional.of(FilePlace.of(files)) : Optional.empty());
       } catch (IOException failed) {
         opened.close();
         throw failed;
       }
-      return new Opening(opened);
     } catch (JournalException.Damaged found) {
       engine = StateDatabase.engineOf(directory);
       throw JournalDamage.withoutFix(found);
@@ -231,6 +242,32 @@ public final class ShardDatabase implements AutoCloseable {
   /** Returns about how many bytes the due compactions have to write. Reads a file. */
   public long compactionDebtBytes() {
     return inUse().map(now -> now.database().compactionDebtBytes()).orElse(0L);
+  }
+
+  /** See {@link StateDatabase#isWaitingForRoom}. */
+  public boolean isWaitingForRoom() {
+    return inUse().filter(now -> now.database().isWaitingForRoom()).isPresent();
+  }
+
+  /**
+   * Stops the replicas, and keeps the database closed, for as long as there is a reason. It also
+   * stops them if the engine's files have left their place.
+   *
+   * @param blocking closes the database, which ends its merges
+   */
+  public void hinder(Optional<String> why, Executor blocking) {
+    hindrance = why.orElse(null);
+    Opening now = inUse().orElse(null);
+    String reason = now == null || isClosed ? null : why.or(now::whyLost).orElse(null);
+    if (now != null && reason != null && now.fail(new JournalException.Unavailable(reason))) {
+      LOG.error("The replicas in {} stop, and wait: {}", directory, reason);
+      blocking.execute(
+          () -> {
+            synchronized (this) {
+              close(now);
+            }
+          });
+    }
   }
 
   /** Returns whether the database has anything of a shard; false if it cannot be read now. */
@@ -383,14 +420,18 @@ public final class ShardDatabase implements AutoCloseable {
         .sign()
         .map(sign -> "the state on this node is damaged: " + sign + ". " + whatHappens())
         .ifPresent(problems::add);
-    Optional.ofNullable(opening)
-        .flatMap(Opening::failure)
-        .filter(cause -> !(cause instanceof JournalException.Damaged))
+    Optional.ofNullable(hindrance)
+        .or(
+            () ->
+                Optional.ofNullable(opening)
+                    .flatMap(Opening::failure)
+                    .filter(cause -> !(cause instanceof JournalException.Damaged))
+                    .map(cause -> String.valueOf(cause.getMessage())))
         .ifPresent(
             cause ->
                 problems.add(
                     "the disk of this node fails or is full, and its replicas wait for it: "
-                        + cause.getMessage()));
+                        + cause));
     List<Path> kept = copies;
     if (!kept.isEmpty()) {
       problems.add(
@@ -455,6 +496,10 @@ public final class ShardDatabase implements AutoCloseable {
     } else if (failed == null || surroundings.nanoTime() - attemptNanos >= RETRY_NANOS) {
       try {
         Optional.ofNullable(opening).ifPresent(this::close);
+        String why = hindrance;
+        if (why != null) {
+          throw new JournalException.Unavailable(why);
+        }
         Opening next = open();
         reopenings.incrementAndGet();
         opening = next;
@@ -485,6 +530,7 @@ public final class ShardDatabase implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
+    anchor.close();
     synchronized (this) {
       Optional.ofNullable(opening).ifPresent(this::close);
     }

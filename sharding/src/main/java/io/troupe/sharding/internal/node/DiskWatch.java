@@ -1,0 +1,120 @@
+package io.troupe.sharding.internal.node;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.DirectoryAnchor;
+import io.troupe.persistence.DiskSpace;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.health.Notes;
+import io.troupe.sharding.internal.node.OwnRoom.Level;
+import io.troupe.sharding.internal.shard.client.ShortNodes;
+import io.troupe.sharding.internal.shard.database.ShardDatabase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import scala.concurrent.ExecutionContextExecutor;
+
+/**
+ * Looks at this node's disk, each second or more often: whether the directories are in their
+ * places, and how much room is left. It holds the shards' database up if need be, and tells all
+ * nodes while this node is short of room. One look runs at a time.
+ */
+final class DiskWatch {
+  private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
+
+  static final String TOPIC = "room-1";
+  static final String SHORT = "short";
+  static final String ENOUGH = "enough";
+
+  /** The level of compatibility from which nodes tell each other. */
+  private static final int LEVEL = 5;
+
+  private static final long REPEAT_NANOS = Duration.ofSeconds(1).toNanos();
+
+  private final ReplicaHost host;
+  private final NodeId self;
+  private final ShardDatabase database;
+  private final ShortNodes shortNodes;
+  private final Notes notes;
+  private final ExecutionContextExecutor blocking;
+  private final OwnRoom room = new OwnRoom();
+  private boolean wasShort;
+  private long toldNanos;
+  private volatile List<String> problems = List.of();
+
+  DiskWatch(
+      ReplicaHost host,
+      ShardDatabase database,
+      ShortNodes shortNodes,
+      Notes notes,
+      ExecutionContextExecutor blocking) {
+    this.host = host;
+    this.self = host.self().orElseThrow();
+    this.database = database;
+    this.shortNodes = shortNodes;
+    this.notes = notes;
+    this.blocking = blocking;
+  }
+
+  /** Begins to hear other nodes, and to look at the disk if this node may hold shards. */
+  void start(boolean holdsShards) {
+    notes.listen(TOPIC, (node, text) -> shortNodes.set(node, text.equals(SHORT)));
+    if (holdsShards && host.surroundings().hasRealDisk()) {
+      tick();
+    }
+  }
+
+  /** Returns the lines for health. Does not block. */
+  List<String> problems() {
+    return problems;
+  }
+
+  private void tick() {
+    try {
+      look();
+    } catch (RuntimeException failed) {
+      LOG.warn("node {}: its disk could not be checked: {}", self, failed.toString());
+    }
+    try {
+      host.scheduler().scheduleOnce(room.pause(), this::tick, blocking);
+    } catch (IllegalStateException systemHasEnded) {
+      LOG.debug("node {} has ended, and watches its disk no more", self);
+    }
+  }
+
+  private void look() {
+    Path shards = host.directory("shards");
+    Optional<String> lost =
+        DirectoryAnchor.whyLost(shards)
+            .or(() -> DirectoryAnchor.whyLost(host.directory("journal")));
+    long now = host.surroundings().nanoTime();
+    boolean isShort =
+        room.look(DiskSpace.of(shards), database.isWaitingForRoom(), now) != Level.ENOUGH;
+    database.hinder(lost.or(room::whyFull), blocking);
+    problems = room.problem().stream().toList();
+    if (isShort != wasShort || (isShort && now - toldNanos >= REPEAT_NANOS)) {
+      tell(isShort);
+      toldNanos = now;
+    }
+    if (isShort && !wasShort) {
+      LOG.warn("node {}: {}", self, problems.get(0));
+    } else if (wasShort && !isShort) {
+      LOG.info("node {} has room on its disk again", self);
+    }
+    wasShort = isShort;
+  }
+
+  /** Nodes that cannot say how much room they have are taken to be like this one. */
+  private void tell(boolean isShort) {
+    shortNodes.set(self, isShort);
+    for (NodeId peer : host.reachablePeers().keySet()) {
+      if (host.compatibility().level() >= LEVEL) {
+        notes.send(peer, TOPIC, isShort ? SHORT : ENOUGH);
+      } else {
+        shortNodes.set(peer, isShort);
+      }
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package io.troupe.sharding.internal.shard.client;
+
+import io.troupe.persistence.JournalException;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.common.ProjectionIds;
+import io.troupe.sharding.internal.proto.store.ChangeState;
+import io.troupe.sharding.internal.proto.store.Command;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Knows which nodes are short of disk space, and refuses the commands that would fill them. A shard
+ * takes users' data as long as a majority of its nodes can be reached and has room. Thread-safe.
+ */
+public final class ShortNodes {
+  /** A node repeats each second that it is short. It may be restarted, or removed, meanwhile. */
+  static final Duration LIFETIME = Duration.ofSeconds(10);
+
+  private final LongSupplier clock;
+  private final Predicate<NodeId> isReachable;
+  private final Map<NodeId, Long> untilNanos = new ConcurrentHashMap<>();
+
+  public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
+    this.clock = clock;
+    this.isReachable = isReachable;
+  }
+
+  /** Takes note of what a node has said about itself just now. */
+  public void set(NodeId node, boolean isShort) {
+    if (isShort) {
+      untilNanos.put(node, clock.getAsLong() + LIFETIME.toNanos());
+    } else {
+      untilNanos.remove(node);
+    }
+  }
+
+  /** Returns the failure of a command that must not be sent to the shard on these nodes. */
+  Optional<JournalException> refusal(Command command, int shard, List<NodeId> nodes) {
+    if (untilNanos.isEmpty() || !addsData(command)) {
+      return Optional.empty();
+    }
+    long now = clock.getAsLong();
+    untilNanos.values().removeIf(until -> now - until >= 0);
+    List<NodeId> lacking = nodes.stream().filter(untilNanos::containsKey).sorted().toList();
+    long withRoom = nodes.stream().filter(it -> !lacking.contains(it)).filter(isReachable).count();
+    return lacking.isEmpty() || 2 * withRoom > nodes.size()
+        ? Optional.empty()
+        : Optional.of(
+            new JournalException.Overloaded(
+                ("this write is refused, and has no effect: shard %s is short of disk space on %s."
+                        + " Reads and deletions go on. Writes are taken again when there is room:"
+                        + " see `troupe status`")
+                    .formatted(shard, lacking)));
+  }
+
+  /** Any other command deletes, or is small and needed to read, to back up or to keep running. */
+  private static boolean addsData(Command command) {
+    return switch (command.getBodyCase()) {
+      case APPEND, SAVE_SNAPSHOT, WRITE_ROWS, REBUILD_ROWS, COPY_EVENTS, IMPORT_ROWS, LOAD -> true;
+      case CHANGE_STATE -> addsData(command.getChangeState());
+      default -> false;
+    };
+  }
+
+  private static boolean addsData(ChangeState change) {
+    String id = change.getPersistenceId();
+    return change.hasState() && !LeaseIds.includes(id) && !id.startsWith(ProjectionIds.PREFIX);
+  }
+}
