@@ -22,6 +22,7 @@ import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
+import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTable;
@@ -124,6 +125,9 @@ final class NodeStart {
     }
     Optional<DirectPort> port = Optional.ofNullable(direct).map(here -> openPort(here, directory));
     onEnd(system, leaseFile::close);
+    if (!isGuest) {
+      anchor(dataDir);
+    }
     Optional<PeerFile> peerFile = port.map(open -> openPeerFile(directory));
     Optional<ArteryStreams> artery =
         surroundings instanceof ThisMachine machine ? machine.artery() : Optional.empty();
@@ -157,6 +161,15 @@ final class NodeStart {
   private void use(DebuggedClock clock, UUID directory, long incarnation) {
     clock.started(directory, incarnation);
     onEnd(system, clock.keepReading(system.name() + "-troupe-debugged-clock"));
+  }
+
+  private void anchor(Path dataDir) {
+    try {
+      onEnd(system, DirectoryAnchor.ofOpen(dataDir)::close);
+    } catch (IOException gone) {
+      throw new TroupeConfigurationException(
+          "troupe.data-dir: a file cannot be read: " + gone, gone);
+    }
   }
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {
