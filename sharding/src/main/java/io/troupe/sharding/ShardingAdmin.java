@@ -167,6 +167,18 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Lets a node count again that has voted on an old copy of its disk before another node could
+   * tell. <b>The store goes on without the writes that the copy has made it forget.</b> Replicas
+   * that were set aside stay so. Refused while a node of the store is away, and unless {@link
+   * #health} names such a copy.
+   *
+   * @return the placement at the time of the decision
+   */
+  public CompletionStage<AdminResult<Placement>> admitOldCopy(NodeId node) {
+    return members.admitOldCopy(Objects.requireNonNull(node));
+  }
+
+  /**
    * Changes how many replicas each shard has, while the store serves. The store keeps that number,
    * whatever {@code troupe.sharding.replicas} says.
    *
@@ -194,8 +206,9 @@ public final class ShardingAdmin implements Extension {
    * offsets.
    *
    * <p>If the result is unknown, or this node dies, call it again on any node: it goes on with the
-   * backup that it began. Refused if the target has backups of several clusters, or a later backup
-   * without its manifest: name one by its id then.
+   * backup that it began. Refused if the target has backups of several clusters, or if the newest
+   * backup is damaged: name one by its id then. A later backup that has no manifest, as after a
+   * crash, is passed over. The log then has a warning, and so has a step of the progress.
    *
    * @param source such as {@code file:///var/backups}; only this node reads it
    * @return the backup that was restored
@@ -248,8 +261,9 @@ public final class ShardingAdmin implements Extension {
    * replicas on this node, first that of the ring group and then those of shards, and tries for up
    * to 30 seconds in each of the two steps. The first survivor in the list that holds a group
    * continues it alone. The other survivors delete their replicas once that one serves the group,
-   * and get the state from it. Groups that have a majority among the survivors stay as they are.
-   * Shards without a survivor stay {@linkplain Health#unavailable unavailable}.
+   * and get the state from it. Groups that have a majority among the survivors stay as they are; a
+   * survivor on an old copy of its disk does not count in it. Shards without a survivor stay
+   * {@linkplain Health#unavailable unavailable}.
    *
    * @param survivors all nodes that are left, the one with the newest {@linkplain
    *     ShardingStatus#replicas replicas} first. Refused unless all of them run, and no other node
@@ -476,16 +490,38 @@ public final class ShardingAdmin implements Extension {
 
   /**
    * Carries out a {@linkplain #planMend plan}, while all other entities run. Each entity is mended
-   * wholly or not at all, its actor stops, and its shard saves what is replaced for {@link
-   * Mend#undo}. An entity that has written since the plan is listed in {@link Mend.Result#refused}.
-   * A repeat, also on another node, leaves the entities alone whose last mend was this one.
+   * wholly or not at all, and its shard saves what is replaced for {@link Mend#undo}. Its actor is
+   * passivated, and its messages wait for up to ten seconds; below compatibility level 5 it stops
+   * at once. An entity that would lose a write since the plan is listed in {@link
+   * Mend.Result#refused}, but see {@link Mend#evenIfWritten}. A repeat, also on another node,
+   * leaves the entities alone whose last mend was this one, if they recover.
    *
    * @param versions all or some of {@link Mend.Plan#versions}
    */
   public CompletionStage<AdminResult<Mend.Result>> mend(
       Mend mend, Map<String, String> versions, Consumer<Progress> progress) {
     return data.mend(
-        mend.type(), mend.request(), Map.copyOf(versions), Objects.requireNonNull(progress));
+        mend.type(),
+        mend.request(),
+        Map.copyOf(versions),
+        mend.isEvenIfWritten(),
+        Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Finds the entities of a type that cannot recover with this node's release, whether they run or
+   * not. It recovers copies of their behaviors, which run their {@code setup} but get no command
+   * and no signal. Changes nothing. Refused for classic actors, and while this node runs another
+   * search.
+   *
+   * @param after empty, or a {@link Mend.Findings#next}
+   */
+  public CompletionStage<AdminResult<Mend.Findings>> findFailing(
+      String type, Optional<String> after, Consumer<Progress> progress) {
+    return data.findFailing(
+        Objects.requireNonNull(type),
+        Objects.requireNonNull(after),
+        Objects.requireNonNull(progress));
   }
 
   /**

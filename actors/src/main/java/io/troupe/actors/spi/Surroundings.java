@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.Address;
@@ -49,6 +51,16 @@ public interface Surroundings {
    * proposers that compete, rely on nodes drawing differently.
    */
   RandomGenerator newRandom();
+
+  /** Returns a key that nobody can predict, and that no node ever gets again. */
+  default UUID newKey() {
+    return UUID.randomUUID();
+  }
+
+  /** Returns what runs the functions of durable calls; empty for threads of their own. */
+  default Optional<Executor> executorOfCalls() {
+    return Optional.empty();
+  }
 
   /** Returns the address at which other nodes reach this one. */
   Address address();
@@ -101,6 +113,11 @@ public interface Surroundings {
    */
   default void reconnect(String address) {}
 
+  /** Returns whether the node watches the room on its disk, which would spoil a simulation. */
+  default boolean hasRealDisk() {
+    return false;
+  }
+
   /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
   default StateDatabase openStates(Path directory, StateOptions options) throws IOException {
     return options.isLeveldb()
@@ -135,6 +152,9 @@ public interface Surroundings {
       throws IOException {
     StateDatabase.rebuild(directory, name, prefixes, useNative, writeBufferBytes);
   }
+
+  /** This node has found that a node, maybe itself, runs on an old copy of its data directory. */
+  default void oldCopyFound(NodeId node) {}
 
   /** A replica of this node took an input, and is about to carry out what came of it. */
   default void stepped(GroupId group, NodeId node, RaftInput input, List<Output> outputs) {}

@@ -3,6 +3,7 @@ package io.troupe.persistence.commit;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.database.DatabaseOptions;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.settings.PluginSections;
@@ -119,6 +120,20 @@ public record JournalSettings(
             journal.heapFor("max-queued-bytes").queue(queuedBytes),
             journal.heapFor("max-queued-events").queue(queuedEvents),
             FILE_ENTRIES));
+  }
+
+  /** Returns these settings with a write buffer that suits a volume. */
+  JournalSettings fittedTo(DiskSpace disk) {
+    return new JournalSettings(
+        directory,
+        fsync,
+        verifyChecksums,
+        useNative,
+        maxBatchBytes,
+        maxQueuedBytes,
+        maxQueuedEvents,
+        disk.journalBufferBytes(writeBufferBytes),
+        inHeap);
   }
 
   /** Returns how large a file of the commit log gets. Space is freed by whole files. */

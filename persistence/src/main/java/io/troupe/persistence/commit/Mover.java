@@ -65,6 +65,9 @@ final class Mover {
   /** The log may have so many files to write over. */
   private static final int UNNEEDED_FILES = 4;
 
+  /** While the disk lacks room, entries wait in the log, which bears a full disk better. */
+  private static final long ROOM_PAUSE_NANOS = 100_000_000;
+
   private static final int MAX_FLUSHES = 20;
 
   /** The key under which LevelDB has the number of the last entry that it got. */
@@ -109,10 +112,13 @@ final class Mover {
 
   /**
    * Moves the oldest files on the calling thread, while the log has more entries than this. The
-   * newest file stays. Call this only before {@link #catchUp}.
+   * newest file stays, and so do all while the disk lacks room. Call this only before {@link
+   * #catchUp}.
    */
   void moveBeyond(long entries) throws IOException {
-    while (recent.files() > 1 && recent.last() - recent.oldest().first() >= entries) {
+    while (recent.files() > 1
+        && recent.last() - recent.oldest().first() >= entries
+        && database.hasRoomToMerge()) {
       move(recent.oldest());
     }
   }
@@ -167,7 +173,8 @@ final class Mover {
       failure =
           new IOException(
               String.format(
-                  "no write has completed for %d s; the end of %s may say why",
+                  "no write has completed for %d s; the disk is nearly full, or the end of %s may"
+                      + " say why",
                   secondsWithoutAnEntry, database.path().resolve("LOG")));
     }
     requireSound();
@@ -242,6 +249,9 @@ final class Mover {
 
   /** Gives LevelDB entries, after which it has all up to the last. */
   private void write(Puts entries, long last) {
+    while (!closing && !database.hasRoomToMerge()) {
+      LockSupport.parkNanos(ROOM_PAUSE_NANOS);
+    }
     if (!closing) {
       Puts numbers =
           new Puts().putNumbers(LAST_ENTRY, last).putNumbers(CommitLog.NEWEST_ENTRY, recent.last());

@@ -10,15 +10,16 @@ import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.pekko.NodeContract;
-import io.troupe.actors.internal.pekko.RealTimeScheduler;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.PeerLink;
+import io.troupe.actors.spi.RealTime;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.actors.spi.SurroundingsSetup;
@@ -93,7 +94,7 @@ public final class Node implements ReplicaHost, Extension {
             system.dynamicAccess().classLoader());
     this.requests = new ByteBudget(settings.budget().requestBytes());
     this.groupSettings = new GroupSettingsReader(settings);
-    this.scheduler = RealTimeScheduler.of(system);
+    this.scheduler = RealTime.schedulerOf(system);
     GroupActors actors = new GroupActors(settings, surroundings, scheduler);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
@@ -223,6 +224,11 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public Compatibility compatibility() {
     return running().compatibility();
+  }
+
+  @Override
+  public OldCopies oldCopies() {
+    return running().witness();
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.node;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.common.DebuggedClock;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.SerializationCheck;
@@ -15,11 +16,13 @@ import io.troupe.actors.internal.transport.PeerFile;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
 import io.troupe.actors.internal.transport.direct.TlsCheck;
+import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.DataDirectoryException;
+import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTable;
@@ -30,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -105,8 +109,10 @@ final class NodeStart {
         new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
     long incarnation;
     LeaseFile leaseFile;
+    Witness witness;
     try {
       incarnation = nextIncarnation(directory);
+      witness = openWitness(self, directory, incarnation);
       leaseFile =
           new LeaseFile(directory, settings.gateway().timing().lease(), surroundings::nanoTime);
     } catch (IOException unreadable) {
@@ -114,8 +120,14 @@ final class NodeStart {
       throw new TroupeConfigurationException(
           "troupe.data-dir: a file cannot be read or written: " + unreadable, unreadable);
     }
+    if (surroundings instanceof ThisMachine) {
+      DebuggedClock.ofThisJvm().ifPresent(clock -> use(clock, directory.id(), incarnation));
+    }
     Optional<DirectPort> port = Optional.ofNullable(direct).map(here -> openPort(here, directory));
     onEnd(system, leaseFile::close);
+    if (!isGuest) {
+      anchor(dataDir);
+    }
     Optional<PeerFile> peerFile = port.map(open -> openPeerFile(directory));
     Optional<ArteryStreams> artery =
         surroundings instanceof ThisMachine machine ? machine.artery() : Optional.empty();
@@ -134,6 +146,7 @@ final class NodeStart {
                 met,
                 level,
                 filter,
+                witness,
                 onDuplicate);
     ActorRef<NodeCommand> actor =
         system.systemActorOf(NodeActor.create(gateway), "troupe", TroupeDispatcher.SELECTOR);
@@ -141,7 +154,22 @@ final class NodeStart {
     onEnd(system, journal::close);
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
-    return new RunningNode(self, isGuest, directory, journal, actor, paxos, support, level, port);
+    return new RunningNode(
+        self, isGuest, directory, journal, actor, paxos, support, level, port, witness);
+  }
+
+  private void use(DebuggedClock clock, UUID directory, long incarnation) {
+    clock.started(directory, incarnation);
+    onEnd(system, clock.keepReading(system.name() + "-troupe-debugged-clock"));
+  }
+
+  private void anchor(Path dataDir) {
+    try {
+      onEnd(system, DirectoryAnchor.ofOpen(dataDir)::close);
+    } catch (IOException gone) {
+      throw new TroupeConfigurationException(
+          "troupe.data-dir: a file cannot be read: " + gone, gone);
+    }
   }
 
   private DirectPort openPort(DirectSettings here, DataDirectory directory) {
@@ -153,6 +181,22 @@ final class NodeStart {
       directory.close();
       throw wrong;
     }
+  }
+
+  private Witness openWitness(NodeId self, DataDirectory directory, long incarnation)
+      throws IOException {
+    Witness witness =
+        new Witness(
+            new Witness.Setup(
+                self,
+                directory.id(),
+                incarnation,
+                directory.resolve("histories"),
+                directory::format,
+                surroundings,
+                system.dispatchers().lookup(TroupeDispatcher.IO)));
+    onEnd(system, witness::close);
+    return witness;
   }
 
   private PeerFile openPeerFile(DataDirectory directory) {

@@ -50,6 +50,8 @@ public final class MendCommand implements Callable<Integer> {
       description = "A file on this machine, with an id on each line.")
   private @Nullable Path idFile;
 
+  @Mixin private IdFile idReader = new IdFile();
+
   @Option(names = "--all", description = "All entities of the type.")
   private boolean isAll;
 
@@ -83,8 +85,19 @@ public final class MendCommand implements Callable<Integer> {
       description = "One that `troupe backup list TARGET` shows.")
   private @Nullable String backup;
 
+  @Option(
+      names = "--trust-unencrypted",
+      description = "With --from-backup: also take a backup from before the encryption.")
+  private boolean trustsUnencrypted;
+
   @Option(names = "--undo", description = "Bring back what the last mend has replaced.")
   private boolean isUndo;
+
+  @Option(
+      names = "--even-if-written",
+      description =
+          "Also mend an entity that has written since the plan, and so loses those writes.")
+  private boolean isEvenIfWritten;
 
   @Option(names = "--plan", description = "Show the plan, and change nothing.")
   private boolean isPlan;
@@ -95,7 +108,7 @@ public final class MendCommand implements Callable<Integer> {
     NodeClient client = connection.client();
     List<String> ids = ids(client);
     try (Printer out = new Printer(spec)) {
-      MendBatches batches = new MendBatches(client, type, mend, ids, out);
+      MendBatches batches = new MendBatches(client, type, mend, isEvenIfWritten, ids, out);
       while (batches.planNext()) {
         if (confirmation.isGiven() && !isPlan) {
           batches.mendPlanned(); // at once, so that few entities write in between
@@ -127,6 +140,9 @@ public final class MendCommand implements Callable<Integer> {
     Map<String, Object> body = new HashMap<>(Map.of("type", Arguments.decoded(type)));
     if (source != null) {
       body.put("source", Arguments.onNode(source));
+      if (trustsUnencrypted) {
+        body.put("trustUnencrypted", true);
+      }
     }
     if (since != null) {
       body.put("dropSnapshotsSince", Arguments.time("--since", since).toString());
@@ -148,11 +164,9 @@ public final class MendCommand implements Callable<Integer> {
     } else if (id != null) {
       return List.of(Arguments.decoded(id));
     } else if (idFile != null) {
-      String prefix = type + "|";
-      return IdFile.read(idFile).stream()
-          .map(it -> it.startsWith(prefix) ? it.substring(prefix.length()) : it)
-          .distinct()
-          .toList();
+      try (Printer out = new Printer(spec)) {
+        return idReader.entityIds(idFile, type, out::warning);
+      }
     }
     String route = "/entities?limit=1000&type=" + Request.encoded(type);
     JsonNode page = client.send(Request.get(route));

@@ -74,6 +74,20 @@ public final class TrialRecovery {
     }
   }
 
+  /** Takes part in each event of a replay, in the trial's actor. */
+  public interface EventWatch {
+    /**
+     * Returns the state after an event.
+     *
+     * @param handler calls the application's event handler
+     */
+    @Nullable Object apply(
+        long sequenceNr, @Nullable Object state, Object event, Supplier<@Nullable Object> handler);
+  }
+
+  /** Leaves each event to the application. */
+  public static final EventWatch UNWATCHED = (sequenceNr, state, event, handler) -> handler.get();
+
   /**
    * The end of a recovery.
    *
@@ -94,16 +108,24 @@ public final class TrialRecovery {
    * @param plugins by their kind: "journal" and "snapshot-store", or "state"
    * @param readsNewest whether it recovers from whichever snapshot is the newest
    * @param toSnapshot its snapshot adapter
+   * @param fromSnapshot the other direction of that adapter
+   * @param savesState whether it is sure to: it has a durable state, or a retention
    */
   public record Storage(
-      Map<String, Plugin> plugins, boolean readsNewest, UnaryOperator<Object> toSnapshot) {}
+      Map<String, Plugin> plugins,
+      boolean readsNewest,
+      UnaryOperator<Object> toSnapshot,
+      UnaryOperator<Object> fromSnapshot,
+      boolean savesState) {}
 
   private final String id;
   private final Stores stores;
+  private final EventWatch watch;
   private @Nullable Storage storage;
   private final CompletableFuture<Recovered> result = new CompletableFuture<>();
 
-  private TrialRecovery(String id, Stores stores) {
+  private TrialRecovery(String id, Stores stores, EventWatch watch) {
+    this.watch = watch;
     this.id = id;
     this.stores = stores;
   }
@@ -115,8 +137,18 @@ public final class TrialRecovery {
    */
   public static CompletableFuture<Recovered> run(
       ActorSystem<?> system, String id, Supplier<Behavior<?>> behavior, Stores stores) {
+    return run(system, id, behavior, stores, UNWATCHED);
+  }
+
+  /** Does the same, and shows each event to a watch. */
+  public static CompletableFuture<Recovered> run(
+      ActorSystem<?> system,
+      String id,
+      Supplier<Behavior<?>> behavior,
+      Stores stores,
+      EventWatch watch) {
     StoreContract.DURABLE_EFFECTS.require(system.classicSystem());
-    TrialRecovery trial = new TrialRecovery(id, stores);
+    TrialRecovery trial = new TrialRecovery(id, stores, watch);
     ActorRef<Object> actor =
         system.systemActorOf(
             Behaviors.intercept(
@@ -177,12 +209,22 @@ public final class TrialRecovery {
         new Storage(
             Map.of("journal", ownJournal, "snapshot-store", ownSnapshots),
             own.recovery().equals(Recovery.create()),
-            own.snapshotAdapter()::toJournal);
+            own.snapshotAdapter()::toJournal,
+            own.snapshotAdapter()::fromJournal,
+            !own.retention().equals(RetentionCriteria$.MODULE$.disabled()));
     Plugin journal = stores.journal(ownJournal, ownSnapshots);
     Plugin snapshots = stores.snapshotStore(ownSnapshots);
     Function2 noCommands = (state, command) -> PersistNothing$.MODULE$;
+    Function2 events =
+        (state, event) ->
+            watch.apply(
+                EventSourcedBehavior$.MODULE$.lastSequenceNumber(context.asScala()),
+                state,
+                event,
+                () -> own.eventHandler().apply(state, event));
     return (Behavior<Object>)
-        ((EventSourcedBehaviorImpl<Object, Object, Object>) WrappedHandlers.copy(own, noCommands))
+        ((EventSourcedBehaviorImpl<Object, Object, Object>)
+                WrappedHandlers.copy(own, noCommands, events))
             // The actor is stopped long before it would restart.
             .onPersistFailure(
                 SupervisorStrategy.restartWithBackoff(MAX_TIME, MAX_TIME, 0)
@@ -220,7 +262,13 @@ public final class TrialRecovery {
     requireId(own.persistenceId());
     Plugin store =
         new Plugin(own.durableStateStorePluginId().getOrElse(() -> ""), Optional.empty());
-    storage = new Storage(Map.of("state", store), true, own.snapshotAdapter()::toJournal);
+    storage =
+        new Storage(
+            Map.of("state", store),
+            true,
+            own.snapshotAdapter()::toJournal,
+            own.snapshotAdapter()::fromJournal,
+            true);
     return Behaviors.setup(
         context -> {
           context.pipeToSelf(stores.state(id), Read::new);

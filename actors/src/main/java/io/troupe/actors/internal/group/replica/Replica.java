@@ -56,12 +56,13 @@ final class Replica {
   private final MemberCheck memberCheck;
   private final MembersChange membersChange;
   private final HandOver handOver;
+  private final RecentState recent;
   private final LeaderReads reads;
   private final ReplicaOutputs outputs;
   private final Role follower;
   private final Role candidate;
   private final Role leader;
-  private final ReplicaReports reports = new ReplicaReports();
+  private final ReplicaReports reports;
 
   /** The protocol's role at the end of the last message. */
   private Role role;
@@ -71,12 +72,14 @@ final class Replica {
       ActorRef<ReplicaCommand> self,
       ReplicaData data,
       RaftReplica raft,
+      OldCopyGuard guard,
       long incarnation) {
     this.context = setup.context();
     this.raft = raft;
     this.incarnation = incarnation;
     this.brokenMark = setup.brokenMark();
     this.data = data;
+    this.reports = new ReplicaReports(guard);
     this.users = setup.neighbors().users();
     Gateway gateway = setup.neighbors().gateway();
     Codec<Object> queries = setup.group().queries();
@@ -93,13 +96,14 @@ final class Replica {
     this.membersChange = new MembersChange(step);
     this.handOver = new HandOver(context, raft, step, users, self);
 
-    FollowerReads followerReads = new FollowerReads(context, raft, router, data.machine());
-    this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine());
+    this.recent = new RecentState(data.machine());
+    FollowerReads followerReads = new FollowerReads(context, raft, router, data.machine(), recent);
+    this.reads = new LeaderReads(context, self, peers, raft, step, router, data.machine(), recent);
     LeaderWrites writes =
         new LeaderWrites(
             context, setup.group().commands(), raft, step, router, data.log(), data.machine());
     this.follower = new FollowerRole(raft, router, followerReads, timer);
-    this.candidate = new CandidateRole(router, followerReads);
+    this.candidate = new CandidateRole(router);
     this.leader = new LeaderRole(context, writes, reads, membersChange, handOver, router, timer);
     this.role = follower;
     this.outputs =
@@ -109,6 +113,7 @@ final class Replica {
             data,
             peers,
             operatorLog,
+            guard,
             writes,
             reads,
             membersChange,
@@ -280,7 +285,9 @@ final class Replica {
       request.replyTo().rejected(Reason.DESTROYED, ReplicaMachine.DESTROYED, Optional.empty());
     } else {
       endElectionDelay(); // first, or the request would go to the leader that is lost
-      role.onRequest(request);
+      if (!recent.answer(request)) {
+        role.onRequest(request);
+      }
     }
   }
 

@@ -106,11 +106,12 @@ public final class HealthMonitor {
   private final File directory;
   private final Supplier<List<String>> endedActors;
 
-  /** Used by one tick at a time, as are the next two. */
+  /** Used by one tick at a time, as are the next three. */
   private final RecentSurveys recent = new RecentSurveys();
 
   private int idleTicks;
   private long waitsSinceNanos;
+  private boolean wasEverReady;
 
   private volatile @Nullable View view;
   private volatile @Nullable Verdicts verdicts;
@@ -143,6 +144,7 @@ public final class HealthMonitor {
   /** Begins to answer other nodes, and to ask them. Call it once. */
   public void start(ActorSystem<?> system) {
     ownProblems.add("Artery", () -> artery.problems(knownNodes()));
+    ownProblems.add("old copies", host.oldCopies()::problems);
     surveyor.listen(system);
     tickLater();
   }
@@ -274,6 +276,10 @@ public final class HealthMonitor {
           ReadinessCheck.ofStart(self, now, before, host::isReachable, artery::isProven, isPatient);
     }
     isReady = readiness().isYes();
+    if (isReady && !wasEverReady) {
+      wasEverReady = true;
+      LOG.info("node {} is ready", self);
+    }
   }
 
   private List<NodeId> knownNodes() {
@@ -496,6 +502,7 @@ public final class HealthMonitor {
       return HealthAnswer.unless(
           List.of("troupe.sharding.dispatcher is stuck: take a thread dump, and restart the node"));
     } else if (failed != null
+        && !host.oldCopies().hasSetAsideReplicas() // a restart would not start them
         && known != null
         && known.now().report(self).filter(own -> own.replicas().isEmpty()).isPresent()) {
       return HealthAnswer.unless(

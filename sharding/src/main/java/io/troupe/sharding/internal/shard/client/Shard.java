@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
+import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -75,6 +76,7 @@ public final class Shard {
       Semaphore uploadBytes,
       ConcurrencyLimit largeReads,
       Activity activity,
+      ShortNodes shortNodes,
       Compatibility compatibility,
       LongSupplier clock,
       OffsetClock offsetClock,
@@ -189,6 +191,20 @@ public final class Shard {
     return awaitLevel(RowLimits.LEVEL, "keys, sends and timers need");
   }
 
+  /** Returns whether all nodes understand these rows. */
+  public boolean stores(Rows rows) {
+    return level() >= RowLimits.LEVEL_OF_CALLS || (storesRows() && !hasCalls(rows));
+  }
+
+  /** Completes when the shard {@link #stores} these rows, and fails as {@link #awaitRows} does. */
+  public CompletionStage<?> awaitLevelOf(Rows rows) {
+    return hasCalls(rows) ? awaitLevel(RowLimits.LEVEL_OF_CALLS, "calls need") : awaitRows();
+  }
+
+  private static boolean hasCalls(Rows rows) {
+    return rows.getTimersList().stream().anyMatch(it -> it.hasCall() || !it.getGivesUp().isEmpty());
+  }
+
   /** Completes when shards take copies from other plugins, and fails as {@link #awaitRows} does. */
   public CompletionStage<?> awaitCopies() {
     return awaitLevel(RowLimits.LEVEL, "a copy from other plugins needs");
@@ -270,8 +286,9 @@ public final class Shard {
 
   /**
    * Has a command carried out, at most once. Fails with {@link JournalException.Overloaded} if it
-   * is too large, and with {@link JournalException.Unavailable} if it had no answer in time. Then
-   * it may be carried out or not, but never after a later command from this node.
+   * is too large or the disks lack room for it, and with {@link JournalException.Unavailable} if it
+   * had no answer in time. Then it may be carried out or not, but never after a later command from
+   * this node.
    */
   public CompletionStage<Reply> write(Command command) {
     ShardWrites.Staged staged = new ShardWrites.Staged();
@@ -281,6 +298,11 @@ public final class Shard {
 
   /** Does the same as {@link #write(Command)}, without a future. */
   public void write(Command command, WriteCallback callback) {
+    Optional<JournalException> refusal = shared.shortNodes().refusal(command, number, nodes);
+    if (refusal.isPresent()) {
+      callback.onFailure(refusal.get());
+      return;
+    }
     writes.increment();
     commands.write(command, callback);
   }

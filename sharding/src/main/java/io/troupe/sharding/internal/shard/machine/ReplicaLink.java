@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
+import io.troupe.sharding.internal.shard.machine.records.EntityHolds;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
@@ -40,6 +41,7 @@ public final class ReplicaLink {
   private final LargeItems largeItems;
   private final OffsetClock offsetClock;
   private final HeldLeases leases;
+  private final EntityHolds entityHolds;
   private final FrozenCuts cuts = new FrozenCuts();
   private final LeaderPromises promises = new LeaderPromises();
   private volatile Status status = new Status(false, false, false, 0, 0);
@@ -48,6 +50,7 @@ public final class ReplicaLink {
   /** One for each entity type, while this node leads the shard. */
   private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
 
+  private final ErasedTraces erasedTraces = new ErasedTraces();
   private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
   private final Set<Consumer<String>> snapshotWatchers = new CopyOnWriteArraySet<>();
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
@@ -60,6 +63,7 @@ public final class ReplicaLink {
 
   public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock, LongSupplier nanos) {
     this.leases = new HeldLeases(nanos);
+    this.entityHolds = new EntityHolds(nanos);
     this.largeItems = largeItems;
     this.offsetClock = offsetClock;
   }
@@ -88,6 +92,10 @@ public final class ReplicaLink {
 
   public void unwatchErasures(BiConsumer<String, String> watcher) {
     erasureWatchers.remove(watcher);
+  }
+
+  public ErasedTraces erasedTraces() {
+    return erasedTraces;
   }
 
   void erased(String type, String entityId) {
@@ -187,6 +195,10 @@ public final class ReplicaLink {
 
   public HeldLeases leases() {
     return leases;
+  }
+
+  public EntityHolds entityHolds() {
+    return entityHolds;
   }
 
   boolean isWatched() {

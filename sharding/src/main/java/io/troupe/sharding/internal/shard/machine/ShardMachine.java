@@ -152,7 +152,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
             recent,
             changes,
             link.leases()::onStored);
-    this.mends = new Mends(keys, overlay, digest, events, snapshots, states);
+    this.mends = new Mends(keys, overlay, digest, events, snapshots, states, link.entityHolds());
     this.views = new ShardViews(keys, overlay, digest, streams);
     this.filters = new RowFilters(database, overlay, memory.filters());
     this.rows =
@@ -292,6 +292,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   @Override
   public Reply apply(Command command, long index) {
     Reply reply = holds.defers(command) ? holds.status() : carryOut(command, index);
+    noteIfErased(command, index);
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
     if (countsAsChange(inner)) {
       digest.decided(reply);
@@ -299,6 +300,12 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     return inner.hasDropDelivery() && reply.getRefused().getReason() == Refused.Reason.NOT_NEXT
         ? Replies.DONE
         : reply;
+  }
+
+  private void noteIfErased(Command command, long index) {
+    if (erasedIds.isAnyNamedBy(command)) {
+      link.erasedTraces().add(index);
+    }
   }
 
   /** Replicas compare digests after a change. If these commands counted, no shard would rest. */
@@ -377,6 +384,10 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         yield erasedIds.forget(command.getEraseEntity());
       }
       case MEND -> apply(command.getMend());
+      case HOLD_ENTITY -> {
+        link.entityHolds().apply(command.getHoldEntity());
+        yield Replies.DONE;
+      }
       case PART -> apply(command.getPart(), index);
       case REQUEST -> apply(command.getRequest(), index);
       case CHECKPOINT -> {
@@ -441,6 +452,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
         changingHistory(mend.getPersistenceId(), /* keepsState= */ false, mends.apply(mend, rows));
     if (reply.hasDone()) {
       link.mended(mend.getPersistenceId());
+      link.entityHolds().end(mend.getPersistenceId()); // last, or the mend could stop a new actor
     }
     return reply;
   }
@@ -474,9 +486,13 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     if (!uploads.put(part)) {
       return UPLOAD_LOST;
     }
-    return part.getLast()
-        ? uploads.finish(part).map(whole -> carryOut(whole, index)).orElse(UPLOAD_LOST)
-        : Replies.DONE;
+    if (!part.getLast()) {
+      return Replies.DONE;
+    }
+    Optional<Command> whole = uploads.finish(part);
+    Reply reply = whole.map(it -> carryOut(it, index)).orElse(UPLOAD_LOST);
+    whole.ifPresent(it -> noteIfErased(it, index));
+    return reply;
   }
 
   @Override
