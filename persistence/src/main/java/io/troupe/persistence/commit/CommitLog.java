@@ -51,10 +51,10 @@ final class CommitLog implements AutoCloseable {
   private static final String SUFFIX = ".log";
 
   /**
-   * A file gets no more entries than this. Each takes some 120 bytes of heap as long as it is
-   * young.
+   * A start keeps the entries of so many full files in the heap, and gives older ones to LevelDB at
+   * once. It finds more after a run with a larger heap.
    */
-  private static final int MAX_ENTRIES = 16 << 10;
+  private static final int FILES_AT_START = 32;
 
   /**
    * Zeros that are written ahead of the log's end in a new file. A write over them changes nothing
@@ -77,6 +77,7 @@ final class CommitLog implements AutoCloseable {
   private final HighWater highWater;
   private final boolean fsync;
   private final long fileBytes;
+  private final int fileEntries;
   private final RecentEntries recent;
   private final Mover mover;
   private final LogWriter writer;
@@ -129,6 +130,7 @@ final class CommitLog implements AutoCloseable {
     this.highWater = HighWater.open(highWaterPlace.path());
     this.fsync = settings.fsync();
     this.fileBytes = settings.logFileBytes();
+    this.fileEntries = settings.inHeap().fileEntries();
     this.recent = database.recent();
     this.mover = new Mover(database, highWater, settings);
     this.lastNumber = found.lastNumber();
@@ -153,6 +155,7 @@ final class CommitLog implements AutoCloseable {
       } else {
         recent.begin(LogPart.open(files.get(i), file));
         found.read(file, inTables, recent);
+        mover.moveBeyond((long) FILES_AT_START * fileEntries);
       }
     }
     if (isBehind) {
@@ -225,12 +228,12 @@ final class CommitLog implements AutoCloseable {
     requireInPlace();
     mover.requireSound();
     mover.keepPace(
-        Math.max((double) logBytes / fileBytes, (double) entries / MAX_ENTRIES), logBytes);
+        Math.max((double) logBytes / fileBytes, (double) entries / fileEntries), logBytes);
     CompletableFuture<Long> wanted = wantedFile;
     if (!wanted.isDone() && lastNumber >= first) {
       beginNext();
       wanted.complete(first);
-    } else if (end >= fileBytes || lastNumber - first >= MAX_ENTRIES) {
+    } else if (end >= fileBytes || lastNumber - first >= fileEntries) {
       beginNext();
     }
     long at = writer.begin(LogFile.BATCH_HEADER_BYTES + logBytes);

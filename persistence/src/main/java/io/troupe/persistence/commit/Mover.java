@@ -111,6 +111,19 @@ final class Mover {
   }
 
   /**
+   * Moves the oldest files on the calling thread, while the log has more entries than this. The
+   * newest file stays, and so do all while the disk lacks room. Call this only before {@link
+   * #catchUp}.
+   */
+  void moveBeyond(long entries) throws IOException {
+    while (recent.files() > 1
+        && recent.last() - recent.oldest().first() >= entries
+        && database.hasRoomToMerge()) {
+      move(recent.oldest());
+    }
+  }
+
+  /**
    * Moves the files that are not young at a start. LevelDB has lost what was in no table, and a
    * stop leaves moves undone. Call this once, before the log goes on.
    */

@@ -44,7 +44,9 @@ record ShardGroups(
     if (host.surroundings().hasRealDisk()) {
       unwritten = DiskSpace.of(host.directory("shards")).stateBufferBytes(unwritten);
     }
-    ShardMemory memory = new ShardMemory(unwritten, shared.settings().cacheBytes());
+    ShardMemory memory =
+        new ShardMemory(
+            unwritten, shared.settings().cacheBytes(), shared.settings().heap().bytes());
     for (int number = 0; number < count; number++) {
       ReplicaLink link = new ReplicaLink(largeItems, shared.offsetClock(), shared.clock());
       LocalReplica<Command, Query, Reply> replica =
