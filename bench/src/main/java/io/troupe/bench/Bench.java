@@ -12,6 +12,7 @@ import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.IdleBenchmark;
 import io.troupe.bench.events.LatencyBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
+import io.troupe.bench.events.TripsBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.journal.JournalBenchmark;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Command;
       SingletonBenchmark.class,
       LatencyBenchmark.class,
       EventsBenchmark.class,
+      TripsBenchmark.class,
       FillBenchmark.class,
       EnginesBenchmark.class,
       OnceBenchmark.class,

@@ -12,11 +12,13 @@ public enum Figure {
   P99_MILLIS("p99 ms", "%.2f"),
   P999_MILLIS("p99.9 ms", "%.2f"),
   MAX_MILLIS("max ms", "%.1f"),
-  /** CPU time of the whole process, three nodes and the load, for each event. */
+  /** CPU time of all nodes, their callers and their database, for each event. */
   CPU_MICROS("us CPU each", "%.1f"),
+  /** CPU time of the proxies that delay the network, for each event. */
+  PROXY_MICROS("us of proxies", "%.1f"),
   /** Messages that were put into any mailbox, for each event. */
   MESSAGES("actor messages", "%.1f"),
-  /** Times that a thread of the process left its core, for each event. */
+  /** Times that a thread of a node left its core, for each event. */
   SWITCHES("switches of threads", "%.1f"),
   /** The switches in which the thread had to wait. */
   WAITS("of these, waits", "%.1f"),
@@ -36,7 +38,7 @@ public enum Figure {
   TROUBLED("refused or unknown", "%,.0f"),
   /** The time until all groups had a leader. */
   START_SECONDS("start s", "%.1f"),
-  /** CPU time of the whole process while nobody writes, in hundredths of a core. */
+  /** CPU time while nobody writes, in hundredths of a core. */
   IDLE_PERCENT("% of a core idle", "%.1f"),
   /** Live objects on the Java heap of all nodes. */
   USED_MEBIBYTES("heap MiB", "%,.0f"),

@@ -137,7 +137,15 @@ public final class ForkedJvm implements AutoCloseable {
 
   /** Sends one line to the program, and waits for its answer. */
   public MeasuredRun ask(String request) throws RunFailed, IOException {
+    send(request);
+    return awaitAnswer();
+  }
+
+  void send(String request) {
     requests.println(request);
+  }
+
+  MeasuredRun awaitAnswer() throws RunFailed, IOException {
     for (String line = answers.readLine(); line != null; line = answers.readLine()) {
       if (line.startsWith(ANSWER)) {
         return MeasuredRun.ofLine(line.substring(ANSWER.length()));

@@ -41,11 +41,20 @@ public abstract class ForkingBenchmark extends Benchmark {
   private Optional<Path> recordings = Optional.empty();
 
   @Option(names = "--jvm", split = " ", description = "Flags of each run's JVM, in one argument.")
-  private List<String> jvmFlags =
-      List.of("-Xms2g", "-Xmx2g", "-XX:+UseG1GC", "--add-opens=java.base/java.nio=ALL-UNNAMED");
+  private List<String> jvmFlags;
 
   /** Sets the defaults of the options. */
   protected ForkingBenchmark(double seconds, double warmupSeconds, int rounds) {
+    this(seconds, warmupSeconds, rounds, /* heap= */ "2g");
+  }
+
+  ForkingBenchmark(double seconds, double warmupSeconds, int rounds, String heap) {
+    this.jvmFlags =
+        List.of(
+            "-Xms" + heap,
+            "-Xmx" + heap,
+            "-XX:+UseG1GC",
+            "--add-opens=java.base/java.nio=ALL-UNNAMED");
     this.seconds = seconds;
     this.warmupSeconds = warmupSeconds;
     this.rounds = rounds;

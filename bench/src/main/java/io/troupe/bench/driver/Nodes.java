@@ -67,10 +67,9 @@ public final class Nodes implements AutoCloseable {
       ClusterSpec spec, Class<?> main, IntFunction<List<String>> options) {
     List<JvmSpec> specs = new ArrayList<>();
     for (int node = 0; node < spec.ports().size(); node++) {
-      Stream<?> arguments = Stream.concat(Stream.of(node, spec.directory()), spec.ports().stream());
       specs.add(
           JvmSpec.of("node-" + node, main, spec.directory().resolve("node-" + node + ".log"))
-              .withArguments(arguments.map(String::valueOf).toArray(String[]::new))
+              .withArguments(new Place(node, spec).arguments().toArray(String[]::new))
               .withOptions(options.apply(node).toArray(String[]::new)));
     }
     JvmGroup jvms = JvmGroup.of(specs);
@@ -84,6 +83,13 @@ public final class Nodes implements AutoCloseable {
       List<Integer> ports = Arrays.stream(arguments).skip(2).map(Integer::valueOf).toList();
       return new Place(
           Integer.parseInt(arguments[0]), new ClusterSpec(Path.of(arguments[1]), ports));
+    }
+
+    /** Returns the arguments that {@link #of} reads. */
+    public List<String> arguments() {
+      return Stream.concat(Stream.of(node, spec.directory()), spec.ports().stream())
+          .map(String::valueOf)
+          .toList();
     }
   }
 

@@ -23,28 +23,34 @@ public final class OpenLoop {
   /** The latency that counts for a request that has failed, or was not sent. */
   public static final Duration FAILED = Duration.ofSeconds(20);
 
-  /** A larger backlog ends the load, as it would fill the heap. */
-  static final int MAX_UNDER_WAY = 20_000;
+  /** A larger backlog of one node ends its load, as it would fill the heap. */
+  static final int MAX_UNDER_WAY = 7_000;
 
   private final LongSupplier clock;
   private final LongConsumer pause;
+  private final SplittableRandom random;
   private final Histogram latencies = new ConcurrentHistogram(FAILED.toNanos(), 3);
   private final AtomicInteger underWay = new AtomicInteger();
   private final LongAdder succeeded = new LongAdder();
 
   /** Takes a clock and a way to wait, both in nanoseconds. */
-  OpenLoop(LongSupplier clock, LongConsumer pause) {
+  OpenLoop(LongSupplier clock, LongConsumer pause, long seed) {
+    this.random = new SplittableRandom(seed);
     this.clock = clock;
     this.pause = pause;
   }
 
-  /** Offers requests from this thread, and returns when all have ended. Each needs a timeout. */
-  public static Done run(int perSecond, double seconds, Supplier<CompletionStage<?>> request) {
-    return new OpenLoop(System::nanoTime, Waiting::pause).offer(perSecond, seconds, request);
+  /**
+   * Offers requests from this thread, and returns when all have ended. Each needs a timeout.
+   *
+   * @param seed decides the times: the same for all systems, and another for each of their nodes
+   */
+  public static Done run(
+      double perSecond, double seconds, long seed, Supplier<CompletionStage<?>> request) {
+    return new OpenLoop(System::nanoTime, Waiting::pause, seed).offer(perSecond, seconds, request);
   }
 
-  Done offer(int perSecond, double seconds, Supplier<CompletionStage<?>> request) {
-    SplittableRandom random = new SplittableRandom(perSecond); // the same times for all systems
+  Done offer(double perSecond, double seconds, Supplier<CompletionStage<?>> request) {
     long all = Math.max(1, Math.round(perSecond * seconds));
     long startNanos = clock.getAsLong();
     long dueNanos = startNanos;

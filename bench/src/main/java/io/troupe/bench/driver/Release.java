@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** An earlier commit as a contestant. It is built from the git history when it is first needed. */
+/**
+ * Another build as a contestant: an earlier commit, which is built from the git history when it is
+ * first needed, or a directory with classes that replace those of the present build.
+ */
 public final class Release {
   /** The name of the present build, beside the hashes of commits. */
   public static final String PRESENT = "troupe";
@@ -25,13 +28,29 @@ public final class Release {
     return name.matches("[0-9a-f]{7,40}");
   }
 
+  /** Returns whether a name is the hash of a commit, or a directory's path with a slash. */
+  public static boolean isOtherBuild(String name) {
+    return isCommit(name) || isDirectory(name);
+  }
+
+  private static boolean isDirectory(String name) {
+    return name.contains(File.separator) && Files.isDirectory(Path.of(name));
+  }
+
+  /** Returns the name for reports and files: of a directory, its last part. */
+  public static String title(String name) {
+    return String.valueOf(Path.of(name).getFileName());
+  }
+
   /**
-   * Returns a class path on which the benchmarks run against a commit, or else against the present
-   * build. Neither has the module that records metrics.
+   * Returns a class path on which the benchmarks run against another build, or else against the
+   * present one. None has the module that records metrics.
    */
   public static String classPath(String name) throws RunFailed, IOException {
     if (isCommit(name)) {
       return classPathOfCommit(name);
+    } else if (isDirectory(name)) {
+      return Path.of(name).toAbsolutePath() + File.pathSeparator + classPath(PRESENT);
     }
     return split(ForkedJvm.CLASS_PATH)
         .filter(entry -> !entry.toString().contains("troupe-management"))

@@ -2,6 +2,7 @@ package io.troupe.bench.entity;
 
 import com.typesafe.config.Config;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -35,15 +36,14 @@ public final class CountingMailbox
   /** Called by Pekko. */
   public CountingMailbox(ActorSystem.Settings settings, Config config) {}
 
-  /** Returns the messages that were sent while {@code work} ran. */
-  static Map<Kind, Integer> during(Runnable work) {
-    Map<Kind, Integer> counted = new ConcurrentHashMap<>();
-    counts = counted;
-    try {
-      work.run();
-    } finally {
-      counts = null;
-    }
+  static void begin() {
+    counts = new ConcurrentHashMap<>();
+  }
+
+  /** Returns the messages that were sent since {@link #begin}. */
+  static Map<Kind, Integer> end() {
+    Map<Kind, Integer> counted = Objects.requireNonNull(counts);
+    counts = null;
     return Map.copyOf(counted);
   }
 

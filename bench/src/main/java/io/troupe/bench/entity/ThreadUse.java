@@ -18,18 +18,17 @@ import java.util.stream.Stream;
  */
 record ThreadUse(long waits, long preemptions, long cpuNanos) {
   static final Path TASKS = Path.of("/proc/self/task");
-  static final ThreadUse NONE = new ThreadUse(0, 0, 0);
+  private static final ThreadUse NONE = new ThreadUse(0, 0, 0);
 
   private static final Pattern STATUS =
       Pattern.compile(
           "(?s)Name:\\s*([^\n]*).*\nvoluntary\\S+\\s+(\\d+)\nnonvoluntary\\S+\\s+(\\d+)");
 
-  private record Named(String name, ThreadUse use) {}
+  /** The counts of one thread, and its name. */
+  record Named(String name, ThreadUse use) {}
 
-  /** Returns the use while {@code work} ran, by the threads' names, which Linux cuts short. */
-  static Map<String, ThreadUse> during(Runnable work) throws IOException {
-    Map<Path, Named> before = read();
-    work.run();
+  /** Returns the use since a {@link #read()}, by the threads' names, which Linux cuts short. */
+  static Map<String, ThreadUse> since(Map<Path, Named> before) throws IOException {
     Map<String, ThreadUse> byName = new TreeMap<>();
     read()
         .forEach(
@@ -40,7 +39,7 @@ record ThreadUse(long waits, long preemptions, long cpuNanos) {
     return byName;
   }
 
-  private static Map<Path, Named> read() throws IOException {
+  static Map<Path, Named> read() throws IOException {
     Map<Path, Named> threads = new HashMap<>();
     try (Stream<Path> tasks = Files.list(TASKS)) {
       for (Path task : tasks.toList()) {
@@ -67,7 +66,7 @@ record ThreadUse(long waits, long preemptions, long cpuNanos) {
         new ThreadUse(Long.parseLong(status.group(2)), Long.parseLong(status.group(3)), nanos));
   }
 
-  ThreadUse plus(ThreadUse other) {
+  private ThreadUse plus(ThreadUse other) {
     return new ThreadUse(
         waits + other.waits, preemptions + other.preemptions, cpuNanos + other.cpuNanos);
   }

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
@@ -79,8 +80,13 @@ final class Accounts {
 
   /** Returns when the first entities are in memory. */
   void start(int count) {
+    start(IntStream.range(0, count));
+  }
+
+  /** Returns when these entities are in memory. */
+  void start(IntStream entities) {
     forEach(
-        IntStream.range(0, count),
+        entities,
         entity ->
             askTwice(entity, Account.Get::new)
                 .thenApply(reply -> homes[entity] = (byte) reply.node()));
@@ -102,6 +108,22 @@ final class Accounts {
   private CompletionStage<Reply> ask(
       int entity, int node, Function<ActorRef<Reply>, Command> command) {
     return nodes.sharding(node).entityRefFor(type, prefix + entity).ask(command, ASK_TIMEOUT);
+  }
+
+  /** Returns the numbers of events that each entity was sent and has acknowledged, as one word. */
+  String writes() {
+    return IntStream.range(0, sent.length())
+        .mapToObj(entity -> sent.get(entity) + "," + acknowledged.get(entity))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Adds the {@link #writes} of callers in another JVM. */
+  void addWrites(String writes) {
+    String[] counts = writes.split(",", -1);
+    for (int entity = 0; entity < sent.length(); entity++) {
+      sent.addAndGet(entity, Integer.parseInt(counts[2 * entity]));
+      acknowledged.addAndGet(entity, Integer.parseInt(counts[2 * entity + 1]));
+    }
   }
 
   /**

@@ -1,6 +1,8 @@
 package io.troupe.bench.events;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -18,7 +21,9 @@ import org.apache.pekko.persistence.query.javadsl.ReadJournal;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.jspecify.annotations.Nullable;
 
-/** A running {@link Deployment}: its nodes in this JVM, and its database beside it. */
+/**
+ * The nodes of a {@link Deployment} that run in this JVM: one of them, or all with their database.
+ */
 final class Application implements AutoCloseable {
   private static final String SYSTEM = "accounts";
 
@@ -26,23 +31,39 @@ final class Application implements AutoCloseable {
   static final String WITHOUT_SNAPSHOTS = "plain";
 
   private final Store store;
-  private final int shards;
-  private final ClusterSpec spec;
+  private final String settings;
+  private final int firstNode;
+  private final List<Integer> ports;
   private Nodes nodes;
   private final List<ClusterSharding> shardings = new ArrayList<>();
   private final @Nullable Postgres database;
+
+  /** Starts one node, which has the index 0 here. The others and the database run elsewhere. */
+  Application(Store store, int node, int port, String settings) {
+    this.store = store;
+    this.database = null;
+    this.settings = settings;
+    this.firstNode = node;
+    this.ports = List.of(port);
+    this.nodes = newNodes();
+  }
 
   /** Starts all, with their data below an existing directory. */
   Application(Deployment deployment, Path directory) {
     this.store = deployment.store();
     this.database =
         store == Store.POSTGRESQL ? new Postgres(directory, deployment.standbys()) : null;
-    this.shards = deployment.shards();
-    this.spec = new ClusterSpec(directory, FreePorts.take(deployment.nodes()));
+    this.firstNode = 0;
+    this.ports = FreePorts.take(deployment.nodes());
+    this.settings =
+        settings(
+            deployment,
+            new ClusterSpec(directory, ports),
+            Optional.ofNullable(database).map(Postgres::url));
     try {
       this.nodes = newNodes();
       if (database != null) {
-        SchemaUtils.createIfNotExists(nodes.system(0)).toCompletableFuture().join();
+        createSchema();
       }
     } catch (RuntimeException failed) {
       closeDatabase(); // its processes would outlive this JVM
@@ -50,10 +71,14 @@ final class Application implements AutoCloseable {
     }
   }
 
+  void createSchema() {
+    SchemaUtils.createIfNotExists(nodes.system(0)).toCompletableFuture().join();
+  }
+
   private Nodes newNodes() {
     Nodes started =
         new Nodes(
-            spec.ports().size(), node -> start(store, node, spec.ports().get(node), settings()));
+            ports.size(), index -> start(store, firstNode + index, ports.get(index), settings));
     started.systems().forEach(system -> shardings.add(store.sharding(system)));
     return started;
   }
@@ -86,14 +111,22 @@ final class Application implements AutoCloseable {
     return system;
   }
 
-  /** Returns the settings of all nodes, in HOCON. */
   String settings() {
+    return settings;
+  }
+
+  /** Returns the settings of all nodes, in HOCON. */
+  static String settings(Deployment deployment, ClusterSpec spec, Optional<String> databaseUrl) {
     String place =
-        database == null
-            ? "troupe.data-dir = \"%s\", troupe.sharding.shards = %d"
-                .formatted(spec.directory(), shards)
-            : "pekko-persistence-jdbc.shared-databases.slick.db.url = \"%s\""
-                .formatted(database.url() + "&reWriteBatchedInserts=true");
+        switch (deployment.store()) {
+          case TROUPE ->
+              "troupe.data-dir = \"%s\", troupe.sharding.shards = %d"
+                  .formatted(spec.directory(), deployment.shards());
+          case POSTGRESQL ->
+              "pekko-persistence-jdbc.shared-databases.slick.db.url = \"%s\""
+                  .formatted(databaseUrl.orElseThrow() + "&reWriteBatchedInserts=true");
+          case NONE -> "pekko.cluster.sharding.number-of-shards = " + deployment.shards();
+        };
     return """
     pekko.actor { provider = cluster, serialization-bindings { "%s" = jackson-cbor } }
     pekko.cluster {
@@ -112,7 +145,22 @@ final class Application implements AutoCloseable {
             spec.addresses(SYSTEM),
             spec.ports().size(),
             place,
-            store.settings());
+            deployment.store().settings()
+                + (deployment.store() == Store.TROUPE ? "" : withoutTroupe()));
+  }
+
+  /** Troupe's jars would start threads in a rival's nodes, whose CPU would count against it. */
+  private static String withoutTroupe() {
+    StringBuilder settings = new StringBuilder();
+    for (String key : List.of("pekko.library-extensions", "pekko.actor.typed.library-extensions")) {
+      List<String> others =
+          ConfigFactory.defaultReference().getStringList(key).stream()
+              .filter(extension -> !extension.startsWith("io.troupe."))
+              .map(ConfigUtil::quoteString)
+              .toList();
+      settings.append(key + " = " + others + "\n");
+    }
+    return settings.toString();
   }
 
   String databaseUrl() {
@@ -135,13 +183,9 @@ final class Application implements AutoCloseable {
     return shardings.get(node);
   }
 
-  /** Returns the settings that decide the result, and fails if a standby has been lost. */
-  String checkedSettings() {
+  /** Returns the types that Troupe serves under the lease, for the report. */
+  String leaseSetting() {
     Config config = system(0).settings().config();
-    if (database != null) {
-      database.awaitStandbys();
-      return database.settings();
-    }
     return store == Store.TROUPE && config.hasPath(Store.UNDER_LEASE)
         ? "under-lease=" + config.getStringList(Store.UNDER_LEASE)
         : "";

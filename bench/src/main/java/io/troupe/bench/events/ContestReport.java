@@ -23,6 +23,7 @@ final class ContestReport {
           Figure.P50_MILLIS,
           Figure.P99_MILLIS,
           Figure.CPU_MICROS,
+          Figure.PROXY_MICROS,
           Figure.CPU_PERCENT,
           Figure.TROUBLED,
           Figure.COMPILING_PERCENT,
@@ -35,6 +36,7 @@ final class ContestReport {
           .text("contestant")
           .text("against")
           .column("rate")
+          .column("p50")
           .column("CPU for each");
   private final Map<Contestant, Double> mostCompiling = new HashMap<>();
   private final StringBuilder contestants = new StringBuilder();
@@ -63,6 +65,7 @@ final class ContestReport {
             own.getKey().contestant().title(),
             last.getKey(),
             Sample.ofRatios(own.getValue(), last.getValue(), Figure.RATE).medianAndRange(),
+            Sample.ofRatios(own.getValue(), last.getValue(), Figure.P50_MILLIS).medianAndRange(),
             Sample.ofRatios(own.getValue(), last.getValue(), Figure.CPU_MICROS).medianAndRange());
       }
     }
@@ -83,13 +86,13 @@ final class ContestReport {
   void addReadBack(Contestant contestant, MeasuredRun result) {
     double compiling = mostCompiling.getOrDefault(contestant, 0.0);
     contestants.append(
-        "- %s: %s events read back. Its JVM %s. %s%n"
+        "- %s: %s events read back. Its JVMs %s. %s%n"
             .formatted(
                 contestant.title(),
                 Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
                 compiling < WARM_PERCENT
                     ? "had finished compiling"
-                    : "**was still compiling**: raise --warmup, or use --quick-compiler",
+                    : "**were still compiling**: raise --warmup, or use --quick-compiler",
                 result.settings()));
   }
 

@@ -3,6 +3,7 @@ package io.troupe.bench.events;
 import io.troupe.bench.driver.Release;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One of those who take turns in a {@link Contest}.
@@ -20,17 +21,23 @@ record Contestant(String option, String title, Deployment deployment) {
   static final Contestant PG1 =
       new Contestant("postgresql", "PG1", new Deployment(Store.POSTGRESQL, 1, 0));
 
+  /** Has no store, so it only takes part without requests. */
+  static final Contestant SHARDING =
+      new Contestant("sharding", "Cluster Sharding", new Deployment(Store.NONE, 3, 0));
+
   private static final List<Contestant> NAMED = List.of(TROUPE, MANY_SHARDS, PG3, PG1);
 
-  /** Returns the names that {@code --stores} takes beside commits. */
+  /** Returns the names that {@code --stores} takes beside other builds. */
   static List<String> names() {
     return NAMED.stream().map(Contestant::option).toList();
   }
 
-  /** Returns the contestant of a name or of a commit's hash. */
+  /** Returns the contestant of a name or of another build. */
   static Optional<Contestant> of(String option) {
-    return Release.isCommit(option)
-        ? Optional.of(new Contestant(option, option, TROUPE.deployment))
-        : NAMED.stream().filter(named -> named.option.equals(option)).findAny();
+    return Release.isOtherBuild(option)
+        ? Optional.of(new Contestant(option, Release.title(option), TROUPE.deployment))
+        : Stream.concat(NAMED.stream(), Stream.of(SHARDING))
+            .filter(named -> named.option.equals(option))
+            .findAny();
   }
 }

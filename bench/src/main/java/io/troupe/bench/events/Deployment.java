@@ -4,7 +4,7 @@ package io.troupe.bench.events;
  * The nodes of an application, and its store.
  *
  * @param standbys of PostgreSQL's primary server
- * @param shards of Troupe
+ * @param shards of Troupe, or of Cluster Sharding without a store
  */
 record Deployment(Store store, int nodes, int standbys, int shards) {
   Deployment(Store store, int nodes, int standbys) {

@@ -3,64 +3,106 @@ package io.troupe.bench.events;
 import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.ClosedLoop.Done;
 import io.troupe.bench.driver.OpenLoop;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.troupe.testkit.multijvm.Waiting;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
-/** A running contestant, on whose entities one {@link Load} after the other is put. */
-final class EntityWorkload implements AutoCloseable {
+/** The callers in one node's JVM, who put that node's share of each {@link Load} on. */
+final class EntityWorkload {
+  /** With more entities than callers, an entity seldom has two requests at a time. */
+  static final int ENTITIES_FOR_A_CALLER = 3;
+
+  private static final Duration FOUNDING = Duration.ofMinutes(4);
+
+  private final int node;
+  private final int nodes;
   private final int entities;
-  private final Application nodes;
   private final Accounts usual;
   private final Accounts leased;
   private final Accounts plain;
 
-  /** Starts the nodes in a new directory, and returns when one entity has answered. */
-  EntityWorkload(Deployment deployment, int entities, Path directory) throws IOException {
+  /** The entities that this node's callers ask in the closed loop that was prepared last. */
+  private int[] targets = {};
+
+  /** Takes the node of this JVM, its number, and the numbers of all nodes and of all entities. */
+  EntityWorkload(Application own, int node, int nodes, int entities) {
+    this.node = node;
+    this.nodes = nodes;
     this.entities = entities;
-    this.nodes = new Application(deployment, Files.createDirectory(directory));
-    this.usual = new Accounts(nodes, Account.TYPE, "usual", entities);
-    this.leased = new Accounts(nodes, Account.UNDER_LEASE, "usual", entities);
-    this.plain = new Accounts(nodes, Account.TYPE, Application.WITHOUT_SNAPSHOTS, entities);
+    this.usual = new Accounts(own, Account.TYPE, "usual", entities);
+    this.leased = new Accounts(own, Account.UNDER_LEASE, "usual", entities);
+    this.plain = new Accounts(own, Account.TYPE, Application.WITHOUT_SNAPSHOTS, entities);
+  }
+
+  /** Returns when one entity has answered. */
+  void awaitAnswer() {
+    Waiting.until("an entity answers", FOUNDING, this::tryToStart);
+  }
+
+  private Optional<Boolean> tryToStart() {
     try {
       usual.start(1);
-    } catch (RuntimeException failed) {
-      close();
-      throw failed;
+      return Optional.of(true);
+    } catch (CompletionException unanswered) {
+      return Optional.empty();
     }
   }
 
-  /** Returns when the entities of a load are in memory. */
-  void prepare(Load load) {
-    accounts(load.kind()).start(entities);
-  }
-
-  /** Puts the load on, and returns when no request is under way any more. */
-  Done run(Load load, double seconds) {
-    if (load.perSecond() == 0) {
-      // Each caller goes round the nodes. If it stayed at one, the callers at their entity's node
-      // would make most of the requests.
-      return ClosedLoop.run(
-          entities,
-          seconds,
-          (caller, number) -> ask(load.kind(), caller, (caller + number) % nodes.size()));
-    }
-    ThreadLocalRandom random = ThreadLocalRandom.current();
-    return OpenLoop.run(
-        load.perSecond(),
-        seconds,
-        () -> ask(load.kind(), random.nextInt(entities), random.nextInt(nodes.size())));
-  }
-
-  private CompletionStage<?> ask(Load.Kind kind, int entity, int node) {
+  /** Chooses this node's entities for a load, and returns when they are in memory. */
+  void prepare(Load.Kind kind) {
     Accounts accounts = accounts(kind);
-    return switch (kind) {
-      case EVENTS, WITHOUT_SNAPSHOTS -> accounts.post(entity, node);
-      case ANSWERS, ANSWERS_UNDER_LEASE -> accounts.get(entity, node);
-      case LOCAL_ANSWERS, LOCAL_ANSWERS_UNDER_LEASE -> accounts.get(entity, accounts.home(entity));
-    };
+    if (kind.isAlone() && node > 0) {
+      targets = new int[0];
+    } else if (kind.place() == Load.Place.ANY) {
+      targets = where(entity -> entity % nodes == node);
+      accounts.start(IntStream.of(targets));
+    } else {
+      boolean isNear = kind.place() == Load.Place.NEAR;
+      targets =
+          Waiting.until(
+              "node " + node + " finds entities for " + kind,
+              FOUNDING,
+              () -> {
+                accounts.start(entities);
+                return Optional.of(where(entity -> (accounts.home(entity) == node) == isNear))
+                    .filter(found -> found.length > 0);
+              });
+    }
+  }
+
+  private int[] where(IntPredicate isTarget) {
+    return IntStream.range(0, entities).filter(isTarget).toArray();
+  }
+
+  /** Puts the prepared load on, and returns when no request is under way any more. */
+  Done run(Load load, double seconds) {
+    Load.Kind kind = load.kind();
+    if (load.perSecond() > 0) {
+      return OpenLoop.run(
+          (double) load.perSecond() / nodes,
+          seconds,
+          /* seed= */ node,
+          () -> ask(kind, ThreadLocalRandom.current().nextInt(entities)));
+    }
+    // The callers go round the entities. If each stayed with one, the callers whose entities are
+    // on this node would make most of the requests.
+    int[] round = targets;
+    AtomicInteger next = new AtomicInteger();
+    int callers = kind.isAlone() ? 1 : Math.max(1, round.length / ENTITIES_FOR_A_CALLER);
+    return ClosedLoop.run(
+        round.length == 0 ? 0 : callers,
+        seconds,
+        (caller, number) -> ask(kind, round[Math.floorMod(next.getAndIncrement(), round.length)]));
+  }
+
+  private CompletionStage<?> ask(Load.Kind kind, int entity) {
+    return kind.isWrite() ? accounts(kind).post(entity, 0) : accounts(kind).get(entity, 0);
   }
 
   private Accounts accounts(Load.Kind kind) {
@@ -70,18 +112,20 @@ final class EntityWorkload implements AutoCloseable {
     return kind.isUnderLease() ? leased : usual;
   }
 
+  /** Returns what this node's callers have written, as one word. */
+  String writes() {
+    return usual.writes() + ";" + plain.writes();
+  }
+
+  /** Adds the {@link #writes} of another node to those that {@link #readBack} expects. */
+  void addWrites(String writes) {
+    String[] parts = writes.split(";", -1);
+    usual.addWrites(parts[0]);
+    plain.addWrites(parts[1]);
+  }
+
   /** Returns how many events were found; throws if one that was acknowledged is missing. */
   long readBack() {
     return usual.readBack() + plain.readBack();
-  }
-
-  /** Returns the settings that decide the result, for the report. */
-  String settings() {
-    return nodes.checkedSettings();
-  }
-
-  @Override
-  public void close() {
-    nodes.close();
   }
 }

@@ -21,6 +21,7 @@ public final class EventsBenchmark extends ContestBenchmark {
 
   public EventsBenchmark() {
     super(/* seconds= */ 4, /* warmupSeconds= */ 60, /* rounds= */ 3);
+    entities = 1000 * EntityWorkload.ENTITIES_FOR_A_CALLER;
   }
 
   @Override

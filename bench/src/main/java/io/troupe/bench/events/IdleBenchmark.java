@@ -2,30 +2,50 @@ package io.troupe.bench.events;
 
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
-import io.troupe.bench.driver.ForkingBenchmark;
 import io.troupe.bench.driver.MeasuredRun;
-import io.troupe.bench.driver.Release;
+import io.troupe.bench.driver.NodesBenchmark;
+import io.troupe.bench.driver.ResourceUse;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.driver.Sample;
 import io.troupe.bench.driver.Table;
 import java.io.IOException;
 import java.math.BigInteger;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures what a node costs that has no requests. */
-@Command(name = "idle", description = "CPU of a node without requests while another is away.")
-public final class IdleBenchmark extends ForkingBenchmark {
-  @Option(names = "--nodes", description = "All are founders, and share one JVM.")
-  private int nodes = 9;
+@Command(name = "idle", description = "CPU of a node without requests, beside Cluster Sharding.")
+public final class IdleBenchmark extends NodesBenchmark {
+  /** So many that each node has used most shards. */
+  private static final int ENTITIES = 300;
+
+  @Option(names = "--nodes", description = "All are founders.")
+  private int nodes = 3;
 
   @Option(names = "--shards", description = "A prime.")
-  private int shards = 509;
+  private int shards = 31;
 
-  @Option(names = "--stores", split = ",", description = "troupe, or the hash of a commit.")
-  private List<String> stores = List.of(Release.PRESENT);
+  @Option(names = "--stop-one", description = "Measure while one node is away.")
+  private boolean stopsOne;
+
+  @Option(
+      names = "--stores",
+      split = ",",
+      description =
+          "troupe, sharding (Cluster Sharding that stores nothing), the hash of a commit, or a"
+              + " directory of classes. Ratios are to the last.")
+  private List<String> stores = List.of(Contestant.TROUPE.option(), Contestant.SHARDING.option());
+
+  /** A store whose nodes run, and its rounds. */
+  private record Idler(
+      String title, ContestantJvms jvms, double startSeconds, List<MeasuredRun> runs) {}
+
+  /** The counters of a store when a round began. */
+  private record Begin(Idler idler, double compiledSeconds, Map<Long, Long> cpuNanos, long nanos) {}
 
   public IdleBenchmark() {
     super(/* seconds= */ 20, /* warmupSeconds= */ 60, /* rounds= */ 3);
@@ -39,55 +59,83 @@ public final class IdleBenchmark extends ForkingBenchmark {
         "--shards",
         shards,
         "is no prime");
-    for (String store : stores) {
-      require(
-          store.equals(Release.PRESENT) || Release.isCommit(store),
-          "--stores",
-          store,
-          "is neither troupe nor the hash of a commit");
-    }
+    requireStores(stores, List.of(Contestant.TROUPE.option(), Contestant.SHARDING.option()));
   }
 
   @Override
-  protected String report(ForkedJvm.Options forks) throws RunFailed, IOException {
-    List<List<MeasuredRun>> runs = new ArrayList<>();
-    stores.forEach(store -> runs.add(new ArrayList<>()));
-    for (int round = 0; round < rounds; round++) {
-      for (int turn = 0; turn < stores.size(); turn++) {
-        int store = round % 2 == 0 ? turn : stores.size() - 1 - turn;
-        runs.get(store).add(measure(stores.get(store), forks));
-      }
+  protected String measure(ForkedJvm.Options forks) throws RunFailed, IOException {
+    List<Idler> idlers = new ArrayList<>();
+    for (String store : stores) {
+      idlers.add(start(Contestant.of(store).orElseThrow(), forks));
     }
+    ResourceUse.during(warmupSeconds);
+    for (int round = 0; round < rounds; round++) {
+      measureRound(idlers);
+    }
+    for (Idler idler : idlers) {
+      idler.jvms().checkAway(stopsOne ? 1 : 0);
+      idler.jvms().close();
+    }
+    return table(idlers).toString();
+  }
+
+  private Idler start(Contestant named, ForkedJvm.Options forks) throws RunFailed, IOException {
+    Deployment size = new Deployment(named.deployment().store(), nodes, 0, shards);
+    long beganNanos = System.nanoTime();
+    ContestantJvms jvms =
+        new ContestantJvms(
+            new Contestant(named.option(), named.title(), size), ENTITIES, Duration.ZERO, forks);
+    jvms.prepare(Load.Kind.ANSWERS);
+    double startSeconds = (System.nanoTime() - beganNanos) / 1e9;
+    System.err.println(named.title() + " runs, with the pids " + jvms.pids());
+    if (stopsOne) {
+      jvms.stopLastNode();
+    }
+    return new Idler(named.title(), jvms, startSeconds, new ArrayList<>());
+  }
+
+  /** Idle stores leave the cores free, so all are measured in the same seconds. */
+  private void measureRound(List<Idler> idlers) throws RunFailed, IOException {
+    List<Begin> begins = new ArrayList<>();
+    for (Idler idler : idlers) {
+      ContestantJvms jvms = idler.jvms();
+      begins.add(
+          new Begin(idler, jvms.compiledSeconds(), jvms.cpuNanosByProcess(), System.nanoTime()));
+    }
+    ResourceUse.during(seconds);
+    for (Begin begin : begins) {
+      ContestantJvms jvms = begin.idler().jvms();
+      double nanos = (double) (System.nanoTime() - begin.nanos());
+      double percent = 100 * jvms.cpuNanosSince(begin.cpuNanos()) / nanos / jvms.size();
+      double compiling = (jvms.compiledSeconds() - begin.compiledSeconds()) * 1e11 / nanos;
+      MeasuredRun run =
+          new MeasuredRun(
+              Map.of(Figure.IDLE_PERCENT, percent, Figure.COMPILING_PERCENT, compiling), "");
+      System.err.println(begin.idler().title() + ": " + run);
+      begin.idler().runs().add(run);
+    }
+  }
+
+  private static Table table(List<Idler> idlers) {
     Table table =
         new Table()
             .text("store")
             .column("ready after, s", "%.0f")
             .column("% of a core for a node", "%.1f")
             .column("range")
-            .column("against the last", "%.2f")
-            .column("% compiling", "%.0f");
-    for (int store = 0; store < stores.size(); store++) {
-      List<MeasuredRun> own = runs.get(store);
-      Sample idle = Sample.of(own, Figure.IDLE_PERCENT);
+            .column("against the last")
+            .column("% compiling", "%.1f");
+    List<MeasuredRun> last = idlers.get(idlers.size() - 1).runs();
+    for (Idler idler : idlers) {
+      Sample idle = Sample.of(idler.runs(), Figure.IDLE_PERCENT);
       table.row(
-          stores.get(store),
-          Sample.of(own, Figure.START_SECONDS).median(),
+          idler.title(),
+          idler.startSeconds(),
           idle.median(),
           idle.range("%.1f to %.1f", 0, 100),
-          Sample.ofRatios(own, runs.get(runs.size() - 1), Figure.IDLE_PERCENT).median(),
-          Sample.of(own, Figure.COMPILING_PERCENT).median());
+          Sample.ofRatios(idler.runs(), last, Figure.IDLE_PERCENT).medianAndRange(),
+          Sample.of(idler.runs(), Figure.COMPILING_PERCENT).median());
     }
-    return table.toString();
-  }
-
-  private MeasuredRun measure(String store, ForkedJvm.Options forks) throws RunFailed, IOException {
-    String classPath = Release.classPath(store);
-    List<String> size = List.of(String.valueOf(nodes), String.valueOf(shards));
-    try (ForkedJvm jvm = new ForkedJvm(forks, store, List.of(), classPath, IdleMain.class, size)) {
-      jvm.ask(IdleMain.Step.STOP_A_NODE + " " + warmupSeconds);
-      MeasuredRun run = jvm.ask(IdleMain.Step.NOTHING + " " + seconds);
-      System.err.println(store + ": " + run + "; " + run.settings());
-      return run;
-    }
+    return table;
   }
 }

@@ -39,7 +39,7 @@ public final class LatencyBenchmark extends ContestBenchmark {
   @Option(
       names = "--rates",
       split = ",",
-      description = "Events a second. A contestant stops after two in a row that it has missed.")
+      description = "Events a second. A contestant stops when it has missed two, or one by far.")
   private List<Integer> rates = List.of(200, 500, 1000, 2000, 4000, 8000, 16_000);
 
   @Option(

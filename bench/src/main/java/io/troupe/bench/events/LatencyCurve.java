@@ -4,6 +4,7 @@ import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.bench.driver.Plot;
 import io.troupe.bench.driver.Sample;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -39,9 +40,12 @@ final class LatencyCurve {
     return Optional.ofNullable(turnsByRate.higherKey(highestKept()));
   }
 
-  /** Returns whether a higher rate is worth trying. */
+  /** Returns whether a higher rate is worth trying. A single pause does not raise the median. */
   boolean mayKeepMore() {
-    return turnsByRate.tailMap(highestKept(), false).size() < MAX_MISSED_IN_A_ROW;
+    Collection<List<MeasuredRun>> missed = turnsByRate.tailMap(highestKept(), false).values();
+    return missed.size() < MAX_MISSED_IN_A_ROW
+        && missed.stream()
+            .allMatch(turns -> Sample.of(turns, Figure.P50_MILLIS).median() < LIMIT_MILLIS);
   }
 
   /** Returns a rate between the highest kept one and the next, if there are both. */

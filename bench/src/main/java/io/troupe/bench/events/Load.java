@@ -5,9 +5,16 @@ import java.util.Locale;
 /**
  * The work of a contestant in one turn.
  *
- * @param perSecond the rate of an open loop, or 0 for a closed loop with a caller for each entity
+ * @param perSecond the rate of an open loop, or 0 for a closed loop
  */
 record Load(Kind kind, int perSecond) {
+  /** The node of an entity, as its caller sees it. */
+  enum Place {
+    ANY,
+    NEAR,
+    FAR
+  }
+
   /** The kinds of request. */
   enum Kind {
     EVENTS,
@@ -18,7 +25,28 @@ record Load(Kind kind, int perSecond) {
     ANSWERS_UNDER_LEASE,
     /** Such questions, asked at the node that runs the entity. */
     LOCAL_ANSWERS,
-    LOCAL_ANSWERS_UNDER_LEASE;
+    LOCAL_ANSWERS_UNDER_LEASE,
+    /** One request at a time in the whole cluster, asked at the entity's node or at another. */
+    NEAR_WRITE,
+    FAR_WRITE,
+    NEAR_READ,
+    FAR_READ;
+
+    boolean isAlone() {
+      return this == NEAR_WRITE || this == FAR_WRITE || this == NEAR_READ || this == FAR_READ;
+    }
+
+    boolean isWrite() {
+      return this == EVENTS || this == WITHOUT_SNAPSHOTS || this == NEAR_WRITE || this == FAR_WRITE;
+    }
+
+    Place place() {
+      return switch (this) {
+        case EVENTS, WITHOUT_SNAPSHOTS, ANSWERS, ANSWERS_UNDER_LEASE -> Place.ANY;
+        case LOCAL_ANSWERS, LOCAL_ANSWERS_UNDER_LEASE, NEAR_WRITE, NEAR_READ -> Place.NEAR;
+        case FAR_WRITE, FAR_READ -> Place.FAR;
+      };
+    }
 
     boolean isUnderLease() {
       return this == ANSWERS_UNDER_LEASE || this == LOCAL_ANSWERS_UNDER_LEASE;

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /** A primary server and its streaming standbys, one of which must have synced each commit. */
 final class Postgres implements AutoCloseable {
@@ -17,11 +19,22 @@ final class Postgres implements AutoCloseable {
   private static final String QUORUM = "synchronous_standby_names=ANY 1 (*)";
 
   private final PostgresServer primary;
+  private final int publishedPort;
   private final List<PostgresServer> standbys = new ArrayList<>();
 
   /** Starts the servers with an empty database, each in a new directory below this one. */
   Postgres(Path directory, int standbyCount) {
+    this(directory, standbyCount, IntUnaryOperator.identity());
+  }
+
+  /**
+   * Does the same behind a proxy.
+   *
+   * @param publish turns the primary's port into the one that its clients and standbys use
+   */
+  Postgres(Path directory, int standbyCount, IntUnaryOperator publish) {
     this.primary = PostgresServer.create(directory.resolve("primary"));
+    this.publishedPort = publish.applyAsInt(primary.port());
     try {
       List<String> settings = new ArrayList<>(SETTINGS);
       if (standbyCount > 0) {
@@ -29,7 +42,7 @@ final class Postgres implements AutoCloseable {
       }
       primary.start(settings);
       for (int number = 1; number <= standbyCount; number++) {
-        standbys.add(primary.standby(directory.resolve("standby" + number)));
+        standbys.add(PostgresServer.standby(directory.resolve("standby" + number), publishedPort));
       }
       if (standbyCount > 0) {
         startStandbys();
@@ -68,7 +81,11 @@ final class Postgres implements AutoCloseable {
   }
 
   String url() {
-    return primary.url();
+    return PostgresServer.url(publishedPort);
+  }
+
+  Stream<ProcessHandle> processes() {
+    return Stream.concat(Stream.of(primary), standbys.stream()).flatMap(PostgresServer::processes);
   }
 
   /** Runs a statement on the primary. */

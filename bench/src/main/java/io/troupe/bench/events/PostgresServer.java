@@ -62,8 +62,8 @@ final class PostgresServer implements AutoCloseable {
     return server;
   }
 
-  /** Copies this running server. Once started, the copy follows it under the directory's name. */
-  PostgresServer standby(Path copy) {
+  /** Copies the server at a port. Once started, the copy follows it under the directory's name. */
+  static PostgresServer standby(Path copy, int port) {
     PostgresServer standby = new PostgresServer(copy);
     standby.run(
         "pg_basebackup",
@@ -93,13 +93,22 @@ final class PostgresServer implements AutoCloseable {
     Waiting.until("PostgreSQL answers", TIMEOUT, this::connect);
   }
 
-  String url() {
+  int port() {
+    return port;
+  }
+
+  Stream<ProcessHandle> processes() {
+    return Stream.ofNullable(process)
+        .flatMap(first -> Stream.concat(Stream.of(first.toHandle()), first.descendants()));
+  }
+
+  static String url(int port) {
     return "jdbc:postgresql://127.0.0.1:" + port + "/postgres?user=bench";
   }
 
   /** Runs a statement, and returns the first value of its result; empty text if it has none. */
   String execute(String sql) {
-    try (Connection connection = DriverManager.getConnection(url());
+    try (Connection connection = DriverManager.getConnection(url(port));
         Statement statement = connection.createStatement()) {
       if (!statement.execute(sql)) {
         return "";
@@ -113,7 +122,7 @@ final class PostgresServer implements AutoCloseable {
   }
 
   private Optional<Boolean> connect() {
-    try (Connection connection = DriverManager.getConnection(url())) {
+    try (Connection connection = DriverManager.getConnection(url(port))) {
       return Optional.of(connection.isValid(1));
     } catch (SQLException notYet) {
       return Optional.empty();

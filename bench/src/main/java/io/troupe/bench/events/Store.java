@@ -27,6 +27,19 @@ enum Store {
         profile = "slick.jdbc.PostgresProfile$"
         db { driver = org.postgresql.Driver, queueSize = 100000 }
       }
+      """),
+
+  /** Cluster Sharding alone, on a journal that keeps nothing. */
+  NONE(
+      "",
+      """
+      pekko.persistence.journal.plugin = forgetful
+      pekko.persistence.snapshot-store.plugin = pekko.persistence.no-snapshot-store
+      forgetful {
+        class = io.troupe.bench.entity.ForgetfulJournal
+        plugin-dispatcher = pekko.actor.default-dispatcher
+        write-response-global-order = off
+      }
       """);
 
   static final String UNDER_LEASE = "troupe.sharding.entities.under-lease";

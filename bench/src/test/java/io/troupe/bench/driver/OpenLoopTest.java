@@ -17,7 +17,7 @@ class OpenLoopTest {
   private final List<CompletableFuture<String>> unanswered = new ArrayList<>();
   private long nowNanos;
   private int sent;
-  private final OpenLoop loop = new OpenLoop(() -> nowNanos, this::pass);
+  private final OpenLoop loop = new OpenLoop(() -> nowNanos, this::pass, /* seed= */ 1000);
 
   private void pass(long nanos) {
     nowNanos += nanos;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.MeasuredRun;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -31,6 +32,15 @@ class LatencyCurveTest {
     assertThat(curve.mayKeepMore()).isFalse();
     assertThat(curve.highestKept()).isEqualTo(1000);
     assertThat(curve.rateBetween()).contains(1500);
+  }
+
+  @Test
+  void the_search_ends_at_once_if_most_requests_are_late() {
+    Map<Figure, Double> overloaded = Map.of(Figure.P50_MILLIS, 100.0, Figure.P99_MILLIS, 900.0);
+
+    curve.add(500, List.of(new MeasuredRun(overloaded, "")));
+
+    assertThat(curve.mayKeepMore()).isFalse();
   }
 
   @Test

@@ -1,0 +1,76 @@
+package io.troupe.bench.driver;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** A {@link ForkedJvm} for each node of a cluster. After a failure, they end with this JVM. */
+public final class ForkedNodes implements AutoCloseable {
+  /** Settings with which a node starts on a busy machine, and ends without a hand-over. */
+  public static final String SETTINGS =
+      """
+      pekko.remote.artery.bind.bind-timeout = 60s
+      pekko.jvm-shutdown-hooks = off
+      pekko.coordinated-shutdown.run-by-jvm-shutdown-hook = off
+      """;
+
+  private final List<ForkedJvm> jvms = new ArrayList<>();
+
+  /**
+   * Starts the JVMs side by side.
+   *
+   * @param store its name decides the class path; see {@link Release#classPath}
+   * @param ownFlags which the flags of {@code options} override
+   * @param arguments of {@code main}, for the number of a node
+   */
+  public ForkedNodes(
+      ForkedJvm.Options options,
+      String store,
+      List<String> ownFlags,
+      Class<?> main,
+      int count,
+      IntFunction<List<String>> arguments)
+      throws RunFailed, IOException {
+    String classPath = Release.classPath(store);
+    for (int node = 0; node < count; node++) {
+      String name = Release.title(store) + "-node" + node;
+      jvms.add(new ForkedJvm(options, name, ownFlags, classPath, main, arguments.apply(node)));
+    }
+  }
+
+  public int size() {
+    return jvms.size();
+  }
+
+  public Stream<ProcessHandle> processes() {
+    return jvms.stream().flatMap(jvm -> ProcessHandle.of(jvm.pid()).stream());
+  }
+
+  public MeasuredRun ask(int node, String request) throws RunFailed, IOException {
+    return jvms.get(node).ask(request);
+  }
+
+  /** Has all nodes work on a request at the same time, and returns their answers in their order. */
+  public List<MeasuredRun> askAll(String request) throws RunFailed, IOException {
+    jvms.forEach(jvm -> jvm.send(request));
+    List<MeasuredRun> answers = new ArrayList<>();
+    for (ForkedJvm jvm : jvms) {
+      answers.add(jvm.awaitAnswer());
+    }
+    return answers;
+  }
+
+  /** Ends the JVM of the node with the highest number. */
+  public void closeLast() throws IOException {
+    jvms.remove(jvms.size() - 1).close();
+  }
+
+  @Override
+  public void close() throws IOException {
+    while (!jvms.isEmpty()) {
+      closeLast();
+    }
+  }
+}

@@ -1,0 +1,218 @@
+package io.troupe.bench.events;
+
+import io.troupe.bench.driver.ClosedLoop.Done;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.DelayedNetwork;
+import io.troupe.bench.driver.Figure;
+import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.driver.ForkedNodes;
+import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.ResourceUse;
+import io.troupe.bench.driver.RunFailed;
+import io.troupe.bench.driver.Share;
+import io.troupe.bench.events.NodeMain.Step;
+import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A running contestant: a JVM with a {@link NodeMain} for each node, the servers of its database,
+ * and the network between all of them. After a failure, its processes end with this JVM.
+ */
+final class ContestantJvms implements AutoCloseable {
+  private static final Duration LOOK = Duration.ofMillis(200);
+
+  /** Idle is below this share of one core: more than heartbeats take, less than a compiler. */
+  private static final double IDLE_SHARE = 0.5;
+
+  /**
+   * Lets the compiler use the rests of the warm-up: it works on two cores, and does not drop a
+   * method from its queue because nobody has called it for 50 ms.
+   */
+  private static final List<String> WARM_UP_FLAGS =
+      List.of("-XX:CICompilerCount=3", "-XX:TieredCompileTaskTimeout=600000");
+
+  private final Store store;
+  private final DelayedNetwork network;
+  private final Optional<Postgres> database;
+  private final ForkedNodes nodes;
+
+  /** Starts all processes, and returns when an entity has answered each node. */
+  ContestantJvms(Contestant contestant, int entities, Duration roundTrip, ForkedJvm.Options forks)
+      throws RunFailed, IOException {
+    Deployment deployment = contestant.deployment();
+    this.store = deployment.store();
+    this.network = new DelayedNetwork(roundTrip);
+    Path directory = Files.createDirectory(forks.scratch().resolve(contestant.title()));
+    this.database =
+        store == Store.POSTGRESQL
+            ? Optional.of(new Postgres(directory, deployment.standbys(), network::publish))
+            : Optional.empty();
+    List<Integer> bound = FreePorts.take(deployment.nodes());
+    ClusterSpec spec = new ClusterSpec(directory, bound.stream().map(network::publish).toList());
+    String settings = Application.settings(deployment, spec, database.map(Postgres::url));
+    this.nodes =
+        new ForkedNodes(
+            forks,
+            contestant.option(),
+            WARM_UP_FLAGS,
+            NodeMain.class,
+            deployment.nodes(),
+            node ->
+                Stream.of(
+                        store,
+                        node,
+                        deployment.nodes(),
+                        entities,
+                        spec.ports().get(node),
+                        settings + ForkedNodes.SETTINGS + ownPorts(bound.get(node)))
+                    .map(String::valueOf)
+                    .toList());
+    if (database.isPresent()) {
+      nodes.ask(0, Step.CREATE_SCHEMA.name());
+    }
+    nodes.askAll(Step.READY.name());
+  }
+
+  /** Returns the settings that put a node behind its proxies. */
+  private String ownPorts(int arteryPort) {
+    int direct = FreePorts.take(1).get(0);
+    String settings = "pekko.remote.artery.bind.port = " + arteryPort + "\n";
+    return store == Store.TROUPE
+        ? settings
+            + "troupe.gateway.direct { port = %d, bind-port = %d }"
+                .formatted(network.publish(direct), direct)
+        : settings;
+  }
+
+  /** Returns the ids of the nodes' processes, in the order of the nodes. */
+  List<Long> pids() {
+    return nodes.processes().map(ProcessHandle::pid).toList();
+  }
+
+  /** Returns when the entities of a load are in memory. */
+  void prepare(Load.Kind kind) throws RunFailed, IOException {
+    nodes.askAll(Step.PREPARE + " " + kind);
+  }
+
+  /**
+   * Puts a load on. CPU time counts until the contestant is idle again, so work that it puts off
+   * counts too.
+   *
+   * @param restSeconds the longest wait for that, before and after the turn
+   */
+  MeasuredRun turn(Load load, double seconds, double restSeconds) throws RunFailed, IOException {
+    prepare(load.kind());
+    awaitIdle(restSeconds);
+
+    double compiledBefore = compiledSeconds();
+    Map<Long, Long> cpuBefore = cpuNanosByProcess();
+    long networkBefore = network.cpuNanos();
+    ResourceUse before = ResourceUse.now();
+    Done done =
+        Share.sum(
+            nodes.askAll(Step.RUN + " " + load.kind() + " " + load.perSecond() + " " + seconds));
+    awaitIdle(restSeconds);
+    ResourceUse used = ResourceUse.now().minus(before);
+    long own = cpuNanosSince(cpuBefore);
+    if (done.operations() == 0) {
+      throw new RunFailed("all requests have failed: " + load);
+    }
+    double coreNanos = Runtime.getRuntime().availableProcessors() * (double) used.wallNanos();
+    long others = Math.max(0, used.machineNanos() - used.cpuNanos() - own);
+    return MeasuredRun.of(done.operations(), done.latencies(), used, Map.of())
+        .with(Figure.RATE, done.operations() * 1e9 / done.nanos())
+        .with(Figure.CPU_MICROS, own / 1e3 / done.operations())
+        .with(Figure.PROXY_MICROS, (network.cpuNanos() - networkBefore) / 1e3 / done.operations())
+        .with(Figure.CPU_PERCENT, 100 * own / coreNanos)
+        .with(Figure.OTHERS_PERCENT, 100 * others / coreNanos)
+        .with(Figure.COMPILING_PERCENT, (compiledSeconds() - compiledBefore) * 1e11 / done.nanos())
+        .with(Figure.TROUBLED, done.failures());
+  }
+
+  /** Waits until compilers, compactions and standbys have caught up, for some seconds at most. */
+  void awaitIdle(double maxSeconds) {
+    long endNanos = System.nanoTime() + (long) (maxSeconds * 1e9);
+    boolean isIdle = false;
+    while (!isIdle && System.nanoTime() - endNanos < 0) {
+      Map<Long, Long> before = cpuNanosByProcess();
+      Waiting.pause(LOOK.toNanos());
+      isIdle = cpuNanosSince(before) < IDLE_SHARE * LOOK.toNanos();
+    }
+  }
+
+  /** Returns the time for which a node has compiled, in the mean. */
+  double compiledSeconds() throws RunFailed, IOException {
+    return nodes.askAll(Step.COMPILED.name()).stream()
+        .mapToDouble(answer -> answer.get(Figure.SECONDS))
+        .average()
+        .orElseThrow();
+  }
+
+  /** Returns the CPU time of the nodes and of the database's servers, by their process ids. */
+  Map<Long, Long> cpuNanosByProcess() {
+    Map<Long, Long> nanos = new HashMap<>();
+    Stream.concat(nodes.processes(), database.stream().flatMap(Postgres::processes))
+        .forEach(
+            process ->
+                process
+                    .info()
+                    .totalCpuDuration()
+                    .ifPresent(time -> nanos.put(process.pid(), time.toNanos())));
+    return nanos;
+  }
+
+  /** Returns the CPU time that the processes have taken meanwhile, without those that ended. */
+  long cpuNanosSince(Map<Long, Long> before) {
+    return cpuNanosByProcess().entrySet().stream()
+        .mapToLong(now -> now.getValue() - before.getOrDefault(now.getKey(), 0L))
+        .sum();
+  }
+
+  /** Returns the number of nodes that run. */
+  int size() {
+    return nodes.size();
+  }
+
+  void stopLastNode() throws RunFailed, IOException {
+    nodes.ask(nodes.size() - 1, Step.STOP.name());
+    nodes.closeLast();
+  }
+
+  /** Fails if Troupe misses another number of nodes, or does not serve all shards. */
+  void checkAway(int count) throws RunFailed, IOException {
+    if (store == Store.TROUPE) {
+      nodes.ask(0, Step.CHECK_AWAY + " " + count);
+    }
+  }
+
+  /**
+   * Returns the number of events that were read back, and the settings that decide the result.
+   * Fails if an acknowledged event is missing, or a standby has been lost. Call it once.
+   */
+  MeasuredRun readBack() throws RunFailed, IOException {
+    StringBuilder request = new StringBuilder(Step.READ_BACK.name());
+    for (int node = 1; node < nodes.size(); node++) {
+      request.append(' ').append(nodes.ask(node, Step.WRITES.name()).settings());
+    }
+    MeasuredRun read = nodes.ask(0, request.toString());
+    database.ifPresent(Postgres::awaitStandbys);
+    return new MeasuredRun(
+        read.figures(), database.map(Postgres::settings).orElse(read.settings()));
+  }
+
+  @Override
+  public void close() throws IOException {
+    nodes.close();
+    database.ifPresent(Postgres::close);
+    network.close();
+  }
+}
