@@ -154,6 +154,21 @@ class LastingMendTest {
   }
 
   @Test
+  void a_rewind_does_not_pass_over_the_unreadable_snapshot_of_an_older_mend() {
+    writeAndMend("thrice");
+    write("thrice", "x");
+    node.mend(Mend.toEvent("diary", 4), "thrice");
+    write("thrice", "e", "y");
+    node.mend(Mend.toEvent("diary", 6), "thrice");
+    diaries.renameState("thrice");
+
+    Mend.Plan plan = node.plan(Mend.toEvent("diary", 4), "thrice");
+
+    assertThat(plan.changes()).isEmpty();
+    assertThat(plan.refused().get("thrice")).contains("a mend at event 3");
+  }
+
+  @Test
   void the_last_snapshot_with_a_mend_cannot_be_deleted() {
     writeAndMend("deleting");
 

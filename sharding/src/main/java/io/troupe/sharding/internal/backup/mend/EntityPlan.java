@@ -251,13 +251,19 @@ final class EntityPlan {
                 start ->
                     trials
                         .reads(start)
-                        .thenApply(isRead -> isRead ? start : Snapshot.getDefaultInstance()))
+                        .thenApply(isRead -> isRead ? start : without(start, number)))
             .thenCompose(
                 start -> {
                   requireReplay(start, number);
                   return trials.of(start, number);
                 });
     return saveSnapshot(present, good, new Rewind(number, Optional.empty()), "");
+  }
+
+  /** Returns no snapshot in place of an unreadable one, unless that has a mend. */
+  private static Snapshot without(Snapshot unreadable, long to) {
+    requireKeepsMend(unreadable.getMendedAt(), Snapshot.getDefaultInstance(), to);
+    return Snapshot.getDefaultInstance();
   }
 
   private static String eventsAfter(long number, long last) {
