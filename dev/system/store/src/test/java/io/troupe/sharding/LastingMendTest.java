@@ -8,9 +8,16 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.HoldEntity;
+import io.troupe.sharding.internal.proto.store.MendStatus;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.spi.FailingEntity;
 import io.troupe.testkit.multijvm.Waiting;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,6 +27,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.DeleteSnapshotsFailure;
 import org.apache.pekko.persistence.Persistence;
@@ -272,6 +282,30 @@ class LastingMendTest {
     assertThat(ids).map(diaries.recoveries::get).containsOnly(1);
     assertThat(get(node.admin().findFailing(MendedBooks.CLASSIC, Optional.empty(), it -> {})))
         .isInstanceOf(AdminResult.Refused.class);
+  }
+
+  /** So it is after a deployment. Without that word, the mend of each entity waits for seconds. */
+  @Test
+  void a_shard_whose_entities_have_had_no_message_says_that_one_rests() {
+    ReplicatedSharding.get(node.system())
+        .init(Entity.of(EntityTypeKey.create(Write.class, "asleep"), it -> Behaviors.empty()));
+    String id = "asleep|anna";
+    Shard shard = get(StoreNode.get(node.system()).shards().open()).of(id);
+    Command.Builder begin = Command.newBuilder();
+    begin.getHoldEntityBuilder().setPersistenceId(id).setHold(7).setStep(HoldEntity.Step.BEGIN);
+    Query.Builder status = Query.newBuilder();
+    status.getMendStatusBuilder().setPersistenceId(id);
+
+    Waiting.until(
+        "it rests",
+        () -> {
+          if (shard.link().entityHolds().of(id).isEmpty()) {
+            get(shard.write(begin.build()));
+          }
+          ByteBuffer answer =
+              get(shard.read(status.build())).getItems(0).getBytes().asReadOnlyByteBuffer();
+          return Overlay.parse(answer, MendStatus.parser()).getStoppedFor() == 7;
+        });
   }
 
   /** Keeps some commands on their way to an entity, and returns the lines that were sent. */

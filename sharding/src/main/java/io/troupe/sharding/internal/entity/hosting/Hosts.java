@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.apache.pekko.Done;
@@ -72,6 +73,19 @@ public final class Hosts {
   private record HandOverTimeout(int shard) implements Command {}
 
   private record Resume(int shard) implements Command {}
+
+  private record Held(int shard) implements Command {}
+
+  /** Is equal to an earlier one, so a shard has one for each type. */
+  private record HoldWatcher(ActorRef<Object> region, String prefix, int shard)
+      implements Consumer<String> {
+    @Override
+    public void accept(String persistenceId) {
+      if (persistenceId.startsWith(prefix)) {
+        region.tell(new Held(shard));
+      }
+    }
+  }
 
   private record InShard(ActorRef<Object> region, int shard) implements ShardHandOver.Entities {
     @Override
@@ -161,7 +175,7 @@ public final class Hosts {
     if (isNewTerm || !now.isOf(run.self())) {
       leave(host);
     }
-    startHostIfRemembering(shard);
+    startHostIfNeeded(shard);
   }
 
   /** Returns the shards that have a running host. */
@@ -190,7 +204,9 @@ public final class Hosts {
       host(timeout.shard()).onHandOverTimeout();
     } else if (command instanceof Resume resume) {
       host(resume.shard()).resume();
-      startHostIfRemembering(resume.shard());
+      startHostIfNeeded(resume.shard());
+    } else if (command instanceof Held held) {
+      startHost(held.shard());
     } else if (command instanceof StopAll stop) {
       onStopAll(stop.stopped());
     }
@@ -198,7 +214,7 @@ public final class Hosts {
 
   private void onHostStopped(int shard) {
     host(shard).onHostStopped();
-    startHostIfRemembering(shard);
+    startHostIfNeeded(shard);
   }
 
   /** Takes no messages from now on, unless this node goes on leading. */
@@ -241,10 +257,16 @@ public final class Hosts {
     }
   }
 
-  /** Remembered entities start without a message, so their host does, too. */
-  private void startHostIfRemembering(int shard) {
+  /**
+   * Remembered entities start without a message, so their host does, too. So does a host that must
+   * tell a mend that an entity rests.
+   */
+  private void startHostIfNeeded(int shard) {
     if (settings.remembersEntities()) {
       startHost(shard);
+    } else if (host(shard).leadership().isOf(run.self())) {
+      HoldWatcher watcher = new HoldWatcher(context.getSelf(), type.keyOf(""), shard);
+      access.placedNow().ifPresent(it -> it.all().get(shard).link().entityHolds().watch(watcher));
     }
   }
 
