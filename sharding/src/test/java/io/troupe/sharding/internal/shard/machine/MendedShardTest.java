@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.FrozenState;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.HoldEntity;
 import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
@@ -114,6 +115,28 @@ class MendedShardTest {
     assertThat(shard.apply(deleteKeepingMend(ID, 6)).hasRefused()).isTrue();
     shard.apply(Commands.deleteEvents(ID, 5));
     assertThat(shard.apply(deleteKeepingMend(ID, 6)).hasDone()).isTrue();
+  }
+
+  @Test
+  void a_mend_or_a_build_of_views_that_an_erasure_overtakes_is_noted_for_another_scrub() {
+    Command.Builder hold = Command.newBuilder();
+    hold.getHoldEntityBuilder().setPersistenceId(ID).setHold(7).setStep(HoldEntity.Step.END);
+    Command.Builder rows = Command.newBuilder();
+    rows.getRebuildRowsBuilder().addEntitiesBuilder().setPersistenceId(ID);
+    Command.Builder drop = Command.newBuilder();
+    drop.getDropDeliveryBuilder().setPersistenceId(ID).setNumber(1);
+    List<Command> late =
+        List.of(mend(), hold.build(), rows.build(), drop.build(), MendCommands.liftFence(ID, 2, 1));
+    shard.apply(Commands.erase(ID));
+    ErasedTraces traces = shard.link().erasedTraces();
+
+    assertThat(late)
+        .allSatisfy(
+            command -> {
+              traces.droppedUpTo(Long.MAX_VALUE);
+              shard.apply(command);
+              assertThat(traces.exist()).isTrue();
+            });
   }
 
   @Test

@@ -105,6 +105,13 @@ public record ErasedIds(
       case DELETE_SNAPSHOTS -> isGone(command.getDeleteSnapshots().getPersistenceId());
       case CHANGE_STATE -> isGone(command.getChangeState().getPersistenceId());
       case WRITE_ROWS -> isGone(command.getWriteRows().getPersistenceId());
+      case CLAIM -> isGone(command.getClaim().getPersistenceId());
+      case MEND -> isGone(command.getMend().getPersistenceId());
+      case HOLD_ENTITY -> isGone(command.getHoldEntity().getPersistenceId());
+      case DROP_DELIVERY -> isGone(command.getDropDelivery().getPersistenceId());
+      case REBUILD_ROWS ->
+          command.getRebuildRows().getEntitiesList().stream()
+              .anyMatch(it -> isGone(it.getPersistenceId()));
       case END_ATTEMPTS -> isAnySenderGone(command.getEndAttempts());
       default -> false;
     };
