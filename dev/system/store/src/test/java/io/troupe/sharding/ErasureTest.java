@@ -28,10 +28,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -164,6 +168,35 @@ class ErasureTest {
           .isTrue();
 
       awaitNoSecretAt("node-1");
+    }
+  }
+
+  /** The erasure does not stop an actor that is no entity, so its write is as late as can be. */
+  @Test
+  @Tag("ci")
+  void the_first_write_of_an_actor_from_before_the_erasure_is_refused() {
+    try (Rig cluster = Rig.of(1, directory).start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      String id = "Diary|" + SECRET;
+      Duration backoff = Duration.ofMillis(20);
+      ActorRef<Write> actor =
+          system.systemActorOf(
+              new Notebook(id, SupervisorStrategy.restartWithBackoff(backoff, backoff, 0)),
+              "late",
+              Props.empty());
+      Supplier<String> state =
+          () ->
+              get(
+                  AskPattern.<Write, String>ask(
+                      actor, replyTo -> new Write("", replyTo), PATIENCE, system.scheduler()));
+      assertThat(state.get()).isEmpty();
+      done(ShardingAdmin.get(system).erase("Diary", SECRET, progress -> {}));
+
+      actor.tell(new Write("late", system.ignoreRef()));
+
+      assertThat(state.get()).isEmpty();
+      actor.tell(new Write("anew", system.ignoreRef()));
+      assertThat(state.get()).isEqualTo("anew");
     }
   }
 

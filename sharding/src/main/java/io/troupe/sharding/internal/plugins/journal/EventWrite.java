@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.client.WriteCallback;
+import io.troupe.sharding.internal.shard.machine.records.Events;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -113,6 +114,8 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
       return;
     }
     Append.Builder next = commands.get(sent++).setActor(actor.inChange(persistenceId(), shard));
+    // Any later write of an erased actor is refused for its number.
+    next.setNeedsClaim(next.getAfter() == 0 && shard.level() >= Events.LEVEL_OF_FIRST_WRITES);
     shard.write(Command.newBuilder().setAppend(next).build(), this);
   }
 

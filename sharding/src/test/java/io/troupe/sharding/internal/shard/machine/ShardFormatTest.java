@@ -264,6 +264,17 @@ class ShardFormatTest {
     requireGolden("shard-level-5-mends.txt", commands);
   }
 
+  @Test
+  void a_shard_at_level_5_takes_a_first_write_after_an_erasure_only_with_a_claim()
+      throws IOException {
+    Command.Builder first = FIRST.append("a|1", 1, 1).toBuilder();
+    first.getAppendBuilder().setNeedsClaim(true);
+    Command write = first.build();
+    requireGolden(
+        "shard-level-5-first-writes.txt",
+        List.of(write, Commands.erase("a|1"), write, Commands.claim("a|1", 2, 1), write));
+  }
+
   private static Command hold(String id, long hold, HoldEntity.Step step) {
     return Command.newBuilder()
         .setHoldEntity(HoldEntity.newBuilder().setPersistenceId(id).setHold(hold).setStep(step))

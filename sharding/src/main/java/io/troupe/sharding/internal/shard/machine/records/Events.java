@@ -36,6 +36,9 @@ import java.util.Optional;
  * fence, by which it says that the writes of its earlier actors have ended.
  */
 public final class Events {
+  /** The compatibility level from which shards know {@code Append.needs_claim}. */
+  public static final int LEVEL_OF_FIRST_WRITES = 5;
+
   private static final String TAKEN_OVER =
       "an actor with this persistence id has taken over on another node";
 
@@ -384,6 +387,8 @@ public final class Events {
       why = TAKEN_OVER;
     } else if ((isSameWriter || !stream.getIsClaimed()) && append.getAfter() > stream.getNewest()) {
       why = "the events from " + (stream.getNewest() + 1) + " on were not written";
+    } else if (append.getNeedsClaim() && isErased(append.getPersistenceId())) {
+      why = "this persistence id was erased";
     } else {
       return Optional.empty();
     }
