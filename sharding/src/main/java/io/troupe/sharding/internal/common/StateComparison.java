@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.common;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
@@ -21,6 +23,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.StashBuffer;
@@ -90,8 +93,20 @@ public final class StateComparison {
 
   private static boolean isStored(Field field) {
     return !Modifier.isTransient(field.getModifiers())
-        && Arrays.stream(field.getAnnotations())
-            .noneMatch(it -> it.annotationType().getSimpleName().equals("JsonIgnore"));
+        && !isIgnored(field)
+        && Arrays.stream(field.getDeclaringClass().getDeclaredMethods())
+            .noneMatch(method -> isIgnored(method) && isGetter(method, field));
+  }
+
+  private static boolean isIgnored(AnnotatedElement member) {
+    return Arrays.stream(member.getAnnotations())
+        .anyMatch(it -> it.annotationType().getSimpleName().equals("JsonIgnore"));
+  }
+
+  private static boolean isGetter(Method method, Field field) {
+    return method.getParameterCount() == 0
+        && Stream.of("", "get", "is")
+            .anyMatch(start -> method.getName().equalsIgnoreCase(start + field.getName()));
   }
 
   /** Returns comparisons with a further one, which decides only if no earlier one fits. */
@@ -166,10 +181,11 @@ public final class StateComparison {
   private Optional<String> compareParts(String path, Object a, Object b) {
     if (a instanceof Map<?, ?> x && b instanceof Map<?, ?> y) {
       return compareMaps(path, x, y);
-    } else if (a instanceof Set<?> x && b instanceof Set<?> y) {
-      return compareMaps(path, asKeys(x), asKeys(y));
     } else if (a instanceof Collection<?> x && b instanceof Collection<?> y) {
-      return compareInOrder(path, new ArrayList<>(x), new ArrayList<>(y));
+      // Jackson reads a set as a list if its field is a Collection.
+      return a instanceof Set || b instanceof Set
+          ? compareMaps(path, asKeys(x), asKeys(y)).or(() -> compareSizes(path, x.size(), y.size()))
+          : compareInOrder(path, new ArrayList<>(x), new ArrayList<>(y));
     } else if (a instanceof Map.Entry<?, ?> x && b instanceof Map.Entry<?, ?> y) {
       return compare(path + ".key", x.getKey(), y.getKey())
           .or(() -> compare(path + ".value", x.getValue(), y.getValue()));
@@ -215,7 +231,7 @@ public final class StateComparison {
     return a == b ? Optional.empty() : differ("the size of " + path, a, b);
   }
 
-  private static Map<?, ?> asKeys(Set<?> set) {
+  private static Map<?, ?> asKeys(Collection<?> set) {
     Map<Object, Boolean> keys = new HashMap<>();
     set.forEach(key -> keys.put(key, true));
     return keys;

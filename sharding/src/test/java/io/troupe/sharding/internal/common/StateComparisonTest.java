@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.common;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -70,6 +72,59 @@ class StateComparisonTest {
       assertThat(difference(with.apply(1), with.apply(1))).as("container %d", at).isEmpty();
       assertThat(difference(with.apply(1), with.apply(2))).as("container %d", at).isPresent();
     }
+  }
+
+  /** Stands for Jackson's annotation, which is known by its name. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @interface JsonIgnore {}
+
+  /** Jackson leaves a field out if its getter has the annotation. */
+  static final class Cached {
+    private final int cache;
+    private final boolean fresh;
+    private final int count;
+
+    Cached(int cache, int count) {
+      this.cache = cache;
+      this.fresh = cache == 0;
+      this.count = count;
+    }
+
+    @JsonIgnore
+    int getCache() {
+      return cache;
+    }
+
+    @JsonIgnore
+    boolean isFresh() {
+      return fresh;
+    }
+
+    int getCount() {
+      return count;
+    }
+  }
+
+  private static Optional<String> storedDifference(Object written, Object read) {
+    return StateComparison.ofStored(Map.of(), "before", "after").firstDifference(written, read);
+  }
+
+  @Test
+  void a_stored_state_may_lack_the_fields_whose_getters_are_ignored() {
+    assertThat(storedDifference(new Cached(1, 1), new Cached(0, 1))).isEmpty();
+    assertThat(storedDifference(new Cached(1, 1), new Cached(0, 2)))
+        .contains("state.count is 1 before and 2 after");
+  }
+
+  /** Jackson reads a list into a field of the type Collection. */
+  @Test
+  void a_set_that_was_read_as_a_list_has_no_order() {
+    for (List<Integer> list : List.of(List.of(1, 2), List.of(2, 1))) {
+      assertThat(storedDifference(Set.of(1, 2), list)).isEmpty();
+      assertThat(storedDifference(list, Set.of(1, 2))).isEmpty();
+    }
+    assertThat(storedDifference(Set.of(1, 2), List.of(1, 3))).isPresent();
+    assertThat(storedDifference(Set.of(1, 2), List.of(1, 2, 2))).isPresent();
   }
 
   @Test
