@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
+import io.troupe.sharding.internal.proto.rows.CallOutcome;
 import io.troupe.sharding.internal.proto.rows.EndAttempts;
 import io.troupe.sharding.internal.proto.rows.FailedAttempt;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -112,9 +113,11 @@ public record ErasedIds(
 
   private boolean isAnySenderGone(EndAttempts ended) {
     return events.hasErasedIds()
-        && Stream.concat(
+        && Stream.of(
                 ended.getDeliveredList().stream(),
-                ended.getFailedList().stream().map(FailedAttempt::getId))
+                ended.getFailedList().stream().map(FailedAttempt::getId),
+                ended.getOutcomesList().stream().map(CallOutcome::getId))
+            .flatMap(ids -> ids)
             .anyMatch(it -> isGone(it.getPersistenceId()));
   }
 

@@ -126,4 +126,15 @@ class CallRowsTest {
     assertThat(apply(erase(ANNA))).isEmpty();
     assertThat(apply(outcome(later.get(0).getId(), "late"))).isEmpty();
   }
+
+  @Test
+  void an_outcome_that_comes_after_an_erasure_has_the_log_scrubbed_again() {
+    DeliveryId id = change(call("pay", true)).get(0).getId();
+    apply(erase(ANNA));
+    shard.link().erasedTraces().droppedUpTo(Long.MAX_VALUE);
+
+    apply(outcome(id, "anna's receipt"));
+
+    assertThat(shard.link().erasedTraces().exist()).isTrue();
+  }
 }
