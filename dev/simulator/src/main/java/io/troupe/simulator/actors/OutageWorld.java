@@ -94,6 +94,18 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     };
   }
 
+  /** Idle nodes cost most of a run's time, so their clocks may leap over most of a minute. */
+  final void passMinutes(long minutes, boolean skipsTime) {
+    Duration skipped = Duration.ofSeconds(skipsTime ? 58 : 0);
+    for (int minute = 0; minute < minutes; minute++) {
+      all().forEach(node -> node.clock().freeze());
+      pass(skipped);
+      all().forEach(node -> node.clock().jump(skipped.toNanos()));
+      all().forEach(node -> node.clock().thaw());
+      pass(Duration.ofMinutes(1).minus(skipped));
+    }
+  }
+
   /** Holds back so many of the messages that carry a write to a leader. */
   final void delayRequests(int percent, Duration longest) {
     latePercent = percent;

@@ -269,16 +269,8 @@ public final class TransferSimulation extends OutageWorld {
     clients.settle();
   }
 
-  /** Idle nodes cost most of a run's time, so mostly their clocks leap over most of a minute. */
   private void passMinutes(long minutes) {
-    Duration skipped = Duration.ofSeconds(scenario.skipsTime() ? 58 : 0);
-    for (int minute = 0; minute < minutes; minute++) {
-      all().forEach(node -> node.clock().freeze());
-      pass(skipped);
-      all().forEach(node -> node.clock().jump(skipped.toNanos()));
-      all().forEach(node -> node.clock().thaw());
-      pass(Duration.ofMinutes(1).minus(skipped));
-    }
+    passMinutes(minutes, scenario.skipsTime());
   }
 
   private void countLongWaits(Outage outage) {

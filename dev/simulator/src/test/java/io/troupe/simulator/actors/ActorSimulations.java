@@ -25,6 +25,7 @@ public enum ActorSimulations implements Simulation {
   PROJECTIONS,
   VIEWS,
   MENDS,
+  CALLS,
   REPAIRS,
   STOPS,
   LEAVES,
@@ -65,6 +66,7 @@ public enum ActorSimulations implements Simulation {
       case PROJECTIONS -> new TransferSimulation(TransferScenario.drawWithProjections(seed), trace);
       case VIEWS -> new ViewSimulation(TransferScenario.draw(seed), trace);
       case MENDS -> new MendSimulation(TransferScenario.draw(seed), trace);
+      case CALLS -> new CallSimulation(TransferScenario.draw(seed), trace);
       case REPAIRS -> new RepairSimulation(new RepairScenario(recipe), trace);
       case STOPS -> new StopSimulation(recipe, trace);
       case LEAVES -> LeaveTest.leavingAtRandom(seed, trace);
@@ -93,6 +95,7 @@ public enum ActorSimulations implements Simulation {
       case PROJECTIONS -> Stream.of(ProjectionCase.values());
       case VIEWS -> Stream.of(ViewSimulation.Case.values());
       case MENDS -> Stream.of(MendSimulation.Case.values());
+      case CALLS -> Stream.of(CallCase.values());
       case REPAIRS -> Stream.of(RepairCase.values());
       case STOPS -> Stream.of(StopSimulation.YES, StopSimulation.NO);
       case GROUP, LATE_TYPES, LEAVES, REPLICA_FAULTS -> Stream.empty();

@@ -54,6 +54,11 @@ public final class MutantRun {
     return losesReplies ? violationOfTransfers(seed) : "";
   }
 
+  /** Returns what a run of calls to another system finds, or an empty string. */
+  public static String violationOfCalls(long seed) {
+    return violationOf(() -> ActorSimulations.CALLS.run(seed));
+  }
+
   /** Returns what a run of operators who stop nodes finds, or an empty string. */
   public static String violationOfStops(long seed) {
     return violationOf(() -> ActorSimulations.STOPS.run(seed));

@@ -208,6 +208,42 @@ class PlantedBugsTest {
     assertThat(mutant.violation("violationOfTransfers", 11)).isEmpty();
   }
 
+  static Stream<Arguments> inCalls() {
+    return Stream.of(
+        // Each call counts as given up; a restore forgets that a call has ended.
+        arguments(List.of(new OmittedCall("CallTurns", "purposeOf", "end")), 16, "I80"),
+        arguments(List.of(new OmittedCall("ShardRows", "load", "removeAll")), 17, "I80"),
+        // All calls of a kind have one key.
+        arguments(List.of(new OmittedCall("CallSteps", "begin", "getKey", "getKind")), 16, "I81"),
+        // No call awaits its outcome; the outcome of a cancelled call takes effect.
+        arguments(List.of(new OmittedCall("OnceType", "newCall", "containsKey")), 16, "I82"),
+        arguments(
+            List.of(NO_VOIDING, new OmittedCall("ShardRows", "stateOf", "isEmpty")), 16, "I82"),
+        // The result is lost on its way to the entity.
+        arguments(
+            List.of(new OmittedCall("CallOutcomes", "ofResult", "requireNonNull")), 16, "I83"),
+        // No receipt is found, so a repeated ask counts again.
+        arguments(List.of(new OmittedCall("ShardRows", "stateOf", "ifPresent")), 17, "I84"),
+        // An attempt takes no room.
+        arguments(List.of(new OmittedCall("CallTurns", "takeRoom", "merge")), 17, "I85"),
+        // A call without an outcome is never deleted.
+        arguments(List.of(new OmittedCall("ShardRows", "endAttempts", "ifPresent")), 16, "L2"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("inCalls")
+  void a_bug_in_calls_is_found(List<OmittedCall> bug, int firstSeed, String invariant)
+      throws ReflectiveOperationException {
+    requireFound(bug, "violationOfCalls", firstSeed, 30, invariant);
+  }
+
+  @Test
+  @Tag("ci")
+  void a_retry_under_another_key_is_found() throws ReflectiveOperationException {
+    OmittedCall bug = new OmittedCall("CallSteps", "begin", "getKey", "toString");
+    requireFound(bug, "violationOfCalls", 16, 30, "I81");
+  }
+
   static Stream<Arguments> inHealth() {
     return Stream.of(
         // A node whose disk was lost says that it counts.

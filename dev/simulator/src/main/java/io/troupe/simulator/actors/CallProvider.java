@@ -1,0 +1,138 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.DurableCall;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.random.RandomGenerator;
+
+/**
+ * Another system, which honours keys: it acts on a call once, or declines it for good. At random it
+ * is slow, fails before or after it has acted, names a pause, or never answers. It outlives a
+ * restore, and checks the keys (I81) and the attempts that a node has under way (I85).
+ */
+final class CallProvider {
+  /** A scheduler may end an attempt so much before its timeout. */
+  private static final Duration TICK = Duration.ofMillis(20);
+
+  private record Attempt(CallKind kind, NodeProcess process, long timeoutNanos) {}
+
+  private final OutageWorld world;
+  private final RandomGenerator random;
+  private final Map<String, CallRecord> byKey = new HashMap<>();
+  private final IdentityHashMap<CompletableFuture<String>, Attempt> underWay =
+      new IdentityHashMap<>();
+  private long downUntilNanos;
+  private boolean isReliable;
+
+  CallProvider(OutageWorld world, RandomGenerator random) {
+    this.world = world;
+    this.random = random;
+  }
+
+  void goDown(Duration time) {
+    downUntilNanos = world.time().nowNanos() + time.toNanos();
+  }
+
+  /** While set, the provider answers each attempt soon, with a result or a final failure. */
+  void setReliable(boolean reliable) {
+    isReliable = reliable;
+  }
+
+  CompletableFuture<String> attempt(NodeProcess process, CallRecord call, String key) {
+    checkKey(call, key);
+    CompletableFuture<String> answer = new CompletableFuture<>();
+    int percent = isReliable ? 99 : random.nextInt(100);
+    if (!isReliable && world.time().nowNanos() < downUntilNanos) {
+      world.count(CallCase.PROVIDER_DOWN);
+      throw new IllegalStateException("the provider is down");
+    }
+    takeRoom(process, call.kind, answer);
+    if (call.attemptsAtProvider > 0) {
+      world.count(CallCase.ATTEMPTS_OVERLAPPED);
+    }
+    if (call.isAnswered && call.hasActed) {
+      world.count(CallCase.REPEATED_AFTER_SUCCESS);
+    }
+    if (percent < 4) {
+      decide(call); // and never answers
+      return answer;
+    }
+    long longest = percent % 4 == 0 ? CallKind.TIMEOUT.toNanos() * 3 / 2 : 200_000_000;
+    call.attemptsAtProvider++;
+    world.time().after(random.nextLong(longest), () -> answer(process, call, percent, answer));
+    return answer;
+  }
+
+  private void checkKey(CallRecord call, String key) {
+    CallRecord owner = byKey.computeIfAbsent(key, any -> call);
+    if (call.key != null && !call.key.equals(key)) {
+      world.fail("I81", "%s has the keys %s and %s".formatted(call, call.key, key));
+    } else if (owner.number != call.number) {
+      world.fail("I81", "the key %s serves %s and %s".formatted(key, owner, call));
+    }
+    call.key = key;
+  }
+
+  private void takeRoom(NodeProcess process, CallKind kind, CompletableFuture<String> answer) {
+    underWay.values().removeIf(it -> it.process().isOver() || hasTimedOut(it));
+    long timeoutNanos = nanosAt(process) + CallKind.TIMEOUT.minus(TICK).toNanos();
+    underWay.put(answer, new Attempt(kind, process, timeoutNanos));
+    long count =
+        underWay.values().stream()
+            .filter(it -> it.kind() == kind && it.process().equals(process))
+            .count();
+    if (count > CallKind.AT_ONCE) {
+      world.fail("I85", "%s has %d attempts of %s".formatted(process.node(), count, kind));
+    } else if (count == CallKind.AT_ONCE) {
+      world.count(CallCase.ALL_ROOM_TAKEN);
+    }
+  }
+
+  private boolean hasTimedOut(Attempt attempt) {
+    boolean isLate = nanosAt(attempt.process()) >= attempt.timeoutNanos();
+    if (isLate) {
+      world.count(CallCase.ATTEMPT_TIMED_OUT);
+    }
+    return isLate;
+  }
+
+  private long nanosAt(NodeProcess process) {
+    return world.node(process.node()).clock().nowNanos();
+  }
+
+  private void decide(CallRecord call) {
+    if (!call.hasActed && !call.isDeclined) {
+      call.isDeclined = random.nextInt(8) == 0;
+      call.hasActed = !call.isDeclined;
+    }
+  }
+
+  private void answer(
+      NodeProcess process, CallRecord call, int percent, CompletableFuture<String> answer) {
+    call.attemptsAtProvider--;
+    underWay.remove(answer);
+    if (percent >= 22) {
+      decide(call);
+    }
+    if (process.isOver()) {
+      return;
+    } else if (percent < 10) {
+      world.count(CallCase.PAUSE_NAMED);
+      Duration pause = Duration.ofMillis(random.nextLong(10_000));
+      answer.completeExceptionally(new DurableCall.RetryAfter(pause, "busy"));
+    } else if (percent < 32) {
+      answer.completeExceptionally(new IllegalStateException("the provider fails"));
+    } else if (call.isDeclined) {
+      call.isAnswered = true;
+      answer.completeExceptionally(new DurableCall.FinalFailure("declined"));
+    } else {
+      String receipt = "receipt " + call.number + " " + call.results.size();
+      call.isAnswered = true;
+      call.results.add(receipt);
+      answer.complete(receipt);
+    }
+  }
+}
