@@ -6,6 +6,7 @@ import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.BackupChainBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
 import io.troupe.bench.entity.LoneBenchmark;
+import io.troupe.bench.entity.RestartBenchmark;
 import io.troupe.bench.entity.SingletonBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Command;
       RingBenchmark.class,
       EntityBenchmark.class,
       SingletonBenchmark.class,
+      RestartBenchmark.class,
       LatencyBenchmark.class,
       EventsBenchmark.class,
       FillBenchmark.class,

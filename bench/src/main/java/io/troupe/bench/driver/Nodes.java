@@ -3,6 +3,7 @@ package io.troupe.bench.driver;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmSpec;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -65,11 +66,19 @@ public final class Nodes implements AutoCloseable {
    */
   public static JvmGroup inJvms(
       ClusterSpec spec, Class<?> main, IntFunction<List<String>> options) {
+    return inJvms(spec, ForkedJvm.CLASS_PATH, main, options);
+  }
+
+  /** Does the same with another class path, such as that of a {@link Release}. */
+  public static JvmGroup inJvms(
+      ClusterSpec spec, String classPath, Class<?> main, IntFunction<List<String>> options) {
     List<JvmSpec> specs = new ArrayList<>();
     for (int node = 0; node < spec.ports().size(); node++) {
       Stream<?> arguments = Stream.concat(Stream.of(node, spec.directory()), spec.ports().stream());
       specs.add(
           JvmSpec.of("node-" + node, main, spec.directory().resolve("node-" + node + ".log"))
+              .withClassPath(
+                  Stream.of(classPath.split(File.pathSeparator, -1)).map(Path::of).toList())
               .withArguments(arguments.map(String::valueOf).toArray(String[]::new))
               .withOptions(options.apply(node).toArray(String[]::new)));
     }

@@ -7,7 +7,9 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -43,12 +45,26 @@ public final class OpenLoop {
     return new OpenLoop(System::nanoTime, Waiting::pause).offer(perSecond, seconds, request);
   }
 
+  /** Does the same until it is told to end. */
+  public static Done runUntil(
+      BooleanSupplier isOver, int perSecond, Supplier<CompletionStage<?>> request) {
+    return new OpenLoop(System::nanoTime, Waiting::pause)
+        .offer(perSecond, 0, sent -> !isOver.getAsBoolean(), request);
+  }
+
   Done offer(int perSecond, double seconds, Supplier<CompletionStage<?>> request) {
-    SplittableRandom random = new SplittableRandom(perSecond); // the same times for all systems
     long all = Math.max(1, Math.round(perSecond * seconds));
+    return offer(perSecond, all, sent -> sent < all, request);
+  }
+
+  /** Of the {@code planned} requests, those that are not sent count as failed. */
+  private Done offer(
+      int perSecond, long planned, LongPredicate goesOn, Supplier<CompletionStage<?>> request) {
+    SplittableRandom random = new SplittableRandom(perSecond); // the same times for all systems
+    long sent = 0;
     long startNanos = clock.getAsLong();
     long dueNanos = startNanos;
-    for (long sent = 0; sent < all && underWay.get() < MAX_UNDER_WAY; sent++) {
+    for (; goesOn.test(sent) && underWay.get() < MAX_UNDER_WAY; sent++) {
       dueNanos += Math.round(random.nextExponential() * 1e9 / perSecond);
       pause.accept(Math.max(0, dueNanos - clock.getAsLong()));
       send(request, dueNanos);
@@ -56,7 +72,7 @@ public final class OpenLoop {
     while (underWay.get() > 0) {
       pause.accept(Duration.ofMillis(1).toNanos());
     }
-    long failures = all - succeeded.sum();
+    long failures = Math.max(planned, sent) - succeeded.sum();
     if (failures > 0) {
       latencies.recordValueWithCount(FAILED.toNanos(), failures);
     }

@@ -1,6 +1,7 @@
 package io.troupe.bench.entity;
 
 import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.JvmGroup;
@@ -28,9 +29,15 @@ final class TallyJvms implements AutoCloseable {
 
   /** Starts the JVMs with these options. */
   TallyJvms(ShardingContestant contestant, ClusterSpec spec, List<String> options) {
+    this(contestant, spec, ForkedJvm.CLASS_PATH, options);
+  }
+
+  TallyJvms(
+      ShardingContestant contestant, ClusterSpec spec, String classPath, List<String> options) {
     this.jvms =
         Nodes.inJvms(
             spec,
+            classPath,
             TallyNode.class,
             node -> {
               List<String> own = new ArrayList<>(options);

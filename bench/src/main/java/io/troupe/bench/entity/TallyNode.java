@@ -5,9 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.driver.OpenLoop;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.ShardingStatus;
+import io.troupe.sharding.ring.Placement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,6 +40,7 @@ final class TallyNode {
   private final ClusterSharding sharding;
   private final AtomicLong written = new AtomicLong();
   private final AtomicLong longestNanos = new AtomicLong();
+  private final OfferedLoad offered = new OfferedLoad(() -> write(OpenLoop.FAILED));
 
   private TallyNode(ShardingContestant contestant, Nodes.Place place) {
     this.system = contestant.start(place.spec(), place.node());
@@ -88,6 +92,12 @@ final class TallyNode {
         yield "";
       }
       case "/written" -> written.getAndSet(0) + " " + longestNanos.getAndSet(0);
+      case "/offer" -> offered.change(Integer.parseInt(argument));
+      case "/ready" -> admin().readiness().isYes() ? "1" : "0";
+      case "/spread" -> join(admin().status().thenApply(TallyNode::isSpread)) ? "1" : "0";
+      case "/total" ->
+          String.valueOf(
+              IntStream.range(0, BUSY_ENTITIES).map(i -> count("busy-" + i, TIMEOUT)).sum());
       default -> throw new IllegalArgumentException(command);
     };
   }
@@ -100,10 +110,20 @@ final class TallyNode {
     throw new IllegalStateException(result.toString());
   }
 
+  private static boolean isSpread(ShardingStatus status) {
+    Placement placement = status.placement();
+    return IntStream.range(0, placement.table().keys().shards())
+        .allMatch(shard -> placement.nodesOf(shard).get(0).equals(status.leaders().get(shard)));
+  }
+
+  private CompletionStage<?> write(Duration timeout) {
+    String entity = "busy-" + ThreadLocalRandom.current().nextInt(BUSY_ENTITIES);
+    return Tally.ask(sharding, entity, true, BUSY_EVENT_BYTES, timeout);
+  }
+
   private void keepWriting() {
     long askedNanos = System.nanoTime();
-    String entity = "busy-" + ThreadLocalRandom.current().nextInt(BUSY_ENTITIES);
-    Tally.ask(sharding, entity, true, BUSY_EVENT_BYTES, TIMEOUT)
+    write(TIMEOUT)
         .whenCompleteAsync(
             (answer, failure) -> {
               written.addAndGet(failure == null ? 1 : 0);
