@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
@@ -64,12 +65,14 @@ final class BatchedTraffic {
 
   /**
    * @param regions takes the messages for this node's regions
+   * @param hasSentSingly see {@link Link.Setup}
    */
   BatchedTraffic(
       ActorSystem<?> system,
       NodeId self,
       Measurements measurements,
-      Consumer<RegionMessage> regions) {
+      Consumer<RegionMessage> regions,
+      BooleanSupplier hasSentSingly) {
     ExtendedActorSystem classic = (ExtendedActorSystem) system.classicSystem();
     Config config = system.settings().config();
     this.host = ReplicaHost.get(system);
@@ -92,7 +95,8 @@ final class BatchedTraffic {
                 batchBytes,
                 config.getInt(ARTERY + "outbound-message-queue-size"),
                 this::open,
-                this::countDropped),
+                this::countDropped,
+                hasSentSingly),
             RegionTransport.PATH);
     this.replies = new AskReplies(classic, this::asker);
     // Artery would bring the same batch to this path.

@@ -72,6 +72,7 @@ final class RegionTransport {
   private final BatchedTraffic batches;
   private final Map<Destination, Consumer<Object>> destinations = new ConcurrentHashMap<>();
   private final Map<String, Region> regions = new ConcurrentHashMap<>();
+  private volatile boolean hasSentBelowLevel;
 
   /** Starts the actor that receives other nodes' messages. */
   RegionTransport(ActorSystem<?> system, NodeId self, Measurements measurements) {
@@ -81,7 +82,8 @@ final class RegionTransport {
     this.measurements = measurements;
     this.isUntrusted = RemoteActors.isUntrusted(system.classicSystem());
     this.isInstrumented = !system.settings().config().getStringList(INSTRUMENTS).isEmpty();
-    this.batches = new BatchedTraffic(system, self, measurements, this::toRegion);
+    this.batches =
+        new BatchedTraffic(system, self, measurements, this::toRegion, this::hasSentSingly);
     SystemActors.startStateless(
         system, Behaviors.receiveMessage(this::onMessage), NAME, ShardingDispatcher.SELECTOR);
   }
@@ -109,11 +111,23 @@ final class RegionTransport {
     }
     Region region = regions.get(message.origin().type());
     boolean isLarge = region != null && region.isLarge();
-    if (!isLarge && !isInstrumented && compatibility.level() >= BATCHES_LEVEL) {
+    if (!isLarge && !isInstrumented && maySendBatch()) {
       return batches.send(node, withSupport(message, node));
     }
     senderTo(new Destination(peer.address(), isLarge)).accept(withSupport(message, node));
     return Optional.empty();
+  }
+
+  /** Reads the level again after the note, so that {@link #hasSentSingly} misses no message. */
+  private boolean maySendBatch() {
+    if (compatibility.level() < BATCHES_LEVEL) {
+      hasSentBelowLevel = true;
+    }
+    return compatibility.level() >= BATCHES_LEVEL;
+  }
+
+  private boolean hasSentSingly() {
+    return compatibility.level() < BATCHES_LEVEL || hasSentBelowLevel;
   }
 
   /** The number is read as the message leaves, and so after its sender has sent it. */

@@ -38,13 +38,18 @@ final class BatchSender {
    * its way there and cannot be repeated has then arrived: forgotten batches, and single messages
    * from before level 2.
    */
-  private long directAfter = 1;
+  private long directAfter;
 
+  /**
+   * @param followsSingleMessages whether such messages may be on their way to the node
+   */
   BatchSender(
       Supplier<Optional<Connection>> connections,
       Consumer<RegionBatch> artery,
       int batchBytes,
-      int minMessages) {
+      int minMessages,
+      boolean followsSingleMessages) {
+    this.directAfter = followsSingleMessages ? 1 : 0;
     this.batchBytes = batchBytes;
     this.connections = connections;
     this.artery = artery;

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -47,6 +48,8 @@ public final class Link {
    * @param minMessages for which a queue has room however large they are
    * @param open takes a batch that has arrived; may block
    * @param dropped takes a batch that has arrived and is not opened; must not block
+   * @param hasSentSingly whether this node has sent messages without batches for want of level 2,
+   *     or may still do so
    */
   public record Setup(
       NodeId self,
@@ -57,7 +60,8 @@ public final class Link {
       int batchBytes,
       int minMessages,
       Consumer<RegionBatch> open,
-      Consumer<RegionBatch> dropped) {}
+      Consumer<RegionBatch> dropped,
+      BooleanSupplier hasSentSingly) {}
 
   private final Setup setup;
   private final Consumer<Object> artery;
@@ -86,7 +90,8 @@ public final class Link {
             () -> peer().connection(),
             batch -> artery.accept(new Batch(batch)),
             setup.batchBytes(),
-            setup.minMessages());
+            setup.minMessages(),
+            setup.hasSentSingly().getAsBoolean());
     this.inbox = new Inbox(setup.minMessages(), setup.executor(), setup.open());
   }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -32,7 +33,7 @@ class LinkTest {
   private final List<Queue<Runnable>> paths = new ArrayList<>(List.of(artery));
   private final List<Integer> got = new ArrayList<>();
   private final List<RegionBatch> dropped = new ArrayList<>();
-  private final List<Link> ends = List.of(link(0), link(1));
+  private List<Link> ends = List.of(link(0, true), link(1, true));
   private @Nullable Wire wire;
   private @Nullable Wire wireBack;
   private boolean isArteryCut;
@@ -99,7 +100,7 @@ class LinkTest {
     }
   }
 
-  private Link link(int self) {
+  private Link link(int self, boolean hasSentSingly) {
     Link.Setup setup =
         new Link.Setup(
             new NodeId("n" + self),
@@ -111,7 +112,8 @@ class LinkTest {
             MIN_MESSAGES,
             batch ->
                 batch.getEnvelopesList().forEach(it -> got.add(Integer.valueOf(it.toStringUtf8()))),
-            dropped::add);
+            dropped::add,
+            () -> hasSentSingly);
     return new Link(
         setup,
         new Peer(self),
@@ -167,8 +169,11 @@ class LinkTest {
     assertThat(got).as(description).isEqualTo(IntStream.range(0, sent).boxed().toList());
   }
 
-  @Test
-  void connections_that_break_stall_and_come_back_lose_repeat_and_reorder_nothing() {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void connections_that_break_stall_and_come_back_lose_repeat_and_reorder_nothing(
+      boolean hasSentSingly) {
+    ends = List.of(link(0, hasSentSingly), link(1, hasSentSingly));
     long seed = new Random().nextLong();
     Random random = new Random(seed);
     for (int step = 0; step < 200_000; step++) {
@@ -207,6 +212,20 @@ class LinkTest {
 
     assertAllArrivedInOrder("over the connection");
     assertThat(batchesOnArtery).isOne();
+  }
+
+  @Test
+  void a_node_that_has_sent_no_single_message_does_not_wait_for_artery() {
+    ends = List.of(link(0, false), link(1, false));
+    isArteryCut = true;
+    send();
+    passTick();
+    connect();
+    send();
+
+    IntStream.range(0, 4).forEach(tick -> passTick());
+
+    assertThat(got).containsExactly(0, 1);
   }
 
   @Test
