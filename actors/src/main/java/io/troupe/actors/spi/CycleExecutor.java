@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import io.troupe.actors.internal.cycle.CyclePool;
 import io.troupe.actors.internal.cycle.WatchedPool;
 import java.util.concurrent.ThreadFactory;
+import org.apache.pekko.actor.Scheduler;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -21,10 +22,12 @@ public final class CycleExecutor extends ExecutorServiceConfigurator {
   private static final String FIXED_SIZE = "thread-pool-executor.fixed-pool-size";
 
   private final CyclePool.Settings settings;
+  private final Scheduler scheduler;
 
   /** Called by Pekko, with the dispatcher's configuration. */
   public CycleExecutor(Config config, DispatcherPrerequisites prerequisites) {
     super(config, prerequisites);
+    this.scheduler = prerequisites.scheduler();
     this.settings =
         new CyclePool.Settings(
             threadsIn(config),
@@ -55,6 +58,6 @@ public final class CycleExecutor extends ExecutorServiceConfigurator {
         threads instanceof MonitorableThreadFactory pekko
             ? pekko.withName(pekko.name() + "-" + id)
             : threads;
-    return () -> WatchedPool.create(settings, named);
+    return () -> WatchedPool.create(settings, named, scheduler);
   }
 }
