@@ -76,6 +76,21 @@ class LoneEventTest {
     new StoreWorld(3, "shard-0", SETTINGS, counters::entity, this::count).run();
   }
 
+  @Test
+  void replicas_at_rest_are_not_asked_each_second_for_their_members_or_the_placement() {
+    new StoreWorld(3, "shard-0", SETTINGS, counters::entity, LoneEventTest::countMinuteAtRest)
+        .run();
+  }
+
+  private static void countMinuteAtRest(StoreWorld world) {
+    world.pass(Duration.ofSeconds(20));
+    SEEN.get().clear();
+    world.pass(Duration.ofMinutes(1));
+
+    assertThat(SEEN.get()).filteredOn("group-shard:replica GetStatus"::equals).hasSizeLessThan(15);
+    assertThat(SEEN.get()).filteredOn("troupe-ring Polled"::equals).hasSizeBetween(2, 6);
+  }
+
   /**
    * Timers and heartbeats fall into some of the turns, so the least count of each kind is taken.
    */

@@ -134,8 +134,15 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
       replica.callOthersIfStopped(placement.nodesOf(shard));
       setup.shards().get(shard).setReplicaStopped(replica.isStopped());
       update(replica, placement.needs(setup.self(), shard), placement.nodesOf(shard));
-      askStatusIfLeader(replica, status -> new ShardStatus(shard, status));
+      if (replica.leads() && !isAtRest(shard)) {
+        askStatusIfLeader(replica, status -> new ShardStatus(shard, status));
+      }
     }
+  }
+
+  private boolean isAtRest(int shard) {
+    return !placement.moves().containsKey(shard)
+        && setup.replicas().get(shard).restsOn(placement.nodesOf(shard));
   }
 
   private void placeRing() {

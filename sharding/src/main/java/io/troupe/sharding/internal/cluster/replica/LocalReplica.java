@@ -253,6 +253,19 @@ public final class LocalReplica<C, Q, R> {
   }
 
   /**
+   * Returns true only if exactly these nodes are the voters, and no change is under way. Sends no
+   * message, and so returns false unless the replica is at rest.
+   */
+  public boolean restsOn(List<NodeId> nodes) {
+    Set<NodeId> wanted = Set.copyOf(nodes);
+    return group
+        .unchangedReport()
+        .filter(report -> Set.copyOf(report.next()).equals(wanted))
+        .filter(report -> report.majorities().stream().map(Set::copyOf).allMatch(wanted::equals))
+        .isPresent();
+  }
+
+  /**
    * Asks the group to change its members to {@code target}, if this node leads and that change has
    * not begun.
    *

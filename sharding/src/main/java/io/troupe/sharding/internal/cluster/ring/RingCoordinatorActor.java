@@ -1,9 +1,10 @@
 package io.troupe.sharding.internal.cluster.ring;
 
-import io.troupe.actors.Group;
 import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.common.LastResult;
@@ -35,6 +36,9 @@ import org.slf4j.LoggerFactory;
 final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(RingCoordinatorActor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+  /** A node whose replica follows the leader still reads the state after so many intervals. */
+  private static final int MAX_SKIPPED_POLLS = 30;
 
   /** The pause between two polls of a node that knows no table yet. */
   private static final Duration FIRST_POLLS = Duration.ofMillis(200);
@@ -69,6 +73,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private record Poll() implements Event {}
 
+  private record Reported(Optional<ReplicaReport> replica) implements Event {}
+
   private record Answered(Optional<RingState> state) implements Event {}
 
   /** The result of a poll that began when this node knew {@code known}. */
@@ -84,7 +90,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   record Setup(
       LocalNode.Joined self,
       boolean hasReplica,
-      Group<RingCommand, RingQuery, RingState> ring,
+      HostedGroup<RingCommand, RingQuery, RingState> ring,
       ReplicaHost host,
       RingSettings settings,
       Notes notes,
@@ -115,6 +121,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
    * versions would repeat then, so an equal one proves nothing.
    */
   private boolean mayBeRecovered;
+
+  private int skippedPolls;
 
   private RingCoordinatorActor(
       ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
@@ -159,6 +167,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .onMessage(AskedForStore.class, asked -> tellStore(asked.founder()))
         .onMessage(ToldOfStore.class, this::onToldOfStore)
         .onMessage(TurnedAway.class, turned -> endIfSecondStore(turned.by(), turned.store()))
+        .onMessage(Reported.class, this::onReported)
         .onMessage(Polled.class, this::onPolled)
         .onMessage(Answered.class, answered -> answered.state().map(this::onAnswer).orElse(this))
         .build();
@@ -379,16 +388,47 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> poll() {
-    if (!leads() || !isCurrent || mayBeRecovered) {
-      RingState known = state;
-      RingQuery query =
-          RingQuery.newBuilder().setKnown(mayBeRecovered ? 0 : known.getVersion()).build();
-      setup
-          .ring()
-          .read(query, getContext().getSelf(), outcome -> new Polled(known, reply(outcome)));
+    if (!isCurrent || mayBeRecovered) {
+      readState();
+    } else if (!leads()) {
+      readStateUnlessReplicaFollows();
     }
     timers.startSingleTimer(new Poll(), state.hasTable() ? INTERVAL : FIRST_POLLS);
     return this;
+  }
+
+  private void readStateUnlessReplicaFollows() {
+    boolean isVoter = RingRecords.voters(state).contains(setup.self().node());
+    if (!isVoter || ++skippedPolls > MAX_SKIPPED_POLLS) {
+      readState();
+    } else if (setup.ring().unchangedReport().filter(this::follows).isEmpty()) {
+      getContext()
+          .pipeToSelf(
+              setup.ring().report(),
+              (report, failure) -> new Reported(failure == null ? report : Optional.empty()));
+    }
+  }
+
+  private Behavior<Event> onReported(Reported reported) {
+    if (reported.replica().filter(this::follows).isEmpty()) {
+      readState();
+    }
+    return this;
+  }
+
+  /** Such a replica applies each change of the state, and so tells this actor of it. */
+  private boolean follows(ReplicaReport replica) {
+    return replica.condition() == ReplicaReport.Condition.COUNTS
+        && replica.keepsUp()
+        && replica.leader().filter(setup.host()::isReachable).isPresent();
+  }
+
+  private void readState() {
+    skippedPolls = 0;
+    RingState known = state;
+    RingQuery query =
+        RingQuery.newBuilder().setKnown(mayBeRecovered ? 0 : known.getVersion()).build();
+    setup.ring().read(query, getContext().getSelf(), outcome -> new Polled(known, reply(outcome)));
   }
 
   private static Optional<RingState> reply(Outcome<RingState> outcome) {
