@@ -45,6 +45,14 @@ public interface Surroundings {
   }
 
   /**
+   * Returns whether this node is the first of its JVM, whose classes have yet to be loaded and
+   * compiled. Such a node warms up, and takes its shards back slowly.
+   */
+  default boolean isFirstInJvm() {
+    return false;
+  }
+
+  /**
    * Returns a source of randomness for one incarnation of a replica or role. Elections, and
    * proposers that compete, rely on nodes drawing differently.
    */

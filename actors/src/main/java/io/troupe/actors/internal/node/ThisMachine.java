@@ -7,6 +7,7 @@ import io.troupe.actors.spi.TestClockSetup;
 import java.time.Clock;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.ActorPaths;
@@ -29,12 +30,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ThisMachine implements Surroundings {
   private static final String GATEWAY = "/system/troupe/gateway";
+  private static final AtomicBoolean HAS_HAD_NODE = new AtomicBoolean();
 
   private final org.apache.pekko.actor.ActorSystem system;
   private final Address address;
   private final ActorRefResolver resolver;
   private final @Nullable ArteryStreams artery;
   private final @Nullable Clock testClock;
+  private final boolean isFirstInJvm = !HAS_HAD_NODE.getAndSet(true);
 
   ThisMachine(ActorSystem<?> system) {
     this.system = Adapter.toClassic(system);
@@ -64,6 +67,11 @@ final class ThisMachine implements Surroundings {
   @Override
   public Optional<Clock> testClock() {
     return Optional.ofNullable(testClock);
+  }
+
+  @Override
+  public boolean isFirstInJvm() {
+    return isFirstInJvm;
   }
 
   @Override

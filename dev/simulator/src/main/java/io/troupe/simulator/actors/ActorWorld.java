@@ -332,6 +332,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
     return Duration.ZERO;
   }
 
+  /** Returns whether a node that starts now acts as in a new JVM. */
+  boolean startsCold() {
+    return false;
+  }
+
   /** Returns the time of day on a node. */
   final long timeOfDayMillis(NodeId node) {
     return TIME_OF_DAY_MILLIS + timeOfDayAhead(node).plusNanos(time.nowNanos()).toMillis();

@@ -55,6 +55,11 @@ final class Links implements Surroundings {
   }
 
   @Override
+  public boolean isFirstInJvm() {
+    return world.startsCold();
+  }
+
+  @Override
   public RandomGenerator newRandom() {
     return new SplittableRandom(parts.random().nextLong());
   }

@@ -42,6 +42,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final Set<NodeId> isolated = new HashSet<>();
   private Predicate<Parcel> isLost = parcel -> false;
+  private boolean startsCold;
 
   /**
    * @param nodes how many there are; the first three are the founders
@@ -102,6 +103,18 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   @Override
   Duration timeOfDayAhead(NodeId node) {
     return clockErrors.getOrDefault(node, Duration.ZERO);
+  }
+
+  /** Starts a node that has ended, as in a new JVM. */
+  void restartCold(int node) {
+    startsCold = true;
+    all().get(node).restart();
+    startsCold = false;
+  }
+
+  @Override
+  boolean startsCold() {
+    return startsCold;
   }
 
   /** Shows each parcel to {@code which} from now on, and loses those that it accepts. */

@@ -7,6 +7,7 @@ import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.internal.cluster.health.LeaderQuota;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
@@ -105,6 +106,7 @@ public final class Regions implements Extension {
   private final Set<ActorRef> stopped = ConcurrentHashMap.newKeySet();
 
   private int restarts;
+  private boolean hasHosted;
 
   /** The types in {@link #started}, until the end of this node has stopped their entities. */
   private final Set<String> running = ConcurrentHashMap.newKeySet();
@@ -327,7 +329,17 @@ public final class Regions implements Extension {
     HostSettings hosting = HostSettings.of(type, settings);
     ActorRef region = region(type.name(), type.settings());
     region.tell(new RegionActor.StartHosting(type, hosting, extractor), ActorRef.noSender());
+    LeaderQuota quota = StoreNode.get(system).health().quota();
+    if (!hasHosted && quota.isCold()) {
+      quota.await(WarmUp.run(system, transport, this::usesKeys));
+    }
+    hasHosted = true;
     return region;
+  }
+
+  /** Waits for the end of an {@link #init} that is under way. */
+  private synchronized boolean usesKeys() {
+    return !withEffects.isEmpty();
   }
 
   private ActorRef startClassic(

@@ -1,8 +1,13 @@
 package io.troupe.sharding.internal.node;
 
+import io.troupe.actors.spi.HostedGroup;
+import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.UsedTypes;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.PromiseRounds;
@@ -15,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -41,6 +47,30 @@ public final class ShardAccess {
     this.promises = new PromiseRounds(system, shared, this::placedNow);
     this.leaderWork = new LeaderWork(system, shared);
     open().thenAccept(shards -> leaderWork.follow(shards.all()));
+  }
+
+  private ShardAccess(ShardAccess real, Shard.Shared shared, Shards shards) {
+    this.shared = shared;
+    this.restoreGate = real.restoreGate;
+    this.largeItems = real.largeItems;
+    this.promises = real.promises;
+    this.leaderWork = real.leaderWork;
+    placed.complete(shards);
+    open.complete(shards);
+  }
+
+  /**
+   * Returns the access to other shards, which are open, and send all their requests to one group.
+   * Their entities and their activity do not count here, and they get no background work.
+   */
+  public ShardAccess over(HostedGroup<Command, Query, Reply> group, KeySpace keys) {
+    Shard.Shared own = shared.withOwnActivity();
+    ReplicaLink link = new ReplicaLink(largeItems, own.offsetClock(), own.clock());
+    List<Shard> shards =
+        IntStream.range(0, keys.shards())
+            .mapToObj(number -> new Shard(number, group, List.of(own.self()), link, own))
+            .toList();
+    return new ShardAccess(this, own, new Shards(keys, shards));
   }
 
   void onPlaced(Shards shards, List<LocalReplica<?, ?, ?>> localReplicas) {

@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.cluster.downing.ProviderRisk;
 import io.troupe.sharding.internal.cluster.fitness.FitnessActor;
 import io.troupe.sharding.internal.cluster.fitness.FitnessView;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.cluster.health.LeaderQuota;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.leave.Departure;
 import io.troupe.sharding.internal.cluster.maintenance.Maintenance;
@@ -118,7 +119,8 @@ public final class StoreNode implements Extension {
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,
                 engineChange::progress,
-                restoreGate::problems));
+                restoreGate::problems,
+                new LeaderQuota(isCold())));
     health.problems().add("the restore", restoreGate::problems);
     health.problems().add("other stores", Restores.strangers(system.classicSystem())::problems);
     health.problems().add("the database", database::problems);
@@ -199,6 +201,13 @@ public final class StoreNode implements Extension {
                 "a send or a timer has been due for over %d s: `troupe deliveries` shows which, and why. Its receiver is %s"
                     .formatted(limit.toSeconds(), receiver))
         .toList();
+  }
+
+  /** Nobody waits for the founders of a new store yet, and they are all equally cold. */
+  private boolean isCold() {
+    return host.surroundings().isFirstInJvm()
+        && self.holds()
+        && !LocalNode.isAboutToFound(system, self);
   }
 
   /** No caller waits for the part of the start that follows a change of the engine. */

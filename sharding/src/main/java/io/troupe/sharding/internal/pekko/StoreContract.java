@@ -48,7 +48,7 @@ public enum StoreContract {
       Artifact.PERSISTENCE_TYPED,
       "CapturedValues CommandEffect DurableStateHandlers EventSourcedHandlers InnerBehavior"
           + " InterceptedBehavior MessageTarget SequenceNumbers StartedBehavior TrialRecovery"
-          + " WrappedHandlers",
+          + " UnpublishedEvents WrappedHandlers",
       system -> {
         EventSourcedHandlers.check(Adapter.toTyped(system.deadLetters()));
         SequenceNumbers.check();
@@ -121,6 +121,11 @@ public enum StoreContract {
               && config.getString(STATE_KEY).equals("troupe.sharding.durable-state");
       default -> false;
     };
+  }
+
+  /** Returns whether Pekko has the feature's artifact, and fits. */
+  public boolean fits(ActorSystem system) {
+    return artifact.isPresent && refusal(system).isEmpty();
   }
 
   /**

@@ -23,6 +23,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
@@ -62,6 +63,8 @@ public final class HealthMonitor {
    */
   private static final int LEVEL_OF_FURTHER_FACTS = 3;
 
+  private static final int LEVEL_OF_QUOTAS = 5;
+
   private static final int MAX_PROBLEMS = 16;
   private static final int MAX_PROBLEM_CHARS = 1000;
 
@@ -84,7 +87,8 @@ public final class HealthMonitor {
       BooleanSupplier isDamaged,
       IntPredicate isWhole,
       Supplier<List<String>> whyNotStarted,
-      Supplier<List<String>> whyClosed) {}
+      Supplier<List<String>> whyClosed,
+      LeaderQuota quota) {}
 
   private record View(Survey now, Optional<Survey> earlier) {}
 
@@ -181,6 +185,10 @@ public final class HealthMonitor {
     return surveyor;
   }
 
+  public LeaderQuota quota() {
+    return setup.quota();
+  }
+
   public Notes notes() {
     return surveyor.notes();
   }
@@ -241,6 +249,7 @@ public final class HealthMonitor {
                 node ->
                     !last.asksOthers() || host.isReachable(node) == last.report(node).isPresent())
         && last.reports().stream().allMatch(it -> it.phase() == Phase.READY && !it.isDamaged())
+        && last.reports().stream().allMatch(it -> it.leaderQuota().isEmpty())
         && areGroupsAtRest.apply(last);
   }
 
@@ -301,6 +310,9 @@ public final class HealthMonitor {
             .toList(),
         survivors.shown(),
         host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS && setup.lacksRing().getAsBoolean(),
+        host.compatibility().level() >= LEVEL_OF_QUOTAS
+            ? setup.quota().at(clock.getAsLong(), awaited.isEmpty())
+            : OptionalInt.empty(),
         replicas);
   }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -91,6 +92,7 @@ public final class HealthSerializer extends SerializerWithStringManifest {
             .setPhase(NodeRecord.Phase.valueOf(report.phase().name()))
             .setIsDamaged(report.isDamaged())
             .setLacksRing(report.lacksRing())
+            .setLeaderQuotaPlusOne(report.leaderQuota().orElse(-1) + 1)
             .addAllWholeShards(report.wholeShards())
             .setFreeBytes(report.disk().freeBytes())
             .setTotalBytes(report.disk().totalBytes())
@@ -202,6 +204,9 @@ public final class HealthSerializer extends SerializerWithStringManifest {
         List.copyOf(read.getProblemsList()),
         read.getSurvivorsList().stream().map(NodeId::new).toList(),
         read.getLacksRing(),
+        read.getLeaderQuotaPlusOne() == 0
+            ? OptionalInt.empty()
+            : OptionalInt.of(read.getLeaderQuotaPlusOne() - 1),
         replicas);
   }
 }

@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 
 /**
@@ -19,6 +20,7 @@ import java.util.SortedMap;
  * @param survivors the list with which it recovers groups, or has done so lately; mostly none
  * @param lacksRing whether it has no replica of the ring group. A replica that is only missing from
  *     the report may be starting, or stopped for a moment
+ * @param leaderQuota see {@link LeaderQuota}; mostly empty
  * @param replicas those that run, also of the application's groups
  */
 public record NodeReport(
@@ -34,6 +36,7 @@ public record NodeReport(
     List<String> problems,
     List<NodeId> survivors,
     boolean lacksRing,
+    OptionalInt leaderQuota,
     SortedMap<GroupId, ReplicaReport> replicas) {
   NodeReport with(SortedMap<GroupId, ReplicaReport> others) {
     return new NodeReport(
@@ -49,6 +52,7 @@ public record NodeReport(
         problems,
         survivors,
         lacksRing,
+        leaderQuota,
         others);
   }
 

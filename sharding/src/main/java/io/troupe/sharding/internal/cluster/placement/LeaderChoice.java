@@ -54,6 +54,11 @@ record LeaderChoice(
     return couldLead(node, shard) && fitness.isFit(node) && covers(node, shard);
   }
 
+  /** Returns how many of the shards that the table gives a node may be spread to it. */
+  int quotaOf(NodeId node) {
+    return Optional.ofNullable(candidates.get(node)).map(Candidate::quota).orElse(0);
+  }
+
   /**
    * Returns the holder to which this node should pass the shard, because this node lacks a type or
    * is less fit.

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Hands over the shards that another node should lead. A shard for which this node lacks an entity
  * type, or has a fitter node, goes at once. The others are spread as the table prefers, a few at a
- * time, so that hardly anybody waits. {@link LeaderChoice} says which nodes may take them. The ring
- * group moves only to a fitter node.
+ * time, so that hardly anybody waits, and to a cold node as its quota allows. {@link LeaderChoice}
+ * says which nodes may take them. The ring group moves only to a fitter node.
  */
 public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(LeaderSpreadActor.class);
@@ -159,9 +159,21 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
       Collections.rotate(due, random.nextInt(due.size())); // the targets of some may be behind
     }
     due.stream().filter(Offer::isUrgent).limit(PASSED_ON_AT_ONCE).forEach(this::askForLag);
-    due.stream().filter(it -> !it.isUrgent()).limit(SPREAD_AT_ONCE).forEach(this::askForLag);
+    due.stream()
+        .filter(it -> !it.isUrgent() && isWithinQuota(it, choice))
+        .limit(SPREAD_AT_ONCE)
+        .forEach(this::askForLag);
     offerRing(choice.fitness());
     return this;
+  }
+
+  /** A node takes its shards by their numbers, so their leaders need not agree on who is next. */
+  private boolean isWithinQuota(Offer offer, LeaderChoice choice) {
+    long earlier =
+        setup.shards().subList(0, offer.lead().shard.number()).stream()
+            .filter(shard -> shard.preferredLeader().equals(offer.target()))
+            .count();
+    return earlier < choice.quotaOf(offer.target());
   }
 
   /** The ring's leader replaces nodes that it does not reach, and all nodes must reach it. */

@@ -95,6 +95,15 @@ public final class LocalNode {
         });
   }
 
+  /** Returns whether this node is a founding node that knows no store. */
+  public static boolean isAboutToFound(ActorSystem<?> system, Joined self) {
+    return self.temporaryFounder().isPresent()
+        || (!new RingFile(ReplicaHost.get(system)).exists()
+            && RingSettings.read(system.settings().config(), self, hasNetwork(system))
+                .nodes()
+                .contains(self.node()));
+  }
+
   /** Returns what a node with a network is called. */
   public static NodeId name(Config config, Address address) {
     String configured = config.getString("troupe.node-id");

@@ -46,10 +46,25 @@ public final class OnceType {
    * @throws TroupeConfigurationException if this version of Pekko does not fit
    */
   public OnceType(ActorSystem<?> system, DeclaredEffects declared, Duration keyRetention) {
+    this(
+        system,
+        declared,
+        keyRetention,
+        Plugins.get(system.classicSystem()),
+        system.settings().config());
+  }
+
+  /** Does the same for a type whose plugins are those of {@code config}. */
+  public OnceType(
+      ActorSystem<?> system,
+      DeclaredEffects declared,
+      Duration keyRetention,
+      Plugins plugins,
+      Config config) {
     this.effects = declared;
     this.kind = declared.kind();
-    this.config = system.settings().config();
-    this.plugins = Plugins.get(system.classicSystem());
+    this.config = config;
+    this.plugins = plugins;
     this.codec = new PayloadCodec(system.classicSystem());
     this.views =
         new TypeViews(

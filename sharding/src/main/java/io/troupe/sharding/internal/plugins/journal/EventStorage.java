@@ -39,8 +39,8 @@ public final class EventStorage {
   private final Pending pending;
   private final EventWrite.Setup writing;
 
-  private EventStorage(ActorSystem system) {
-    this.plugins = Plugins.get(system);
+  private EventStorage(ActorSystem system, Plugins plugins) {
+    this.plugins = plugins;
     this.codec = new EventCodec(system);
     this.appends = new Appends(plugins.run(), plugins.shards().maxObjectBytes(), codec);
     this.pending = new Pending(plugins.executor());
@@ -51,7 +51,7 @@ public final class EventStorage {
   /** Returns the storage of the journal with this section and id. */
   public static EventStorage ofJournal(ActorSystem system, Config config, String id) {
     Plugins.get(system).ids().starts(config, id, "pekko.persistence.journal.plugin");
-    return new EventStorage(system);
+    return new EventStorage(system, Plugins.of(system, id));
   }
 
   /**

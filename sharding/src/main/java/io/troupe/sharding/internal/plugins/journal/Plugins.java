@@ -13,8 +13,11 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -32,7 +35,8 @@ public final class Plugins implements Extension {
       new ExtensionId<>() {
         @Override
         public Plugins createExtension(ActorSystem<?> system) {
-          return new Plugins(system);
+          StoreNode store = StoreNode.get(system);
+          return new Plugins(system, store.run(), store.shards());
         }
       };
 
@@ -45,10 +49,12 @@ public final class Plugins implements Extension {
   private final PluginIds ids;
   private final Claims claims;
 
-  private Plugins(ActorSystem<?> system) {
-    StoreNode store = StoreNode.get(system);
-    this.run = store.run();
-    this.access = store.shards();
+  /** By the id of a plugin; only those of the warm-up. */
+  private final Map<String, Plugins> diverted = new ConcurrentHashMap<>();
+
+  private Plugins(ActorSystem<?> system, NodeRun run, ShardAccess access) {
+    this.run = run;
+    this.access = access;
     this.callers = new BlockedCallers(system.scheduler());
     this.ids = new PluginIds(system.settings().config());
     this.executor = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
@@ -57,6 +63,20 @@ public final class Plugins implements Extension {
 
   public static Plugins get(org.apache.pekko.actor.ActorSystem system) {
     return ID.apply(Adapter.toTyped(system));
+  }
+
+  /** Returns what the journal or snapshot store with this id works with. */
+  static Plugins of(org.apache.pekko.actor.ActorSystem system, String pluginId) {
+    Plugins shared = get(system);
+    return shared.diverted.getOrDefault(pluginId, shared);
+  }
+
+  /** Has plugins that have not started yet use other shards. Returns what they share. */
+  public Plugins divert(
+      ActorSystem<?> system, List<String> pluginIds, NodeRun otherRun, ShardAccess otherShards) {
+    Plugins other = new Plugins(system, otherRun, otherShards);
+    pluginIds.forEach(id -> diverted.put(id, other));
+    return other;
   }
 
   public NodeRun run() {

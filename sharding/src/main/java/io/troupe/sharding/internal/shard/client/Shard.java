@@ -80,6 +80,22 @@ public final class Shard {
       OffsetClock offsetClock,
       Scheduler scheduler,
       ExecutionContextExecutor executor) {
+    /** Returns the same parts for shards whose requests are no load on the node. */
+    public Shared withOwnActivity() {
+      return new Shared(
+          self,
+          run,
+          settings,
+          uploadBytes,
+          largeReads,
+          new Activity(),
+          compatibility,
+          clock,
+          offsetClock,
+          scheduler,
+          executor);
+    }
+
     boolean isAtLevel2() {
       return compatibility.level() >= LEVEL_OF_REQUESTS;
     }

@@ -15,6 +15,7 @@ import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -43,6 +44,7 @@ public final class Reports {
     public boolean hasReplicas = true;
     boolean hasShards = true;
     boolean lacksRing;
+    OptionalInt leaderQuota = OptionalInt.empty();
     boolean hasEmptyRing;
     public Condition condition = Condition.COUNTS;
     long term = 2;
@@ -158,6 +160,7 @@ public final class Reports {
         node.problems,
         List.of(),
         node.lacksRing,
+        node.leaderQuota,
         replicas);
   }
 
