@@ -102,3 +102,25 @@ tests:
         exp_samples:
           - { labels: '{alertname="TroupeViewNotReady",job="troupe",view="carts"}', value: 1 }
           - { labels: '{alertname="TroupeViewFails",job="troupe",view="carts"}', value: 1 }
+
+  - name: one kind of call fails and is given up, one has a few bad requests, and one stays paused
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x70 }
+      - { series: 'troupe_call_attempt_seconds_count{job="troupe",kind="charge"}', values: 0+10x20 }
+      - { series: 'troupe_call_failures_total{job="troupe",kind="charge"}', values: 0+9x20 }
+      - { series: 'troupe_calls_given_up_total{job="troupe",kind="charge"}', values: 0x15 1x50 }
+      - { series: 'troupe_call_attempt_seconds_count{job="troupe",kind="mail"}', values: 0+10x70 }
+      - { series: 'troupe_call_failures_total{job="troupe",kind="mail"}', values: 0+1x70 }
+      - { series: 'troupe_calls_paused{job="troupe",kind="mail"}', values: 0x70 }
+      - { series: 'troupe_calls_paused{job="troupe",kind="hook"}', values: 1x70 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="TroupeCallsFail",job="troupe",kind="charge"}', value: 1 }
+          - { labels: '{alertname="TroupeCallsGivenUp",job="troupe",kind="charge"}', value: 1 }
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - { labels: '{alertname="TroupeCallsPaused",job="troupe",kind="hook"}', value: 1 }

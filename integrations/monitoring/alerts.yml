@@ -101,8 +101,31 @@ groups:
         for: 1m
         labels: { severity: warning }
         annotations:
-          summary: "A send or a timer in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}"
+          summary: "A send, a timer or a call in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}"
           description: "`troupe deliveries` shows which, and why it fails."
+
+      - alert: TroupeCallsFail
+        expr: sum by (job, kind) (rate(troupe_call_failures_total[15m])) > 0.5 * sum by (job, kind) (rate(troupe_call_attempt_seconds_count[15m]))
+        for: 5m
+        labels: { severity: warning }
+        annotations:
+          summary: "Most attempts of the call {{ $labels.kind }} in {{ $labels.job }} fail"
+          description: "`troupe deliveries --call {{ $labels.kind }}` shows why."
+
+      - alert: TroupeCallsGivenUp
+        expr: sum by (job, kind) (increase(troupe_calls_given_up_total[15m])) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Calls of {{ $labels.kind }} in {{ $labels.job }} were given up"
+          description: "The other system may have carried them out: ask it."
+
+      - alert: TroupeCallsPaused
+        expr: max by (job, kind) (troupe_calls_paused) == 1
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "Calls of {{ $labels.kind }} in {{ $labels.job }} have been paused for an hour"
+          description: "`troupe calls resume {{ $labels.kind }}` lets them go on."
 
       - alert: TroupeProjectionLags
         expr: max by (job, projection) (troupe_projection_lag_seconds unless troupe_projection_paused == 1) > 300

@@ -201,6 +201,14 @@ public final class ReleaseRehearsal {
   }
 
   /**
+   * Names the calls that the release {@linkplain ReplicatedSharding#serve serves}. A waiting call
+   * of any other kind is then a finding. Without this method, that is not checked. No call is made.
+   */
+  public ReleaseRehearsal withCalls(DurableCall<?, ?>... served) {
+    return expecting(release.expectations().withCalls(List.of(served)));
+  }
+
+  /**
    * Leaves out a type that the release has removed, or that cannot be rehearsed. Sends and timers
    * that wait for its entities are still findings.
    */

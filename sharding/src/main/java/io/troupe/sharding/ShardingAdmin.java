@@ -66,12 +66,21 @@ public final class ShardingAdmin implements Extension {
   private final StoreNode store;
   private final MemberJobs members;
   private final DataJobs data;
+  private final boolean pausesCalls;
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
     JobRunner runner = new JobRunner(system, store.run(), store.shards().placed());
     this.members = new MemberJobs(system, runner);
     this.data = new DataJobs(system, runner);
+    this.pausesCalls = false;
+  }
+
+  private ShardingAdmin(ShardingAdmin other, boolean pausesCalls) {
+    this.store = other.store;
+    this.members = other.members;
+    this.data = other.data;
+    this.pausesCalls = pausesCalls;
   }
 
   /**
@@ -235,7 +244,8 @@ public final class ShardingAdmin implements Extension {
 
   private CompletionStage<AdminResult<Backup>> restore(
       URI source, BackupChoice choice, Consumer<Progress> progress) {
-    return data.restore(Objects.requireNonNull(source), choice, Objects.requireNonNull(progress));
+    return data.restore(
+        Objects.requireNonNull(source), choice, pausesCalls, Objects.requireNonNull(progress));
   }
 
   /**
@@ -339,7 +349,7 @@ public final class ShardingAdmin implements Extension {
    * delivered only once all entities are written.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
-    return data.importFrom(file, progress);
+    return data.importFrom(file, pausesCalls, progress);
   }
 
   /**
@@ -571,5 +581,80 @@ public final class ShardingAdmin implements Extension {
   public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(
       Collection<DeliveryName> names) {
     return data.dropDeliveries(List.copyOf(names));
+  }
+
+  /**
+   * Pauses the {@linkplain DurableCall calls} of one kind in the whole cluster, until they are
+   * resumed. Entities go on making calls, which wait. Attempts that have begun go on. A leader that
+   * is cut off from its shard may begin further ones until it notices that. The pause survives
+   * restarts, and {@link #health} names it; backups and exports do not have it.
+   *
+   * <p>The time of {@link CallPolicy#giveUpAfter(java.time.Duration)} runs on, as the other system
+   * forgets keys all the same. A call whose time is over is given up when its kind is resumed.
+   *
+   * @param kind a {@link DurableCall#name}. Refused if no node serves it and no call of it waits,
+   *     and below compatibility level 5
+   */
+  public CompletionStage<AdminResult<Done>> pauseCalls(String kind) {
+    return data.pauseCalls(Optional.of(kind), /* resumes= */ false);
+  }
+
+  /** {@linkplain #pauseCalls Pauses} all kinds of call, also those that are not known yet. */
+  public CompletionStage<AdminResult<Done>> pauseAllCalls() {
+    return data.pauseCalls(Optional.empty(), /* resumes= */ false);
+  }
+
+  /** Ends the {@linkplain #pauseCalls pause} of one kind of call, also while all others pause. */
+  public CompletionStage<AdminResult<Done>> resumeCalls(String kind) {
+    return data.pauseCalls(Optional.of(kind), /* resumes= */ true);
+  }
+
+  /** Ends the {@linkplain #pauseCalls pauses} of all kinds of call. */
+  public CompletionStage<AdminResult<Done>> resumeAllCalls() {
+    return data.pauseCalls(Optional.empty(), /* resumes= */ true);
+  }
+
+  /**
+   * Returns an admin whose {@code restore} and {@link #importFrom} {@linkplain #pauseAllCalls pause
+   * all calls} before they write, so that a copy for a trial makes no attempt. A restore or import
+   * that is refused pauses nothing. Its other methods are those of this admin.
+   */
+  public ShardingAdmin pausingCalls() {
+    return new ShardingAdmin(this, /* pausesCalls= */ true);
+  }
+
+  /**
+   * Makes up to {@link #MAX_DROPS} calls due now, whatever pause follows their last failure.
+   * Refused if none of them waits for an outcome in a kind that is not paused, and below
+   * compatibility level 5.
+   *
+   * @return those that are due now
+   */
+  public CompletionStage<AdminResult<List<DeliveryName>>> retryCalls(
+      Collection<DeliveryName> names) {
+    return data.retryCalls(List.copyOf(names));
+  }
+
+  /**
+   * {@linkplain #retryCalls(Collection) Retries} all calls of a kind that have failed or are
+   * overdue. Refused as {@link #pauseCalls} is, and while the kind is paused.
+   *
+   * @return how many are due now
+   */
+  public CompletionStage<AdminResult<Long>> retryCalls(String kind) {
+    return data.retryCalls(Objects.requireNonNull(kind));
+  }
+
+  /**
+   * Gives up to {@link #MAX_DROPS} calls up, also while their kind is paused. Each entity gets its
+   * one outcome: that of an attempt that is under way, or else a failure with the effect {@link
+   * AskFailure.Effect#UNKNOWN}. Refused if none of them waits for an outcome, and below
+   * compatibility level 5.
+   *
+   * @return those that this call has given up
+   */
+  public CompletionStage<AdminResult<List<DeliveryName>>> failCalls(
+      Collection<DeliveryName> names) {
+    return data.failCalls(List.copyOf(names));
   }
 }

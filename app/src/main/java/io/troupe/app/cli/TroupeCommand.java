@@ -67,6 +67,7 @@ public final class TroupeCommand implements Program {
   private static final Set<String> WITH_IDS =
       Set.of(
           "entity",
+          "calls",
           "deliveries",
           "drop-delivery",
           "drop-stuck",

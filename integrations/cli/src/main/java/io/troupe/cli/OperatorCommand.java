@@ -3,6 +3,7 @@ package io.troupe.cli;
 import io.troupe.cli.client.Program;
 import io.troupe.cli.console.CommandLines;
 import io.troupe.cli.data.BackupCommand;
+import io.troupe.cli.data.CallsCommand;
 import io.troupe.cli.data.CopyCommand;
 import io.troupe.cli.data.DeliveriesCommand;
 import io.troupe.cli.data.DropDeliveryCommand;
@@ -78,6 +79,7 @@ public final class OperatorCommand implements Program {
           DeliveriesCommand.class,
           DropDeliveryCommand.class,
           DropStuckCommand.class,
+          CallsCommand.class,
           ProjectionCommand.class,
           GroupCommand.class,
           BackupCommand.class,

@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.sharding.internal.common.RowLimits;
 import java.util.Optional;
 
 /**
@@ -10,13 +11,15 @@ import java.util.Optional;
  * @param receiver a persistence id, which is {@code TYPE|id}
  * @param sender a persistence id
  * @param cause a part of the text of the last failure, in the same case
+ * @param call the name of a kind of call
  */
 public record DeliveryFilter(
     Optional<String> type,
     Optional<String> receiver,
     Optional<String> sender,
     Optional<Kind> kind,
-    Optional<String> cause) {
+    Optional<String> cause,
+    Optional<String> call) {
 
   /** Has no condition. */
   public static final DeliveryFilter ALL =
@@ -43,6 +46,18 @@ public record DeliveryFilter(
       throw new IllegalArgumentException("give a receiver or a sender as TYPE|ID");
     } else if (cause.filter(String::isEmpty).isPresent()) {
       throw new IllegalArgumentException("the cause is empty: give a part of the last failure");
+    } else if (call.filter(RowLimits.KIND_OF_CALL.asMatchPredicate().negate()).isPresent()) {
+      throw new IllegalArgumentException("give the name of a DurableCall as the kind of call");
     }
+  }
+
+  /** Has no condition on the kind of call. */
+  public DeliveryFilter(
+      Optional<String> type,
+      Optional<String> receiver,
+      Optional<String> sender,
+      Optional<Kind> kind,
+      Optional<String> cause) {
+    this(type, receiver, sender, kind, cause, Optional.empty());
   }
 }

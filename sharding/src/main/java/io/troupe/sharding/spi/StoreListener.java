@@ -37,6 +37,16 @@ public interface StoreListener {
   /** An ask was not sent, because of an overload. */
   default void askRefused(String type) {}
 
+  /**
+   * An attempt of a durable call has ended on this node.
+   *
+   * @param hasFailed whether the call still lacks an outcome. A final failure is an outcome
+   */
+  default void callAttempted(String kind, boolean hasFailed, long nanos) {}
+
+  /** A durable call is given up, so that its effect is unknown. */
+  default void callGivenUp(String kind) {}
+
   /** This node has become the leader of a shard, after a failure or a hand-over. */
   default void elected() {}
 

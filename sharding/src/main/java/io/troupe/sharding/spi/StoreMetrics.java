@@ -138,6 +138,7 @@ public final class StoreMetrics implements Extension {
             .filter(node -> !host.isReachable(node))
             .collect(Collectors.toSet());
     WaitingDeliveries led = access.ledDeliveries();
+    Set<String> served = Regions.ifStarted(system).map(Regions::servedCalls).orElse(Set.of());
     return new StoreReading(
         placement,
         leaders,
@@ -146,8 +147,7 @@ public final class StoreMetrics implements Extension {
         measurements.entities(),
         measurements.heldMessages(),
         backups.ageOfLastGood(),
-        new DeliveryLevels(
-            led.sends(), led.timers(), led.failing(), led.oldestAge(run.currentMillis())));
+        DeliveryLevels.of(led, access.ledCalls(), served, run.currentMillis()));
   }
 
   /** Returns the failing entities of the shards that this node leads, by type and id. */

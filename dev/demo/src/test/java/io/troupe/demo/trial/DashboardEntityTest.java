@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.management.TroupeManagement;
 import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.ReplicatedDaemonProcess;
@@ -25,6 +27,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -194,6 +197,55 @@ class DashboardEntityTest {
     assertThat(browser.count(".delivery")).isEqualTo(10);
     assertThat(browser.errors()).isEmpty();
   }
+
+  @Test
+  void the_page_shows_paused_calls_a_mend_and_the_long_failure_of_a_projection()
+      throws IOException {
+    EntityTypeKey<ActorRef<String>> type = typeKey("Payer");
+    DurableCall<String, String> charge = DurableCall.of("charge", String.class, String.class);
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    sharding.serve(
+        charge,
+        (card, key) -> CompletableFuture.failedFuture(new IOException(MARKUP)),
+        CallPolicy.backoff(Duration.ofHours(1), Duration.ofHours(1)));
+    sharding.init(
+        Entity.of(type, context -> new Markup("Payer")),
+        DurableEffects.ofEvents(type, String.class, String.class)
+            .on(String.class, (state, event, out) -> out.call("pay", charge, MARKUP)));
+    sharding.entityRefOnce(type, MARKUP).tell(system.ignoreRef());
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+    browser.await("#calls", "charge11running");
+    browser.await("#deliveries", "0timers waiting1failing");
+
+    ShardingAdmin admin = ShardingAdmin.get(system);
+    admin.pauseCalls("charge").toCompletableFuture().join();
+    Mend mend = Mend.toEvent("Payer", 11);
+    Mend.Plan plan =
+        Waiting.get(admin.planMend(mend, List.of(MARKUP), now -> {}))
+            .match(done -> done.value(), refused -> null, unknown -> null);
+    Waiting.get(admin.mend(mend, plan.versions(), now -> {}));
+    Waiting.get(
+        new StoredProjections(system)
+            .slot("mail", "0-1023")
+            .fail(new AFailureOfAProjectionWhoseNameIsFarTooLongForTheColumnOfItsState()));
+    browser.await("#calls", "charge11paused");
+    browser.await("#problems", "calls of charge are paused");
+    enterToken();
+    browser.await("#workers", "failing: .*ColumnOfItsState");
+    browser.type("#entity-type", "Payer");
+    browser.type("#entity-id", MARKUP);
+    browser.click("#look button");
+    browser.await("#found", "Mended.*Call charge.*Failed 1 time.*IOException");
+
+    browser.checkLayouts("calls");
+    assertThat(browser.count("main img")).isZero();
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  @SuppressWarnings("serial")
+  private static final class AFailureOfAProjectionWhoseNameIsFarTooLongForTheColumnOfItsState
+      extends RuntimeException {}
 
   @Test
   void the_page_lists_views_and_shows_the_markup_in_their_rows_as_text() throws IOException {

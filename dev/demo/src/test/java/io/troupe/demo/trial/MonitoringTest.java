@@ -120,9 +120,10 @@ class MonitoringTest {
     Program.run(scraped, "promtool", "check", "metrics");
     List<String> stored = new ArrayList<>();
     prometheus.get("label/__name__/values").forEach(name -> stored.add(name.asText()));
-    // The demo has no projection and no view.
+    // The demo has no projection, no view and no call.
     String metrics = Files.readString(METRICS);
-    stored.addAll(all("(?m)^\\| `(troupe_(?:view|projection)_\\w+)`", metrics));
+    stored.addAll(all("(?m)^\\| `(troupe_(?:view|projection|calls?)_\\w+)`", metrics));
+    stored.add("troupe_call_attempt_seconds_count");
     JsonNode rules = prometheus.get("rules").at("/groups/0/rules");
     String manual = Files.readString(MANUAL);
 
@@ -143,7 +144,7 @@ class MonitoringTest {
     assertThat(panels).isNotEmpty();
     assertThat(all("(troupe_\\w+)", Files.readString(RULES) + Files.readString(BOARD)))
         .isSubsetOf(stored);
-    assertThat(all("(?m)^\\| `(troupe_(?!view_|projection_)\\w+)`", metrics))
+    assertThat(all("(?m)^\\| `(troupe_(?!view_|projection_|calls?_)\\w+)`", metrics))
         .containsExactlyInAnyOrderElementsOf(all("(?m)^# TYPE (\\w+)(?<!_max) ", scraped));
     assertThat(all("(?m)^\\| `(Troupe\\w+)`", manual)).isEqualTo(rules.findValuesAsText("name"));
     assertThat(prometheus.query("ALERTS{alertname=~'.*(Down|Unavailable)',alertstate='firing'}"))

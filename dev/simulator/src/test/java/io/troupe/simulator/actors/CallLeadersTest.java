@@ -6,10 +6,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -122,6 +125,46 @@ class CallLeadersTest {
 
           assertThat(payers.attempts).isEmpty();
         });
+  }
+
+  @Test
+  void a_pause_holds_on_a_node_that_was_away_and_after_all_have_lost_power() {
+    Payers.run(
+        3,
+        "troupe.sharding.shards = 3",
+        payers -> {
+          payers.start(POLICY);
+          payers.world.pass(ofSeconds(3));
+          payers.provider = request -> CompletableFuture.failedFuture(new IOException("500"));
+          IDS.forEach(id -> payers.charge(id, id));
+          payers.world.pass(ofSeconds(2));
+          payers.world.all().get(0).crash(Loss.NOTHING);
+          payers.world.pass(ofSeconds(3));
+
+          assertThat(Stores.get(payers.world, admin(payers).pauseCalls("charge")))
+              .isInstanceOf(AdminResult.Done.class);
+          payers.attempts.clear();
+          payers.provider = request -> completedFuture("paid");
+          payers.world.all().get(0).restart();
+          payers.start(0, POLICY);
+          payers.world.await("leaders are not spread", () -> payers.world.areLeadersSpread(2));
+          payers.world.pass(ofSeconds(6));
+          payers.world.all().forEach(node -> node.crash(Loss.EVERYTHING));
+          payers.world.all().forEach(ActorNode::restart);
+          payers.start(POLICY);
+          payers.order("mailer", out -> out.call(Payers.MAIL, "letter"));
+          payers.world.pass(ofSeconds(10));
+          assertThat(payers.attempts).extracting(Attempt::request).containsExactly("letter");
+
+          Stores.get(payers.world, admin(payers).resumeAllCalls());
+          payers.world.pass(ofSeconds(1));
+          assertThat(IDS)
+              .allSatisfy(id -> assertThat(payers.notesOf(id)).containsExactly(id + ": paid"));
+        });
+  }
+
+  private static ShardingAdmin admin(Payers payers) {
+    return ShardingAdmin.get(payers.world.life(2).system());
   }
 
   @Test

@@ -80,7 +80,7 @@ class ManyDeliveriesTest {
     assertThat(admin().dropDeliveries(left).toCompletableFuture().join())
         .isInstanceOf(AdminResult.Refused.class);
     until("the next send is stuck", () -> run("deliveries").out(), it -> it.contains("behind"));
-    assertThat(Logged.audit("node-1", "\"drop\"", "\"done\"", "" + left.get(0).number()))
+    assertThat(Logged.audit("node-1", "\"drop\"", "\"partly done\"", "" + left.get(0).number()))
         .singleElement()
         .asString()
         .doesNotContain("Relay|");

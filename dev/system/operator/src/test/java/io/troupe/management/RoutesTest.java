@@ -186,7 +186,11 @@ class RoutesTest {
           GET;  /troupe/entity/events?type=A&id=1&from=x; '';  400; from=x is invalid
           GET;  /troupe/entity/deliveries?type=A&id=1&from=1; ''; 400; of an earlier page
           GET;  /troupe/deliveries?limit=251;             '';  400; from 1 to 250
-          GET;  /troupe/deliveries?kind=mail;             '';  400; send or timer
+          GET;  /troupe/deliveries?kind=mail;             '';  400; send, timer or call
+          GET;  /troupe/deliveries?call=a%7Cb;            '';  400; name of a DurableCall
+          POST; /troupe/calls/pause; {}; 400; Give either
+          POST; /troupe/calls/resume; {"kind": "a", "all": true}; 400; Give either
+          POST; /troupe/calls/fail; {"deliveries": []}; 409; from 1 to 250 calls
           GET;  /troupe/deliveries?sender=anna;           '';  400; as TYPE
           POST; /troupe/deliveries/drop-many; {"deliveries": [{"type": "A"}]}; 400; without "type"
           POST; /troupe/deliveries/drop-many; {"deliveries": []}; 409; from 1 to 250

@@ -21,7 +21,8 @@ import picocli.CommandLine.Spec;
     name = "deliveries",
     mixinStandardHelpOptions = true,
     description = {
-      "List the sends and timers of all entities that fail or are overdue, the oldest first.",
+      "List the sends, timers and calls of all entities that fail or are overdue, the oldest"
+          + " first.",
       "",
       "Of the sends from one entity to another it lists only the first, which holds up the others."
           + " Exits with 1 if a shard does not answer."

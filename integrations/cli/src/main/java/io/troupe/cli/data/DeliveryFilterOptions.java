@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that choose stuck sends and timers. */
+/** The options that choose stuck sends, timers and calls. */
 final class DeliveryFilterOptions {
   /** The most that a node gives in one page. */
   static final int MAX_LIMIT = 250;
@@ -17,29 +17,43 @@ final class DeliveryFilterOptions {
   @Option(
       names = "--type",
       paramLabel = "TYPE",
-      description = "Only sends to entities of this type, and timers of such entities.")
+      description = "Only sends to entities of this type, and their timers and calls.")
   private @Nullable String type;
 
   @Option(
       names = "--receiver",
       paramLabel = "TYPE|ID",
-      description = "Only sends to this entity, and its timers.")
+      description = "Only sends to this entity, and its timers and calls.")
   private @Nullable String receiver;
 
   @Option(
       names = "--sender",
       paramLabel = "TYPE|ID",
-      description = "Only sends from this entity, and its timers.")
+      description = "Only sends from this entity, and its timers and calls.")
   private @Nullable String sender;
 
-  @Option(names = "--kind", paramLabel = "KIND", description = "Only this kind: send or timer.")
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description = "Only this kind: send, timer or call.")
   private @Nullable String kind;
+
+  @Option(names = "--call", paramLabel = "NAME", description = "Only the calls with this name.")
+  private @Nullable String call;
 
   @Option(
       names = "--cause",
       paramLabel = "TEXT",
       description = "Only those whose last failure contains this text.")
   private @Nullable String cause;
+
+  /** Narrows the choice to calls. */
+  void onlyCalls() throws CommandFailure {
+    if (kind != null && !kind.equals("call")) {
+      throw CommandFailure.usage("this command is for calls: name their kind with --call");
+    }
+    kind = "call";
+  }
 
   boolean isEmpty() throws CommandFailure {
     return query().isEmpty();
@@ -59,8 +73,8 @@ final class DeliveryFilterOptions {
   }
 
   private String query() throws CommandFailure {
-    if (kind != null && !kind.equals("send") && !kind.equals("timer")) {
-      throw CommandFailure.usage("--kind is send or timer");
+    if (kind != null && !kind.equals("send") && !kind.equals("timer") && !kind.equals("call")) {
+      throw CommandFailure.usage("--kind is send, timer or call");
     } else if (type != null && type.contains("|")) {
       throw CommandFailure.usage("--type takes no id: name one entity with --receiver");
     } else if (lacksType(receiver) || lacksType(sender)) {
@@ -70,6 +84,7 @@ final class DeliveryFilterOptions {
         + parameter("receiver", receiver)
         + parameter("sender", sender)
         + parameter("kind", kind)
+        + parameter("call", call)
         + parameter("cause", cause);
   }
 

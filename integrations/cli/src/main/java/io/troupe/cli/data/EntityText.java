@@ -71,9 +71,7 @@ final class EntityText {
             .formatted(
                 delivery.path("number").asText(),
                 owner,
-                Json.text(delivery.path("timer"))
-                    .map(name -> "timer '" + name + "'")
-                    .orElseGet(() -> "send to " + delivery.path("receiver").asText()),
+                nameOf(delivery),
                 delivery.path("due").asText()));
     out.line("    command: " + value(delivery.path("payload")));
     int failures = delivery.path("failures").asInt();
@@ -83,6 +81,16 @@ final class EntityText {
               .formatted(failures, delivery.path("nextAttempt").asText()));
       out.line("    last failure: " + delivery.path("lastFailure").asText());
     }
+  }
+
+  private static String nameOf(JsonNode delivery) {
+    String timer = delivery.path("timer").asText();
+    if (delivery.hasNonNull("call")) {
+      return "call %s '%s'".formatted(delivery.path("call").asText(), timer);
+    }
+    return delivery.hasNonNull("timer")
+        ? "timer '" + timer + "'"
+        : "send to " + delivery.path("receiver").asText();
   }
 
   private static String stored(JsonNode item) {

@@ -2,8 +2,10 @@ package io.troupe.cli.data;
 
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
+import java.util.HashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code troupe import FILE}. */
@@ -17,9 +19,18 @@ public final class ImportCommand extends JobCommand {
       description = "The file: an absolute path on the node that is asked.")
   private String source = "";
 
+  @Option(
+      names = "--pause-calls",
+      description = "Pause all calls of the cluster first, until `troupe calls resume`.")
+  private boolean pausesCalls;
+
   @Override
   Request request() throws CommandFailure {
-    return Request.post("/import", Map.of("source", Arguments.onNode(source)));
+    Map<String, Object> body = new HashMap<>(Map.of("source", Arguments.onNode(source)));
+    if (pausesCalls) {
+      body.put("pauseCalls", true);
+    }
+    return Request.post("/import", body);
   }
 
   @Override

@@ -34,6 +34,11 @@ public final class RestoreCommand extends JobCommand {
       description = "The last one before this time, such as 2030-01-31T14:05:00Z.")
   private @Nullable String before;
 
+  @Option(
+      names = "--pause-calls",
+      description = "Pause all calls of the cluster first, until `troupe calls resume`.")
+  private boolean pausesCalls;
+
   @Override
   Request request() throws CommandFailure {
     Map<String, Object> body = new HashMap<>(Map.of("source", Arguments.onNode(source)));
@@ -43,6 +48,9 @@ public final class RestoreCommand extends JobCommand {
       body.put("backup", backup);
     } else if (before != null) {
       body.put("before", Arguments.time("--before", before).toString());
+    }
+    if (pausesCalls) {
+      body.put("pauseCalls", true);
     }
     return Request.post("/restore", body);
   }

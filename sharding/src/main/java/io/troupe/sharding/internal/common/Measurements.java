@@ -96,6 +96,14 @@ public final class Measurements {
     tell(StoreListener::elected);
   }
 
+  public void callAttempted(String kind, boolean hasFailed, long nanos) {
+    tell(listener -> listener.callAttempted(kind, hasFailed, nanos));
+  }
+
+  public void callGivenUp(String kind) {
+    tell(listener -> listener.callGivenUp(kind));
+  }
+
   public void synced(long nanos) {
     tell(listener -> listener.synced(nanos));
   }

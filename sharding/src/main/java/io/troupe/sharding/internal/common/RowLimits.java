@@ -20,6 +20,9 @@ public final class RowLimits {
   /** The name of a kind of call. */
   public static final Pattern KIND_OF_CALL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
+  /** The most kinds of call that are paused by their names, or that a shard reports. */
+  public static final int MAX_KINDS_OF_CALL = 100;
+
   /** The names of all classes in one digest. */
   public static final int MAX_CLASS_NAME_CHARS = 2_048;
 

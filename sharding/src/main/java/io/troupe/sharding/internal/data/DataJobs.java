@@ -35,6 +35,7 @@ import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.plugins.query.SliceOffsets;
+import io.troupe.sharding.internal.proto.rows.DropDelivery;
 import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.BackupTarget;
@@ -130,22 +131,76 @@ public final class DataJobs {
         progress -> {},
         (job, shards) -> {
           requireNoRestore();
-          return new DeliveryDrop(job, shards).one(type, entityId, number);
+          return new DeliveryDrop(job, shards, DropDelivery.Action.DROP)
+              .one(type, entityId, number);
         });
   }
 
   public CompletionStage<AdminResult<List<DeliveryName>>> dropDeliveries(List<DeliveryName> names) {
+    return change(Order.of("drop", "drop the sends and timers"), DropDelivery.Action.DROP, names);
+  }
+
+  public CompletionStage<AdminResult<List<DeliveryName>>> retryCalls(List<DeliveryName> names) {
+    return change(Order.of("retry-calls", "retry the calls"), DropDelivery.Action.RETRY, names);
+  }
+
+  public CompletionStage<AdminResult<List<DeliveryName>>> failCalls(List<DeliveryName> names) {
+    return change(Order.of("fail-calls", "fail the calls"), DropDelivery.Action.FAIL, names);
+  }
+
+  public CompletionStage<AdminResult<Long>> retryCalls(String kind) {
+    return runner.runBlocking(
+        JobKind.DROP,
+        Order.of("retry-calls", "retry the calls").on(kind),
+        progress -> {},
+        (job, shards) -> {
+          requireNoRestore();
+          return new CallSteering(system, job, shards).retry(kind);
+        });
+  }
+
+  /** Pauses or resumes one kind of call, or all. */
+  public CompletionStage<AdminResult<Done>> pauseCalls(Optional<String> kind, boolean resumes) {
+    String verb = resumes ? "resume" : "pause";
+    return runner.run(
+        JobKind.PAUSE,
+        Order.of(verb + "-calls", verb + " the calls").on(kind.orElse("(all)")),
+        progress -> {},
+        (job, shards) ->
+            new CallSteering(system, job, shards)
+                .pause(kind, resumes)
+                .thenApply(AdminResult.Done::new));
+  }
+
+  /** Has a job pause all calls once it has passed its checks, so that a refusal pauses nothing. */
+  private Job pausingCalls(boolean isWanted, Job job, Shards shards) {
+    if (isWanted) {
+      job.beforeChanges(
+          () ->
+              Blocking.await(
+                  new CallSteering(system, job, shards)
+                      .pause(Optional.empty(), /* resumes= */ false)));
+    }
+    return job;
+  }
+
+  private static Order noting(boolean pausesCalls, Order order) {
+    return pausesCalls ? order.with("pauseCalls", true) : order;
+  }
+
+  private CompletionStage<AdminResult<List<DeliveryName>>> change(
+      Order order, DropDelivery.Action action, List<DeliveryName> names) {
     // More are refused, and must not flood the audit trail.
     List<DeliveryName> audited = names.stream().limit(ShardingAdmin.MAX_DROPS).toList();
     return runner.run(
         JobKind.DROP,
-        Order.of("drop", "drop the sends and timers")
+        order
             .entities(audited.stream().map(DeliveryName::persistenceId).toList())
             .with("numbers", audited.stream().map(DeliveryName::number).toList()),
         progress -> {},
         (job, shards) -> {
           requireNoRestore();
-          return new DeliveryDrop(job, shards).many(names);
+          return new DeliveryDrop(job, shards, action).many(names);
         });
   }
 
@@ -236,12 +291,12 @@ public final class DataJobs {
   }
 
   public CompletionStage<AdminResult<Backup>> restore(
-      URI source, BackupChoice choice, Consumer<Progress> progress) {
+      URI source, BackupChoice choice, boolean pausesCalls, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.RESTORE,
-        Order.of("restore", "restore").on(source),
+        noting(pausesCalls, Order.of("restore", "restore").on(source)),
         progress,
-        (job, shards) -> restore(source, choice, job, shards));
+        (job, shards) -> restore(source, choice, pausingCalls(pausesCalls, job, shards), shards));
   }
 
   private Backup restore(URI source, BackupChoice choice, Job job, Shards shards)
@@ -276,13 +331,14 @@ public final class DataJobs {
         (job, shards) -> reader.export(absolute, scope, job));
   }
 
-  public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
+  public CompletionStage<AdminResult<Copied>> importFrom(
+      Path file, boolean pausesCalls, Consumer<Progress> progress) {
     Path absolute = file.toAbsolutePath();
     return runner.runBlocking(
         JobKind.COPY,
-        Order.of("import", "import " + absolute).on(absolute),
+        noting(pausesCalls, Order.of("import", "import " + absolute).on(absolute)),
         progress,
-        (job, shards) -> copies.importFrom(absolute, job));
+        (job, shards) -> copies.importFrom(absolute, pausingCalls(pausesCalls, job, shards)));
   }
 
   public CompletionStage<AdminResult<Copied>> copyTo(

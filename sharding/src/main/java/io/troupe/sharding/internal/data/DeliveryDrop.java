@@ -24,8 +24,8 @@ import org.apache.pekko.Done;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes sends and timers, for an operator. */
-record DeliveryDrop(Job job, Shards shards) {
+/** Deletes sends and timers, or retries or fails calls, for an operator. */
+record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryDrop.class);
 
   CompletionStage<AdminResult<Done>> one(String type, String entityId, long number) {
@@ -54,8 +54,9 @@ record DeliveryDrop(Job job, Shards shards) {
   CompletionStage<AdminResult<List<DeliveryName>>> many(List<DeliveryName> names) {
     if (names.isEmpty() || names.size() > ShardingAdmin.MAX_DROPS) {
       throw new Refusal(
-          "name from 1 to %d sends and timers, and not %d"
-              .formatted(ShardingAdmin.MAX_DROPS, names.size()));
+          "name from 1 to %d %s, and not %d"
+              .formatted(
+                  ShardingAdmin.MAX_DROPS, isDrop() ? "sends and timers" : "calls", names.size()));
     }
     List<DropDelivery> drops =
         names.stream().map(it -> commandFor(it.persistenceId(), it.number())).toList();
@@ -87,21 +88,37 @@ record DeliveryDrop(Job job, Shards shards) {
       job.notePartial();
     }
     return dropped.isEmpty()
-        ? new AdminResult.Refused<>(
-            "none of these sends and timers waits. They may have been delivered, cancelled or"
-                + " dropped; `troupe deliveries` lists those that are stuck")
+        ? new AdminResult.Refused<>(whyNone())
         : new AdminResult.Done<>(dropped);
   }
 
-  private static DropDelivery commandFor(String id, long number) {
+  private String whyNone() {
+    if (isDrop()) {
+      return "none of these sends and timers waits. They may have been delivered, cancelled or"
+          + " dropped; `troupe deliveries` lists those that are stuck";
+    }
+    return "no such call waits for an outcome"
+        + (action == DropDelivery.Action.RETRY ? ", or its kind is paused" : "")
+        + ". It may have ended, or an import may hold it back; `troupe deliveries --kind call`"
+        + " lists those that are stuck";
+  }
+
+  private boolean isDrop() {
+    return action == DropDelivery.Action.DROP;
+  }
+
+  private DropDelivery commandFor(String id, long number) {
     return DropDelivery.newBuilder()
         .setPersistenceId(Names.require("persistence id", id))
         .setNumber(number)
+        .setAction(action)
         .build();
   }
 
   private void begin() {
-    if (!shards.all().get(0).storesRows()) {
+    if (!isDrop()) {
+      CallSteering.requireLevel(shards);
+    } else if (!shards.all().get(0).storesRows()) {
       throw new Refusal(RowLimits.NO_DELIVERIES_BELOW_LEVEL);
     }
     job.beginChanges();
@@ -120,6 +137,8 @@ record DeliveryDrop(Job job, Shards shards) {
       throw new IllegalStateException(Printable.of(reply.getRefused().getMessage()));
     } else if (reply.getDone().getNewest() == 0) {
       return false;
+    } else if (drop.getAction() != DropDelivery.Action.DROP) {
+      return true;
     }
     LOG.info(
         "an operator has dropped the send or timer {} of an entity of type {}",

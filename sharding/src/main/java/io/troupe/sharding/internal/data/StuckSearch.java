@@ -205,6 +205,7 @@ public final class StuckSearch {
         && filter.receiver().map(receiver::equals).orElse(true)
         && filter.sender().map(id.getPersistenceId()::equals).orElse(true)
         && filter.kind().map(kind::equals).orElse(true)
+        && filter.call().map(delivery.getCall().getKind()::equals).orElse(true)
         && filter.cause().map(delivery.getLastFailure()::contains).orElse(true);
   }
 

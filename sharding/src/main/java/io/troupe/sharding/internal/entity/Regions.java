@@ -263,6 +263,11 @@ public final class Regions implements Extension {
             });
   }
 
+  /** Returns the kinds of call that this node serves. */
+  public Set<String> servedCalls() {
+    return calls.kinds();
+  }
+
   public Duration keyRetention() {
     return settings.keyRetention();
   }

@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import java.time.Duration;
 
 /**
  * Says in health whom a send or a timer waits for, and why. Health is open to callers without
@@ -14,7 +15,18 @@ import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 final class OverdueReceivers {
   private OverdueReceivers() {}
 
-  static String describe(Delivery delivery, Shards shards) {
+  static String describe(Delivery delivery, Duration limit, Shards shards) {
+    if (delivery.hasCall()) {
+      return ("a call of the kind %1$s has been due for over %2$d s: `troupe deliveries --call"
+              + " %1$s` shows which, and why")
+          .formatted(Printable.of(delivery.getCall().getKind()), limit.toSeconds());
+    }
+    return ("a send or a timer has been due for over %d s: `troupe deliveries` shows which, and"
+            + " why. Its receiver is %s")
+        .formatted(limit.toSeconds(), receiverOf(delivery, shards));
+  }
+
+  private static String receiverOf(Delivery delivery, Shards shards) {
     DeliveryId id = delivery.getId();
     String receiver = entity(id.hasReceiver() ? id.getReceiver() : id.getPersistenceId(), shards);
     if (!delivery.getLastFailure().equals(RowLimits.WHY_STASHED)) {

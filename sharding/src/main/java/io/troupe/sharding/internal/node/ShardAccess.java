@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.node;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.UsedTypes;
+import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.PromiseRounds;
@@ -11,6 +12,7 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -71,14 +73,17 @@ public final class ShardAccess {
         .reduce(WaitingDeliveries.NONE, WaitingDeliveries::plus);
   }
 
-  /**
-   * Describes up to three receivers that the oldest of those deliveries wait for, if due by a time.
-   */
-  List<String> overdueReceivers(long dueByMillis) {
+  /** Returns the calls of each shard that this node leads. */
+  public List<StoredCalls> ledCalls() {
+    return ledLinks().map(ReplicaLink::calls).toList();
+  }
+
+  /** Describes up to three of the oldest of those deliveries, if due for longer than a limit. */
+  List<String> overdue(long nowMillis, Duration limit) {
     return ledLinks()
-        .filter(link -> link.reportedDeliveries().oldestDue() < dueByMillis)
+        .filter(link -> link.reportedDeliveries().oldestDue() < nowMillis - limit.toMillis())
         .flatMap(link -> link.oldestDelivery().stream())
-        .map(oldest -> OverdueReceivers.describe(oldest, placedNow().orElseThrow()))
+        .map(oldest -> OverdueReceivers.describe(oldest, limit, placedNow().orElseThrow()))
         .distinct()
         .limit(3)
         .toList();

@@ -126,7 +126,10 @@ public final class StoreNode implements Extension {
     health.problems().add("erasure", maintenance::problems);
     health.problems().add("the entities", () -> run.measurements().failing().problems(run.self()));
     Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
-    health.problems().add("the sends and timers", () -> overdue(overdueAfter));
+    health
+        .problems()
+        .add("the sends and timers", () -> shards.overdue(run.currentMillis(), overdueAfter));
+    health.problems().add("the calls", () -> PausedKinds.problems(shards.ledCalls()));
     LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
     this.fitness =
         FitnessActor.start(system, () -> ring.placement().map(nodesOf).orElse(List.of()), health);
@@ -186,19 +189,6 @@ public final class StoreNode implements Extension {
   /** Returns whether this node holds shards or may get some, and so may lead them. */
   public boolean mayHoldShards() {
     return self.holds();
-  }
-
-  /**
-   * The line names a receiver by its type and shard, not by its id, as health is open to callers
-   * without credentials.
-   */
-  private List<String> overdue(Duration limit) {
-    return shards.overdueReceivers(run.currentMillis() - limit.toMillis()).stream()
-        .map(
-            receiver ->
-                "a send or a timer has been due for over %d s: `troupe deliveries` shows which, and why. Its receiver is %s"
-                    .formatted(limit.toSeconds(), receiver))
-        .toList();
   }
 
   /** No caller waits for the part of the start that follows a change of the engine. */

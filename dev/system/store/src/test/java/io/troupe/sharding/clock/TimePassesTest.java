@@ -12,10 +12,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.troupe.actors.Troupe;
 import io.troupe.projection.ProjectionWorkers;
 import io.troupe.projection.ReplicatedProjection;
+import io.troupe.rig.Jobs;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
 import io.troupe.sharding.clock.Diary.After;
 import io.troupe.sharding.clock.Diary.Command;
@@ -121,6 +123,43 @@ class TimePassesTest {
 
     assertGivesUp("the send from Diary|anna to Unknown|ben has failed", "Unknown is not started");
     assertThat(cluster.clock().instant()).isBefore(START.plus(ofHours(1)));
+  }
+
+  @Test
+  void time_passes_beside_a_paused_call_which_is_given_up_without_an_attempt_when_it_is_resumed() {
+    DurableCall<String, String> call = DurableCall.of("charge", String.class, String.class);
+    effects =
+        Diary.EFFECTS
+            .on(
+                Entry.class,
+                (state, entry, out) -> {
+                  if (entry.what() instanceof Note) {
+                    out.call(call, "visa");
+                  }
+                })
+            .onResult(call, (card, paid) -> new Diary.Read(), (card, why) -> new Diary.Read());
+    start();
+    for (ActorSystem<?> system : cluster.systems()) {
+      ReplicatedSharding.get(system)
+          .serve(
+              call,
+              (card, key) -> {
+                failures.add(cluster.clock().instant());
+                return CompletableFuture.completedFuture("paid");
+              },
+              CallPolicy.backoff(ofHours(1), ofHours(1)).giveUpAfter(ofDays(1)));
+    }
+    ShardingAdmin admin = ShardingAdmin.get(cluster.systems().get(0));
+    Jobs.done(admin.pauseCalls("charge"));
+    ask("anna", new Note());
+
+    cluster.timePasses(ofDays(2));
+    assertThat(ask("anna", new Diary.Read())).isEqualTo(new State(1, START));
+    Jobs.done(admin.resumeCalls("charge"));
+    cluster.timePasses(ofDays(1));
+
+    assertThat(failures).isEmpty();
+    assertThat(ask("anna", new Diary.Read())).isEqualTo(new State(2, START.plus(ofDays(2))));
   }
 
   @Test

@@ -10,7 +10,6 @@ import io.troupe.management.internal.dashboard.Report.TypeFigures;
 import io.troupe.management.internal.dashboard.Report.Workers;
 import io.troupe.management.internal.metrics.Metric;
 import io.troupe.management.internal.metrics.Sample;
-import io.troupe.sharding.spi.DeliveryLevels;
 import io.troupe.sharding.spi.JobSummary;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -52,7 +51,6 @@ final class NodeFigures {
     Map<String, Long> lag = new TreeMap<>();
     sample.reading().lag().forEach((node, entries) -> lag.put(node.toString(), entries));
     lag.values().removeIf(entries -> entries == 0);
-    DeliveryLevels led = sample.reading().deliveries();
     Collection<Gauge> workers = registry.find(Metric.PROJECTION_FAILING.id()).gauges();
     return new Report(
         run,
@@ -63,7 +61,7 @@ final class NodeFigures {
             totals.times(Metric.SYNC, oldest)),
         types(totals, last),
         lag,
-        new Deliveries(led.sends(), led.timers(), led.failing(), led.oldestDueAge().toMillis()),
+        Deliveries.of(sample.reading().deliveries()),
         new Workers(workers.size(), workers.stream().filter(it -> it.value() > 0).count()),
         jobs,
         gone);

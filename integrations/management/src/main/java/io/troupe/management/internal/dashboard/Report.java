@@ -1,9 +1,16 @@
 package io.troupe.management.internal.dashboard;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.management.internal.routes.Topic;
+import io.troupe.sharding.spi.DeliveryLevels;
 import io.troupe.sharding.spi.JobSummary;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What one node tells the dashboards of all nodes. It has nothing for each shard or entity, and no
@@ -91,16 +98,70 @@ record Report(
     }
   }
 
-  /** The sends and timers of the shards that the node leads. */
-  record Deliveries(long sends, long timers, long failing, long oldestDueMillis) {
-    static final Deliveries NONE = new Deliveries(0, 0, 0, 0);
+  /**
+   * The sends, timers and calls of the shards that the node leads.
+   *
+   * @param calls the first kinds that wait or are paused. Older releases leave it out
+   */
+  record Deliveries(
+      long sends,
+      long timers,
+      long failing,
+      long oldestDueMillis,
+      @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Calls> calls) {
+    static final Deliveries NONE = new Deliveries(0, 0, 0, 0, List.of());
+    private static final int MAX_KINDS = 20;
+
+    static Deliveries of(DeliveryLevels led) {
+      List<Calls> calls = new ArrayList<>();
+      new TreeMap<>(led.calls())
+          .forEach(
+              (kind, it) -> calls.add(new Calls(kind, it.waiting(), it.failing(), it.isPaused())));
+      return new Deliveries(
+          led.sends(),
+          led.timers(),
+          led.failing(),
+          led.oldestDueAge().toMillis(),
+          calls.stream().filter(it -> it.waiting() > 0 || it.paused()).limit(MAX_KINDS).toList());
+    }
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static Deliveries read(JsonNode json) {
+      List<Calls> calls = new ArrayList<>();
+      for (JsonNode it : json.path("calls")) {
+        calls.add(
+            new Calls(
+                it.required("kind").asText(),
+                it.required("waiting").asLong(),
+                it.required("failing").asLong(),
+                it.required("paused").asBoolean()));
+      }
+      return new Deliveries(
+          json.required("sends").asLong(),
+          json.required("timers").asLong(),
+          json.required("failing").asLong(),
+          json.required("oldestDueMillis").asLong(),
+          calls);
+    }
 
     Deliveries plus(Deliveries other) {
+      Map<String, Calls> byKind = new TreeMap<>();
+      Stream.concat(calls.stream(), other.calls.stream())
+          .forEach(it -> byKind.merge(it.kind(), it, Calls::plus));
       return new Deliveries(
           sends + other.sends,
           timers + other.timers,
           failing + other.failing,
-          Math.max(oldestDueMillis, other.oldestDueMillis));
+          Math.max(oldestDueMillis, other.oldestDueMillis),
+          List.copyOf(byKind.values()));
+    }
+  }
+
+  /** The calls of one kind. */
+  record Calls(String kind, long waiting, long failing, boolean paused) {
+    Calls plus(Calls other) {
+      return new Calls(
+          kind, waiting + other.waiting, failing + other.failing, paused || other.paused);
     }
   }
 

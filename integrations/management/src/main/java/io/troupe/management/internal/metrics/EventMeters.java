@@ -21,6 +21,7 @@ final class EventMeters implements StoreListener {
   private final OfType other;
   private final LongAdder elections;
   private final Timer syncs;
+  private final CallMeters calls;
 
   private static final class OfType {
     private final LongAdder persisted;
@@ -58,6 +59,7 @@ final class EventMeters implements StoreListener {
     this.other = new OfType(meters, OTHER_TYPE);
     this.elections = meters.counter(Metric.ELECTIONS, Tags.empty());
     this.syncs = meters.timer(Metric.SYNC, Tags.empty());
+    this.calls = new CallMeters(meters);
     types.put(OTHER_TYPE, other);
   }
 
@@ -79,6 +81,7 @@ final class EventMeters implements StoreListener {
   void update(StoreReading reading) {
     sums(reading.entities()).forEach((type, sum) -> type.entities = sum);
     sums(reading.heldMessages()).forEach((type, sum) -> type.held = sum);
+    calls.update(reading.deliveries().calls());
   }
 
   void updateFailing(Map<String, Integer> counts) {
@@ -128,6 +131,16 @@ final class EventMeters implements StoreListener {
   @Override
   public void askRefused(String type) {
     of(type).refusedAsks.increment();
+  }
+
+  @Override
+  public void callAttempted(String kind, boolean hasFailed, long nanos) {
+    calls.attempted(kind, hasFailed, nanos);
+  }
+
+  @Override
+  public void callGivenUp(String kind) {
+    calls.givenUp(kind);
   }
 
   @Override

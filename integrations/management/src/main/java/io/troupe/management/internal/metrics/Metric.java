@@ -50,11 +50,23 @@ public enum Metric {
   FAILING(
       "deliveries.failing",
       Kind.GAUGE,
-      "Sends and timers led here whose last attempt has failed, or that are stashed"),
+      "Sends, timers and calls led here whose last attempt has failed, or that are stashed"),
   OLDEST_DUE(
       "deliveries.oldest.due.seconds",
       Kind.GAUGE,
-      "Time that the oldest send or timer led here has been due, or 0"),
+      "Time that the oldest send, timer or call led here has been due, or 0"),
+  CALLS("calls.waiting", Kind.GAUGE, "Durable calls in the shards that are led here", "kind"),
+  CALLS_FAILING(
+      "calls.failing", Kind.GAUGE, "Calls led here whose last attempt has failed", "kind"),
+  CALLS_PAUSED(
+      "calls.paused", Kind.GAUGE, "1 if the calls are paused in a shard led here, else 0", "kind"),
+  CALL_ATTEMPT("call.attempt", Kind.HISTOGRAM, "Time of an attempt of a call on this node", "kind"),
+  CALL_FAILURES(
+      "call.failures",
+      Kind.COUNTER,
+      "Attempts that brought neither a result nor a final failure",
+      "kind"),
+  CALLS_GIVEN_UP("calls.given.up", Kind.COUNTER, "Calls that ended with an unknown effect", "kind"),
   PROJECTION_LAG(
       "projection.lag.seconds",
       Kind.GAUGE,

@@ -59,13 +59,14 @@ public final class DataRoutes {
     // Takes `{target, full?}`. Starts a job with the result `{id, full, time, shards, records,
     // bytes, warnings[]}`.
     router.post("/troupe/backup", this::backup);
-    // Takes `{source, backup?, before?}`: `backup` is an id, and `before` a time such as
+    // Takes `{source, backup?, before?, pauseCalls?}`: `backup` is an id, and `before` a time such
+    // as
     // `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
     router.post("/troupe/restore", this::restore);
     // Takes `{target, type?, id?}`. Starts a job with the result `{ids, events, snapshots, states,
     // refused{id: why}, sends, timers, keys, warnings[]}`.
     router.post("/troupe/export", this::export);
-    // Takes `{source}`. Starts a job with the result of an export.
+    // Takes `{source, pauseCalls?}`. Starts a job with the result of an export.
     router.post("/troupe/import", this::importFile);
     // Takes `{type, id, persistenceIds?[]}`. Starts a job with the result `{away[]}`: the nodes
     // that erase when they return. See docs/operate/erasure.md.
@@ -87,14 +88,14 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> restore(Call call) {
-    Body body = Body.of(call, "source", "backup", "before");
+    Body body = Body.of(call, "source", "backup", "before", "pauseCalls");
     URI source = locations.require(body.text("source"));
     Optional<String> id = body.optionalText("backup");
     Optional<Instant> before = body.time("before");
     if (id.isPresent() && before.isPresent()) {
       return Problem.badRequest("Give either \"backup\" or \"before\".").toStage();
     }
-    ShardingAdmin admin = store.admin();
+    ShardingAdmin admin = adminFor(body);
     List<String> warnings = new CopyOnWriteArrayList<>();
     return JobRoutes.begun(
         call,
@@ -111,6 +112,10 @@ public final class DataRoutes {
                   : admin.restore(source, progress);
             },
             backup -> BackupView.of(backup, warnings)));
+  }
+
+  private ShardingAdmin adminFor(Body body) {
+    return body.flag("pauseCalls") ? store.admin().pausingCalls() : store.admin();
   }
 
   private static void addWarning(Progress now, List<String> warnings) {
@@ -143,8 +148,9 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> importFile(Call call) {
-    Path file = file(Body.of(call, "source").text("source"));
-    ShardingAdmin admin = store.admin();
+    Body body = Body.of(call, "source", "pauseCalls");
+    Path file = file(body.text("source"));
+    ShardingAdmin admin = adminFor(body);
     return startCopy(call, "import", file.toString(), progress -> admin.importFrom(file, progress));
   }
 

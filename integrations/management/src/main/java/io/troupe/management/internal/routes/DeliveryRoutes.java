@@ -7,18 +7,20 @@ import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DeliveryName;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.DeliveryFilter;
 import io.troupe.sharding.spi.StuckDeliveries;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the stuck sends and timers of the whole store, and drops some. */
+/** Lists the stuck sends, timers and calls of the whole store, drops some, and steers calls. */
 public final class DeliveryRoutes {
   /** With so many texts of the largest size, an answer is still one that the command takes. */
   private static final int MAX_LIMIT = 250;
@@ -33,9 +35,13 @@ public final class DeliveryRoutes {
       @Nullable String next,
       List<Integer> silentShards) {}
 
-  record DroppedView(String persistenceId, String number) {}
+  record NameView(String persistenceId, String number) {}
 
-  record ManyDroppedView(List<DroppedView> dropped) {}
+  record ManyDroppedView(List<NameView> dropped) {}
+
+  record CallsView(List<NameView> calls) {}
+
+  record PauseView(@Nullable String kind, boolean paused) {}
 
   public DeliveryRoutes(ActorSystem<?> system, Store store, DataReads reads) {
     this.system = system;
@@ -44,7 +50,8 @@ public final class DeliveryRoutes {
   }
 
   public void addTo(Router router) {
-    // Takes `?limit=50&from=F`, and the filters `type`, `receiver`, `sender`, `kind` and `cause`.
+    // Takes `?limit=50&from=F`, and the filters `type`, `receiver`, `sender`, `kind`, `call` and
+    // `cause`.
     // Answers `{deliveries[], more, next, silentShards[]}`: the stuck [sends and
     // timers](#sends-and-timers) of the whole store.
     router.get("/troupe/deliveries", Access.DATA, this::stuck);
@@ -55,6 +62,17 @@ public final class DeliveryRoutes {
     // `{dropped[]}`, with the `{persistenceId, number}` of those that were waiting; 409 if none
     // was.
     router.post("/troupe/deliveries/drop-many", this::dropMany);
+    // Takes `{kind}` or `{all: true}`. Answers `{kind, paused}`, once all shards have the pause;
+    // 409
+    // for an unknown kind.
+    router.post("/troupe/calls/pause", call -> pause(call, true));
+    // Takes and answers the same, and ends the pause.
+    router.post("/troupe/calls/resume", call -> pause(call, false));
+    // Takes `{deliveries[]}`, up to 250 of `{persistenceId, number}`. Answers `{calls[]}`, with
+    // those that are due now; 409 if none is.
+    router.post("/troupe/calls/retry", call -> steer(call, ShardingAdmin::retryCalls));
+    // Takes the same. Answers `{calls[]}`, with those that are given up now; 409 if none is.
+    router.post("/troupe/calls/fail", call -> steer(call, ShardingAdmin::failCalls));
   }
 
   private CompletionStage<HttpResponse> stuck(Call call) {
@@ -80,7 +98,8 @@ public final class DeliveryRoutes {
         call.parameter("receiver"),
         call.parameter("sender"),
         call.parameter("kind").map(DeliveryRoutes::kindOf),
-        call.parameter("cause"));
+        call.parameter("cause"),
+        call.parameter("call"));
   }
 
   private static DeliveryFilter.Kind kindOf(String word) {
@@ -122,23 +141,49 @@ public final class DeliveryRoutes {
   }
 
   private CompletionStage<HttpResponse> dropMany(Call call) {
-    List<DeliveryName> names =
-        Body.of(call, "deliveries").objects("deliveries", "persistenceId", "number").stream()
-            .map(it -> new DeliveryName(it.text("persistenceId"), it.positiveNumber("number")))
-            .toList();
+    List<DeliveryName> names = namesIn(call);
     return store
         .admin()
         .dropDeliveries(names)
-        .thenApply(result -> responseTo(result, DeliveryRoutes::viewOf));
+        .thenApply(result -> responseTo(result, all -> new ManyDroppedView(viewsOf(all))));
   }
 
-  private static DroppedView viewOf(String persistenceId, long number) {
-    return new DroppedView(persistenceId, Long.toString(number));
+  private CompletionStage<HttpResponse> steer(
+      Call call,
+      BiFunction<
+              ShardingAdmin, List<DeliveryName>, CompletionStage<AdminResult<List<DeliveryName>>>>
+          change) {
+    List<DeliveryName> names = namesIn(call);
+    return change
+        .apply(store.admin(), names)
+        .thenApply(result -> responseTo(result, all -> new CallsView(viewsOf(all))));
   }
 
-  private static ManyDroppedView viewOf(List<DeliveryName> dropped) {
-    return new ManyDroppedView(
-        dropped.stream().map(it -> viewOf(it.persistenceId(), it.number())).toList());
+  private static List<DeliveryName> namesIn(Call call) {
+    return Body.of(call, "deliveries").objects("deliveries", "persistenceId", "number").stream()
+        .map(it -> new DeliveryName(it.text("persistenceId"), it.positiveNumber("number")))
+        .toList();
+  }
+
+  private CompletionStage<HttpResponse> pause(Call call, boolean pauses) {
+    Body body = Body.of(call, "kind", "all");
+    Optional<String> kind = body.optionalText("kind");
+    if (kind.isPresent() == body.flag("all")) {
+      return Problem.badRequest("Give either a \"kind\" or \"all\": true.").toStage();
+    }
+    ShardingAdmin admin = store.admin();
+    return (pauses
+            ? kind.map(admin::pauseCalls).orElseGet(admin::pauseAllCalls)
+            : kind.map(admin::resumeCalls).orElseGet(admin::resumeAllCalls))
+        .thenApply(result -> responseTo(result, done -> new PauseView(kind.orElse(null), pauses)));
+  }
+
+  private static NameView viewOf(String persistenceId, long number) {
+    return new NameView(persistenceId, Long.toString(number));
+  }
+
+  private static List<NameView> viewsOf(List<DeliveryName> names) {
+    return names.stream().map(it -> viewOf(it.persistenceId(), it.number())).toList();
   }
 
   private static <T> HttpResponse responseTo(AdminResult<T> result, Function<T, Object> view) {

@@ -1,4 +1,4 @@
-// Shows the nodes, what has changed, the entity types, and the counts of sends and timers.
+// Shows the nodes, what has changed, the entity types, and the counts of sends, timers and calls.
 
 import {age, byId, bytes, clock, colorOf, count, dayAndClock, el, setChildren} from './dom.js';
 import {pointAt} from './ring.js';
@@ -64,6 +64,12 @@ export function showChanges(changes) {
     : [el('li', 'note', 'Nothing has changed since this node started.')]));
 }
 
+function cell(label, value, isBad, text = count(value)) {
+  const element = el('td', value === 0 ? 'zero' : isBad ? 'bad' : '', text);
+  element.dataset.label = label; // a phone has no room for the table's head
+  return element;
+}
+
 const KINDS = [['sharded-daemon-process-', 'daemon'], ['troupe-singleton-', 'singleton']];
 
 /** The type of a daemon process or a singleton has its own name after a long prefix. */
@@ -74,11 +80,6 @@ function nameOf(type) {
 
 export function showTypes(now, own) {
   const types = now.types.filter(type => type.name !== '(other)' || Object.values(type).some(value => value > 0));
-  const cell = (label, value, isBad) => {
-    const element = el('td', value === 0 ? 'zero' : isBad ? 'bad' : '', count(value));
-    element.dataset.label = label; // a phone has no room for the table's head
-    return element;
-  };
   byId('types').replaceChildren(...types.map(type => el('tr', '', nameOf(type.name),
     cell('Active', type.entities), cell('Messages/s', type.messages), cell('Events/s', type.events),
     cell('Held', type.held, true), cell('Dropped', type.dropped, true), cell('Refused', type.refused, true),
@@ -98,4 +99,9 @@ export function showDeliveries(now) {
   byId('deliveries').replaceChildren(
     figure('sends waiting', count(now.sends)), figure('timers waiting', count(now.timers)),
     figure('failing', count(now.failing), now.failing > 0), figure('oldest due', age(now.oldestDueMillis)));
+  const calls = now.calls ?? [];
+  byId('call-kinds').hidden = calls.length === 0;
+  byId('calls').replaceChildren(...calls.map(({kind, waiting, failing, paused}) => el('tr', '',
+    el('th', '', kind), cell('Waiting', waiting), cell('Failing', failing, true),
+    cell('State', paused, paused, paused ? 'paused' : 'running'))));
 }

@@ -23,10 +23,10 @@ function record(title, timestamp, payload, tags = []) {
 }
 
 function delivery(it, namesEntity) {
-  const item = record(it.timer === null ? 'Send to' : 'Timer', it.due, it.payload);
+  const item = record(it.call ? 'Call' : it.timer === null ? 'Send to' : 'Timer', it.due, it.payload);
   item.classList.add('delivery');
   item.querySelector('.note').prepend('due ');
-  item.querySelector('strong').append(' ', el('bdi', '', it.timer ?? it.receiver));
+  item.querySelector('strong').append(' ', el('bdi', '', it.call ?? it.timer ?? it.receiver));
   item.append(el('p', 'note facts-of', `number ${it.number}`, ...(namesEntity ? [' of ', el('bdi', '', it.persistenceId)] : [])));
   if (it.failures > 0) {
     item.append(el('p', 'bad facts-of', `Failed ${plural(it.failures, 'time')}; next attempt at ${localTime(it.nextAttempt)}. Last failure: `,
@@ -40,7 +40,7 @@ async function listStuck() {
   return [
     deliveries.length > 0
       ? el('ol', 'records', ...deliveries.map(it => delivery(it, true)))
-      : el('p', 'note', 'No send or timer was found that fails or is overdue.'),
+      : el('p', 'note', 'No send, timer or call was found that fails or is overdue.'),
     ...(more ? [el('p', 'note', 'These are the oldest: ', el('code', '', 'troupe deliveries'), ' lists more.')] : []),
     ...(silentShards.length > 0 ? [el('p', 'bad', `${plural(silentShards.length, 'shard')} did not answer.`)] : [])];
 }

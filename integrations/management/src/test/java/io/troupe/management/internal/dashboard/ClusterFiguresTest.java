@@ -10,6 +10,7 @@ import io.troupe.management.internal.dashboard.Report.Failures;
 import io.troupe.management.internal.dashboard.Report.Latencies;
 import io.troupe.management.internal.dashboard.Report.TypeFigures;
 import io.troupe.management.internal.dashboard.Report.Workers;
+import io.troupe.management.internal.routes.Topic;
 import io.troupe.sharding.spi.JobSummary;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,7 +43,7 @@ class ClusterFiguresTest {
     assertThat(now.point().ask99()).isEqualTo(950);
     assertThat(now.point().lag()).isEqualTo(Map.of("a", 0L, "b", 8L));
     assertThat(now.types()).containsExactly(new TypeFigures("Cart", 2, 100, 100, 0, 0, 0, 0));
-    assertThat(now.deliveries()).isEqualTo(new Deliveries(2, 4, 0, 50));
+    assertThat(now.deliveries()).isEqualTo(new Deliveries(2, 4, 0, 50, List.of()));
   }
 
   @Test
@@ -93,6 +94,19 @@ class ClusterFiguresTest {
     assertThat(Report.TOPIC.decode("{\"run\":1}")).isEmpty();
   }
 
+  @Test
+  void the_calls_in_a_report_keep_their_form_and_add_up_by_kind() {
+    Topic<Deliveries> topic = new Topic<>("deliveries", Deliveries.class);
+    Deliveries one = new Deliveries(0, 0, 1, 5, List.of(new Report.Calls("mail", 2, 1, true)));
+    Deliveries other = new Deliveries(0, 0, 0, 0, List.of(new Report.Calls("mail", 3, 0, false)));
+
+    assertThat(Path.of("src/test/resources/golden/figures-1-calls.json"))
+        .hasContent(topic.encode(one));
+    assertThat(topic.decode(topic.encode(one))).contains(one);
+    assertThat(topic.decode("{\"sends\":1}")).isEmpty();
+    assertThat(other.plus(one).calls()).containsExactly(new Report.Calls("mail", 5, 1, true));
+  }
+
   private void add(String node, Report report, long second) {
     figures.add(node, report, TimeUnit.SECONDS.toNanos(second));
   }
@@ -111,7 +125,7 @@ class ClusterFiguresTest {
         new Latencies(times, Times.NONE, Times.NONE),
         List.of(new TypeFigures("Cart", 1, asks, asks, 0, 0, 0, timedOut)),
         Map.of("b", 4L),
-        new Deliveries(1, 2, 0, 50),
+        new Deliveries(1, 2, 0, 50, List.of()),
         new Workers(2, 1),
         List.of(new JobSummary("export", "running", 7, "reading shards", 1, 2)),
         List.of(new Gone("z", 9, true)));

@@ -14,6 +14,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ public final class Job {
   /** Completes with the reason, if the node stops before the job has ended. */
   private final CompletableFuture<String> stopped = new CompletableFuture<>();
 
+  private final AtomicReference<Runnable> firstChange = new AtomicReference<>(() -> {});
   private volatile boolean mayHaveChanged;
   private volatile boolean isPartial;
 
@@ -78,7 +80,13 @@ public final class Job {
 
   /** Call it before the first step that may change anything. */
   public void beginChanges() {
+    Objects.requireNonNull(firstChange.getAndSet(() -> {})).run();
     mayHaveChanged = true;
+  }
+
+  /** Has {@link #beginChanges} run a step first, once, which may block or refuse the job. */
+  public void beforeChanges(Runnable step) {
+    firstChange.set(step);
   }
 
   /** Has the audit trail say that the job, if it is done, has left some of its work undone. */

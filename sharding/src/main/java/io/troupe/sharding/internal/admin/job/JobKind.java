@@ -29,7 +29,10 @@ public enum JobKind {
   /** A view goes on without an entity. */
   LEAVE_OUT("", "Ask for it again"),
 
-  /** The deletion of a send or a timer. */
+  /** Pausing or resuming calls. */
+  PAUSE("", "Some shards may have it and others not: ask for it again"),
+
+  /** The deletion of a send or a timer, or the retry or failure of a call. */
   DROP("", "`troupe entity TYPE ID` shows whether it still waits");
 
   private static final String TRANSFER = "an export, import or copy";
@@ -66,7 +69,7 @@ public enum JobKind {
   String withoutLocation(String action) {
     return switch (this) {
       case EXPORT, COPY, EVENT_COPY, RESTORE -> action.split(" ", 2)[0];
-      case MEMBERS, BACKUP, REHEARSAL, MEND, SEARCH, ERASURE, LEAVE_OUT, DROP -> action;
+      case MEMBERS, BACKUP, REHEARSAL, MEND, SEARCH, ERASURE, LEAVE_OUT, PAUSE, DROP -> action;
     };
   }
 }

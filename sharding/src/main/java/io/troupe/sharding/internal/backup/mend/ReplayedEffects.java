@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.backup.mend;
 
-import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.once.WriteOutbox;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
+import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -63,7 +63,14 @@ final class ReplayedEffects implements TrialRecovery.EventWatch {
     }
     Rows.Builder rows = Rows.newBuilder().setTime(timeOf(sequenceNr));
     try {
-      effects.handle(next, event, new WriteOutbox<>(entityId, ReplayedEffects::asText, call -> Call.newBuilder().setKey("call-" + sequenceNr + "-" + rows.getTimersCount()), rows));
+      effects.handle(
+          next,
+          event,
+          new WriteOutbox<>(
+              entityId,
+              ReplayedEffects::asText,
+              call -> Call.newBuilder().setKey("call-" + sequenceNr + "-" + rows.getTimersCount()),
+              rows));
     } catch (Exception thrown) {
       onFailure.accept(sequenceNr);
     }
@@ -71,7 +78,7 @@ final class ReplayedEffects implements TrialRecovery.EventWatch {
     return next;
   }
 
-  private static Serialized asText(Object command) {
+  static Serialized asText(Object command) {
     return Serialized.newBuilder()
         .setManifest(StateText.shortened(StateText.of(command), ""))
         .build();

@@ -6,7 +6,6 @@ import io.troupe.sharding.internal.backup.mend.EntityPlan.Rewind;
 import io.troupe.sharding.internal.backup.mend.StoredEntity.Waiting;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
-import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
@@ -20,9 +19,9 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Names the sends and timers that do not fit an entity's state after a rewind. The store does not
- * know which event has made them, so this node's release makes them again from the events. One step
- * follows the other, though on different threads.
+ * Names the sends, timers and calls that do not fit an entity's state after a rewind. The store
+ * does not know which event has made them, so this node's release makes them again from the events.
+ * One step follows the other, though on different threads.
  */
 final class RewindNotes {
   /** Of each kind of note, and of the replays that begin after an unreadable event. */
@@ -55,7 +54,9 @@ final class RewindNotes {
   /** The timers that the events before the rewind have left waiting, with their due times. */
   private final Map<String, Long> earlierTimers = new LinkedHashMap<>();
 
+  private final List<String> givenUp = new ArrayList<>();
   private final List<String> unknown = new ArrayList<>();
+  private final RewoundCalls calls;
   private boolean hasMore;
 
   RewindNotes(TrialStates trials, DeclaredEffects effects, String entityId, Rewind rewind) {
@@ -64,6 +65,7 @@ final class RewindNotes {
     this.effects = effects;
     this.entityId = entityId;
     this.rewind = rewind;
+    this.calls = new RewoundCalls(trials.setup().payloads(), MAX_NOTES);
   }
 
   /**
@@ -105,8 +107,15 @@ final class RewindNotes {
 
   private void addEarlier(Rows rows, long event) {
     for (TimerChange timer : rows.getTimersList()) {
+      if (!timer.getGivesUp().isEmpty()) {
+        continue;
+      }
       earlierTimers.remove(timer.getName());
-      if (timer.hasCommand() && earlierTimers.size() < MAX_TIMERS) {
+      if (timer.hasCall()) {
+        if (event == rewind.to() && effects.outcomes().containsKey(timer.getCall().getKind())) {
+          calls.add(event, timer, /* isRewound= */ false);
+        }
+      } else if (timer.hasCommand() && earlierTimers.size() < MAX_TIMERS) {
         earlierTimers.put(timer.getName(), timer.getDue());
       }
     }
@@ -163,7 +172,16 @@ final class RewindNotes {
       }
     }
     for (TimerChange timer : rows.getTimersList()) {
-      if (changedTimers.containsKey(timer.getName()) || hasRoom(changedTimers.size(), MAX_NOTES)) {
+      if (timer.hasCall()) {
+        calls.add(event, timer, /* isRewound= */ true);
+      } else if (!timer.getGivesUp().isEmpty()) {
+        if (hasRoom(givenUp.size(), MAX_NOTES)) {
+          givenUp.add(
+              "event %d has given up its call %s, and the mend does not make it again"
+                  .formatted(event, timer.getName()));
+        }
+      } else if (changedTimers.containsKey(timer.getName())
+          || hasRoom(changedTimers.size(), MAX_NOTES)) {
         changedTimers.put(timer.getName(), new Changed(event, timer.hasCommand()));
       }
     }
@@ -179,12 +197,16 @@ final class RewindNotes {
     if (waiting.isComplete()) {
       sends.forEach(sent -> notes.add(noteOf(sent, waiting)));
       notes.addAll(notesOfTimers(waiting));
+      List<String> ofCalls = calls.notes(waiting.calls(), rewind.backedUp());
+      hasMore |= ofCalls.size() > MAX_NOTES;
+      ofCalls.stream().limit(MAX_NOTES).forEach(notes::add);
+      notes.addAll(givenUp);
     } else {
       notes.add("too many sends and timers wait to tell which of them no longer fit its state");
     }
     notes.addAll(unknown);
     if (hasMore) {
-      notes.add("more of its sends or timers no longer fit its state than these notes name");
+      notes.add("more of its sends, timers or calls no longer fit its state than these notes name");
     }
     notes.addAll(waiting.notes());
     return notes;
@@ -206,7 +228,7 @@ final class RewindNotes {
   private List<String> notesOfTimers(Waiting waiting) {
     Map<String, Long> now = new LinkedHashMap<>();
     waiting.ids().stream()
-        .filter(DeliveryId::hasTimer)
+        .filter(it -> it.hasTimer() && !waiting.calls().containsKey(it.getNumber()))
         .forEach(timer -> now.put(timer.getTimer(), timer.getNumber()));
     Map<String, String> byName = new LinkedHashMap<>();
     changedTimers.forEach(
@@ -241,7 +263,7 @@ final class RewindNotes {
         timer -> {
           String name = timer.getId().getTimer();
           younger.remove(name, timer.getId().getNumber());
-          if (!now.containsKey(name)) {
+          if (!timer.hasCall() && !now.containsKey(name)) {
             byName.putIfAbsent(
                 name,
                 "its timer %s has fired or was cancelled since the backup: the mend does not set it again"

@@ -21,7 +21,9 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,7 +44,7 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
    *
    * @param isComplete false if there are more
    */
-  record Waiting(List<DeliveryId> ids, boolean isComplete) {
+  record Waiting(List<DeliveryId> ids, Map<Long, Delivery> calls, boolean isComplete) {
     /** Returns a sentence for each of the first ones. */
     List<String> notes() {
       List<String> notes = new ArrayList<>();
@@ -51,16 +53,19 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
           .forEach(
               it ->
                   notes.add(
-                      "%s still waits, with the number %d"
-                          .formatted(
-                              it.hasTimer()
-                                  ? "its timer " + it.getTimer()
-                                  : "its send to " + it.getReceiver(),
-                              it.getNumber())));
+                      "%s still waits, with the number %d".formatted(nameOf(it), it.getNumber())));
       if (!isComplete || ids.size() > notes.size()) {
         notes.add("more sends or timers wait: `troupe entity TYPE ID` lists them");
       }
       return notes;
+    }
+
+    private String nameOf(DeliveryId id) {
+      Delivery call = calls.get(id.getNumber());
+      if (call != null) {
+        return "its call " + call.getCall().getKind();
+      }
+      return id.hasTimer() ? "its timer " + id.getTimer() : "its send to " + id.getReceiver();
     }
   }
 
@@ -151,6 +156,7 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
   /** Returns the sends and timers that wait, from at most so many pages. */
   CompletionStage<Waiting> waiting(Steps steps, int maxPages) {
     List<DeliveryId> ids = new ArrayList<>();
+    Map<Long, Delivery> calls = new HashMap<>();
     AtomicInteger pages = new AtomicInteger();
     AtomicBoolean isComplete = new AtomicBoolean();
     ReadDeliveries.Builder next = ReadDeliveries.newBuilder().setPersistenceId(id);
@@ -164,12 +170,15 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
                           Deliveries page = reply.getDeliveries();
                           for (Delivery delivery : page.getDeliveriesList()) {
                             ids.add(delivery.getId());
+                            if (delivery.hasCall()) {
+                              calls.put(delivery.getId().getNumber(), delivery);
+                            }
                             next.setAfter(delivery.getId().toBuilder().clearPersistenceId());
                           }
                           isComplete.set(page.getIsEnd());
                           return !page.getIsEnd() && pages.incrementAndGet() < maxPages;
                         }))
-        .thenApply(all -> new Waiting(ids, isComplete.get()));
+        .thenApply(all -> new Waiting(ids, calls, isComplete.get()));
   }
 
   private static <M extends MessageLite> M parse(Item item, Parser<M> parser) {

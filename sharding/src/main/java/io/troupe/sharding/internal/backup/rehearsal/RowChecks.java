@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.rehearsal;
 
 import static io.troupe.sharding.internal.backup.saved.UnreadableObjectException.reading;
 
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.internal.backup.rehearsal.Report.Kind;
 import io.troupe.sharding.internal.backup.saved.UnreadableObjectException;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
@@ -14,15 +15,18 @@ import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 
 /**
- * Reads sends, timers and stored replies as a release would, and delivers none. Not thread-safe.
+ * Reads sends, timers, calls and stored replies as a release would, and delivers none. Not
+ * thread-safe.
  */
 final class RowChecks {
   private final Release release;
@@ -75,8 +79,7 @@ final class RowChecks {
     String type = EntityTypes.of(id.hasTimer() ? owner : id.getReceiver());
     tried.merge(kind, 1L, Long::sum);
     if (CallRows.isOpen(delivery)) {
-      String call = delivery.getCall().getKind();
-      read(kind, owner, "the request of the call " + call, delivery.getCommand());
+      checkCall(delivery, type);
       return;
     }
     Class<?> expected = commands.get(type);
@@ -97,6 +100,48 @@ final class RowChecks {
                 "its command is a %s, and the type %s takes only %s"
                     .formatted(command.getClass().getName(), type, expected.getName()))
         .ifPresent(cause -> findings.add(kind, owner, cause));
+  }
+
+  /** A call that is given up needs no function. */
+  private void checkCall(Delivery delivery, String type) {
+    String owner = delivery.getId().getPersistenceId();
+    String name = delivery.getCall().getKind();
+    Optional<Object> request =
+        read(Kind.TIMER, owner, "the request of the call " + name, delivery.getCommand());
+    Optional<Map<String, DurableCall<?, ?>>> served = release.expectations().calls();
+    List<DurableCall<?, ?>> takers = new ArrayList<>();
+    if (served.isPresent() && !CallRows.isGivenUp(delivery)) {
+      Optional.ofNullable(served.get().get(name))
+          .ifPresentOrElse(takers::add, () -> addWaits(owner, name, "does not serve it"));
+    }
+    if (delivery.getCall().getAwaitsOutcome()) {
+      release
+          .codeOf(type + "|")
+          .flatMap(Release.Code::effects)
+          .map(effects -> effects.outcomes().get(name))
+          .ifPresentOrElse(
+              outcomes -> takers.add(outcomes.call()),
+              () -> addWaits(owner, name, "has no onResult for it in the effects of " + type));
+    }
+    takers.stream()
+        .map(DurableCall::requestClass)
+        .flatMap(
+            expected ->
+                request.filter(it -> !expected.isInstance(it)).stream()
+                    .map(
+                        it ->
+                            "the request of the call %s is a %s, and the release takes only %s"
+                                .formatted(name, it.getClass().getName(), expected.getName())))
+        .distinct()
+        .forEach(cause -> findings.add(Kind.TIMER, owner, cause));
+  }
+
+  private void addWaits(String owner, String call, String lack) {
+    findings.add(
+        Kind.TIMER,
+        owner,
+        "the call %s would wait, as the release %s: add that, or let the call end before the deployment"
+            .formatted(call, lack));
   }
 
   private Optional<Object> read(Kind kind, String id, String what, Serialized bytes) {

@@ -86,6 +86,11 @@ public final class NodeCalls {
     types.put(effects.typeKey().name(), effects);
   }
 
+  /** Returns the kinds that this node serves. */
+  public Set<String> kinds() {
+    return Set.copyOf(served.keySet());
+  }
+
   CallTurns turnsOf(String kind) {
     return turns.computeIfAbsent(
         kind,
@@ -119,9 +124,20 @@ public final class NodeCalls {
     if (known.isPresent()) {
       turn.note(false);
       turn.end();
+      measure(call, isEnding, known.get(), 0);
       onResult.accept(known.get());
     } else {
       new Running(call, turn, onResult).start(isEnding);
+    }
+  }
+
+  private void measure(Delivery call, boolean isEnding, CallResult result, long nanos) {
+    String kind = call.getCall().getKind();
+    boolean hasFailed = result instanceof CallResult.Retry;
+    if (!isEnding) {
+      run.measurements().callAttempted(kind, hasFailed, nanos);
+    } else if (!hasFailed) {
+      run.measurements().callGivenUp(kind);
     }
   }
 
@@ -172,6 +188,7 @@ public final class NodeCalls {
     private final CallTurns.Turn turn;
     private final Consumer<CallResult> onResult;
     private final CallPolicy policy;
+    private final long startNanos = run.clock().getAsLong();
     private @Nullable Cancellable timeout;
     private boolean isEnding;
 
@@ -242,6 +259,7 @@ public final class NodeCalls {
 
     private void report(CallResult result) {
       turn.note(!(result instanceof CallResult.Retry));
+      measure(call, isEnding, result, run.clock().getAsLong() - startNanos);
       onResult.accept(result);
       begin();
     }

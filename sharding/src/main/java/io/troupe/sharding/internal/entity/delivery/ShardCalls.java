@@ -7,10 +7,12 @@ import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.entity.delivery.ReceiverQueue.Item;
 import io.troupe.sharding.internal.proto.rows.CallPause;
 import io.troupe.sharding.internal.proto.rows.Delivery;
-import io.troupe.sharding.internal.proto.rows.ReadKeys;
+import io.troupe.sharding.internal.proto.rows.PausedCalls;
+import io.troupe.sharding.internal.proto.rows.ReadCalls;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.shard.machine.rows.CallKinds;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -66,6 +68,9 @@ final class ShardCalls implements CallTurns.Sender {
   /** The calls whose function runs, or whose outcome is in its first delivery. */
   private final Set<Item> underWay = new LinkedHashSet<>();
 
+  /** As the queues were last told. It may be newer than the replica's, after a read. */
+  private PausedCalls paused = PausedCalls.getDefaultInstance();
+
   private long begun;
   private boolean isCurrent;
   private boolean mayBegin;
@@ -89,7 +94,18 @@ final class ShardCalls implements CallTurns.Sender {
     } else {
       ready.remove(queue);
     }
-    node.turnsOf(queue.name().receiver()).update(queue, this, mayBegin);
+    node.turnsOf(queue.name().receiver()).update(queue, this, mayBegin && !isPaused(queue));
+  }
+
+  /** A call that is given up gets its outcome also while its kind is paused. */
+  private boolean isPaused(ReceiverQueue queue) {
+    return queue.name().kind() != DueKind.GIVEN_UP_CALLS
+        && CallKinds.isPaused(
+            newer(paused, lead.shard().link().dueFeed().paused()), queue.name().receiver());
+  }
+
+  private static PausedCalls newer(PausedCalls one, PausedCalls other) {
+    return other.getVersion() > one.getVersion() ? other : one;
   }
 
   /** Takes a call that has ended, or whose outcome is stored. */
@@ -118,7 +134,9 @@ final class ShardCalls implements CallTurns.Sender {
       catchUp();
     }
     boolean may = isCurrent && !handOver.isStopping() && !ended.isHalfFull();
-    if (may != mayBegin) {
+    PausedCalls pausedNow = newer(paused, lead.shard().link().dueFeed().paused());
+    if (may != mayBegin || pausedNow.getVersion() != paused.getVersion()) {
+      paused = pausedNow;
       mayBegin = may;
       List.copyOf(ready).forEach(this::update);
     }
@@ -132,21 +150,26 @@ final class ShardCalls implements CallTurns.Sender {
 
   /**
    * A new leader may still be applying its log, and would make calls that have ended long ago. No
-   * shard can refuse those, as it does a timer's write. So a linearizable read comes first.
+   * shard can refuse those, as it does a timer's write. So a linearizable read comes first. It also
+   * brings a pause that this replica has not applied yet.
    */
   private void catchUp() {
     lead.whenDone(
         log.watch(
             lead.shard(),
-            lead.shard().readRows(Query.newBuilder().setKeys(ReadKeys.getDefaultInstance()))),
-        reply -> isCurrent = true,
+            lead.shard().readRows(Query.newBuilder().setCalls(ReadCalls.getDefaultInstance()))),
+        reply -> {
+          paused = newer(paused, reply.getCalls().getPaused());
+          isCurrent = true;
+        },
         cause -> work.schedule(ShardDeliveries.PAUSES.first(), () -> lead.execute(this::catchUp)));
   }
 
   /** Returns the calls that are due or under way. Their queues know when there are more. */
   Rest rest() {
     List<Delivery> calls = underWay.stream().map(item -> item.delivery).toList();
-    return new Rest(!ready.isEmpty() || !calls.isEmpty(), calls, List.of(), begun, Long.MAX_VALUE);
+    boolean isDue = !ready.stream().allMatch(this::isPaused);
+    return new Rest(isDue || !calls.isEmpty(), calls, List.of(), begun, Long.MAX_VALUE);
   }
 
   void end() {
@@ -158,6 +181,10 @@ final class ShardCalls implements CallTurns.Sender {
   @Override
   @SuppressWarnings("FutureReturnValueIgnored") // results never fail
   public void attempt(ReceiverQueue queue, Item item, CallTurns.Turn turn) {
+    if (isPaused(queue)) { // the pause is stored, and this term has not advanced yet
+      turn.end();
+      return;
+    }
     queues.begin(queue, item);
     underWay.add(item);
     begun++;

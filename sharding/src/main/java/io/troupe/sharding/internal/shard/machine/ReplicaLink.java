@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.shard.machine;
 
 import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import io.troupe.sharding.internal.shard.machine.records.EntityHolds;
@@ -56,6 +57,7 @@ public final class ReplicaLink {
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
   private volatile long oldestWait = WaitingDeliveries.NEVER;
   private volatile Supplier<Optional<Delivery>> oldestDelivery = Optional::empty;
+  private volatile StoredCalls calls = StoredCalls.getDefaultInstance();
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
   private volatile boolean hasAnnouncedViews;
@@ -141,6 +143,15 @@ public final class ReplicaLink {
   /** Returns the sends and timers that wait in this node's replica. */
   public WaitingDeliveries deliveries() {
     return deliveries;
+  }
+
+  /** Returns the calls of this node's replica, which its {@link #deliveries} count as timers. */
+  public StoredCalls calls() {
+    return calls;
+  }
+
+  void publish(StoredCalls now) {
+    calls = now;
   }
 
   public DueFeed dueFeed() {

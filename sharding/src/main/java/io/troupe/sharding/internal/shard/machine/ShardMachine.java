@@ -253,10 +253,12 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   private void publishNoRows() {
     link.publish(WaitingDeliveries.NONE, WaitingDeliveries.NEVER, Optional::empty);
     link.publish(StoredReceipts.NONE);
+    link.publish(rows.storedCalls());
   }
 
   /** Rows that a restore has loaded are neither delivered nor expire before the shard is opened. */
   private void publishRows() {
+    link.publish(rows.storedCalls());
     if (!loading.isLoading() && rows.takeHasChanged()) {
       link.publish(rows.storedReceipts());
       link.publish(rows.waitingDeliveries(), rows.oldestWait(), rows.oldestDelivery());
@@ -362,6 +364,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case WRITE_ROWS -> events.write(command.getWriteRows(), rows);
       case END_ATTEMPTS -> rows.endAttempts(command.getEndAttempts());
       case DROP_DELIVERY -> rows.drop(command.getDropDelivery()) ? DROPPED : NOT_WAITING;
+      case PAUSE_CALLS -> rows.pause(command.getPauseCalls());
       case EXPIRE_RECEIPTS -> rows.expire(command.getExpireReceipts());
       case IMPORT_ROWS -> rows.importRows(command.getImportRows());
       case KEEP_VIEWS -> views.keep(command.getKeepViews());

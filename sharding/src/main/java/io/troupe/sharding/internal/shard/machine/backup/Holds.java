@@ -57,6 +57,7 @@ public final class Holds {
       case REQUEST -> isWrite(command.getRequest().getCommand());
       case PART -> command.getPart().getLast();
       case CUT_STEP, CLAIM, CLAIM_TYPE, PASS_OFFSET, PREFACE, CHECKPOINT, DIGEST_REPORT -> false;
+      case PAUSE_CALLS -> false;
       default -> true;
     };
   }

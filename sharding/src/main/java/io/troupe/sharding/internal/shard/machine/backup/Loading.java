@@ -59,14 +59,14 @@ public final class Loading {
     return isLoading()
         && switch (command.getBodyCase()) {
           case REQUEST -> defers(command.getRequest().getCommand());
-          case LOAD, PART, PREFACE, CHECKPOINT, DIGEST_REPORT -> false;
+          case LOAD, PAUSE_CALLS, PART, PREFACE, CHECKPOINT, DIGEST_REPORT -> false;
           default -> true;
         };
   }
 
   /** Returns whether a query must wait. */
   public boolean defers(Query query) {
-    return isLoading() && !query.hasLoadStatus() && !query.hasFreeSpace();
+    return isLoading() && !query.hasLoadStatus() && !query.hasFreeSpace() && !query.hasCalls();
   }
 
   /** Returns whether a restore has begun, and has not opened the shard yet. */

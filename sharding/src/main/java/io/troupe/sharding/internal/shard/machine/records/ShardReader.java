@@ -104,6 +104,7 @@ public final class ShardReader {
           DELIVERIES,
           EXPIRING,
           WAITING_SENDS,
+          CALLS,
           STUCK,
           VIEW,
           ENTITIES,

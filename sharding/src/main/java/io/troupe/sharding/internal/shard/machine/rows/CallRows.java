@@ -32,6 +32,14 @@ public final class CallRows {
     return (call.getHeld() == 0 ? after.clearNextAttempt().setConfirmed(offset) : after).build();
   }
 
+  /** Ends the pause of a call, whose function then runs also if its last result was unusable. */
+  static Delivery dueNow(Delivery call) {
+    return call.toBuilder()
+        .clearNextAttempt()
+        .setCall(call.getCall().toBuilder().clearPause())
+        .build();
+  }
+
   /** Returns a timer that is due, and has not failed. */
   static Delivery withOutcome(Delivery call, CallOutcome outcome, long offset) {
     return Delivery.newBuilder()

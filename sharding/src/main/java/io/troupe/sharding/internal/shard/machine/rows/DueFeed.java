@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.rows;
 
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueOrder;
+import io.troupe.sharding.internal.proto.rows.PausedCalls;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ public final class DueFeed {
   public record Gap() implements Item {}
 
   private volatile @Nullable Runnable reader;
+  private volatile PausedCalls paused = PausedCalls.getDefaultInstance();
   private List<Item> unread = new ArrayList<>();
   private long passed;
   private long passedAsRead;
@@ -64,6 +66,20 @@ public final class DueFeed {
       }
       told.run();
     }
+  }
+
+  void publish(PausedCalls now) {
+    boolean isNews = !now.equals(paused);
+    paused = now;
+    Runnable told = reader;
+    if (told != null && isNews) {
+      told.run();
+    }
+  }
+
+  /** Returns the kinds of call that the replica has as paused. No item is newer. */
+  public PausedCalls paused() {
+    return paused;
   }
 
   /** Returns the items after those of the last call. */

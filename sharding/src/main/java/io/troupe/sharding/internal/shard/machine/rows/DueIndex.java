@@ -57,9 +57,11 @@ final class DueIndex {
   private final PastTimers past = new PastTimers();
   private final DueFeed feed;
   private final RowCounts counts;
+  private final CallKinds calls;
   private final List<DueFeed.Item> unpublished = new ArrayList<>();
 
-  DueIndex(RowKeys keys, Overlay overlay, RowCounts counts, DueFeed feed) {
+  DueIndex(RowKeys keys, Overlay overlay, RowCounts counts, CallKinds calls, DueFeed feed) {
+    this.calls = calls;
     this.feed = feed;
     this.counts = counts;
     this.keys = keys;
@@ -114,9 +116,11 @@ final class DueIndex {
   void replace(@Nullable Delivery before, @Nullable Delivery after) {
     if (before != null) {
       delete(before);
+      calls.count(before, -1);
     }
     if (after != null) {
       insert(after);
+      calls.count(after, 1);
     }
     if (feed.isWatched()) {
       unpublished.add(

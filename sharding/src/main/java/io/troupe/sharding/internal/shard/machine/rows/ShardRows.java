@@ -15,10 +15,12 @@ import io.troupe.sharding.internal.proto.rows.ImportRows;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.KeyStates;
 import io.troupe.sharding.internal.proto.rows.NewSend;
+import io.troupe.sharding.internal.proto.rows.PauseCalls;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadKeys;
 import io.troupe.sharding.internal.proto.rows.ReadWaitingSends;
 import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
 import io.troupe.sharding.internal.proto.rows.WaitingSends;
@@ -55,6 +57,7 @@ public final class ShardRows implements RowWriter {
   private final RowFilters filters;
   private final RowCounts counts;
   private final Receipts receipts;
+  private final CallKinds calls;
   private final DueIndex due;
   private final WaitingRows waiting;
   private final ImportedRows imported;
@@ -83,7 +86,8 @@ public final class ShardRows implements RowWriter {
     this.counts = new RowCounts(keys, overlay);
     this.receipts = new Receipts(keys, shards, overlay, digest, counts, filters);
 
-    this.due = new DueIndex(keys, overlay, counts, feed);
+    this.calls = new CallKinds(keys, overlay, digest, feed);
+    this.due = new DueIndex(keys, overlay, counts, calls, feed);
     this.waiting = new WaitingRows(keys, overlay, counters, digest, counts, due, filters);
 
     this.imported = new ImportedRows(shardKeys, overlay, streams, counters, receipts, waiting);
@@ -92,6 +96,7 @@ public final class ShardRows implements RowWriter {
   /** Takes from the database what is kept in memory, too. The overlay must be empty. */
   public void read() {
     counts.read();
+    calls.read();
     filters.reset();
     receipts.reset();
     due.reset();
@@ -252,11 +257,45 @@ public final class ShardRows implements RowWriter {
     return Replies.DONE;
   }
 
-  /** Returns whether the send or timer was waiting. */
+  /** Returns whether the send or timer was waiting, and the action counts for it. */
   public boolean drop(DropDelivery drop) {
     Optional<Delivery> found = waiting.find(drop.getPersistenceId(), drop.getNumber());
+    if (drop.getAction() != DropDelivery.Action.DROP) {
+      Delivery call = found.filter(it -> CallRows.isOpen(it) && it.getHeld() == 0).orElse(null);
+      return call != null
+          && (drop.getAction() == DropDelivery.Action.RETRY ? retry(call) : fail(call));
+    }
     found.ifPresent(this::delete);
     return found.isPresent();
+  }
+
+  private boolean retry(Delivery call) {
+    if (!CallRows.isGivenUp(call) && calls.isPaused(call.getCall().getKind())) {
+      return false;
+    } else if (call.getNextAttempt() != 0) {
+      waiting.replace(call, CallRows.dueNow(call));
+    }
+    return true;
+  }
+
+  private boolean fail(Delivery call) {
+    if (CallRows.isGivenUp(call)) {
+      return false;
+    }
+    waiting.replace(
+        call, CallRows.givenUp(call, "an operator has failed it", counters.nextOffset(0)));
+    noteChange(call.getId().getPersistenceId());
+    return true;
+  }
+
+  public Reply pause(PauseCalls command) {
+    return calls.apply(command)
+        ? Replies.DONE
+        : Replies.refused(Refused.Reason.NOT_NEXT, "too many kinds of call are named");
+  }
+
+  public StoredCalls storedCalls() {
+    return calls.summary();
   }
 
   private void delete(Delivery delivery) {
@@ -326,6 +365,7 @@ public final class ShardRows implements RowWriter {
           case KEYS -> Reply.newBuilder().setKeys(read(query.getKeys()));
           case DELIVERIES -> Reply.newBuilder().setDeliveries(waiting.read(query.getDeliveries()));
           case STUCK -> Reply.newBuilder().setDeliveries(due.read(query.getStuck()));
+          case CALLS -> Reply.newBuilder().setCalls(calls.summary());
           case EXPIRING -> Reply.newBuilder().setExpiring(receipts.read(query.getExpiring()));
           case WAITING_SENDS -> Reply.newBuilder().setWaitingSends(read(query.getWaitingSends()));
           default -> null;

@@ -149,6 +149,17 @@ public record RowKeys(ShardKeys shard) {
     return shard.sized('P', sender, to.length).put(to).array();
   }
 
+  /** The PausedCalls; there are none before the first pause. */
+  public byte[] pausedCalls() {
+    return shard.of('Q', 1).put((byte) 0).array();
+  }
+
+  /** A CallsOfKind, while that kind has calls. The empty name gives the prefix of these keys. */
+  public byte[] callsOf(String kind) {
+    byte[] name = kind.getBytes(UTF_8);
+    return shard.of('Q', 1 + name.length).put((byte) 1).put(name).array();
+  }
+
   /** Returns the prefix of the keys of one {@code TimeIndex}. */
   public byte[] timeIndex(int which) {
     return shard.of('D', 1).put((byte) which).array();

@@ -14,8 +14,11 @@ import static io.troupe.sharding.internal.shard.machine.RowCommands.timer;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.writeRows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.internal.proto.rows.CallsOfKind;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.DropDelivery;
+import io.troupe.sharding.internal.proto.rows.PauseCalls;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.machine.OneShard;
@@ -103,10 +106,54 @@ class CallRowsTest {
     assertThat(apply(outcome(id, "second"))).isEqualTo(withOutcome);
     assertThat(apply(failed(id, true))).isEqualTo(withOutcome);
     assertThat(change(giveUp("pay"))).isEqualTo(withOutcome);
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(GOLDEN)) {
-      Files.write(GOLDEN, bytes);
+    assertBytesAre(GOLDEN);
+  }
+
+  private void assertBytesAre(Path golden) throws IOException {
+    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+      Files.write(golden, bytes);
     }
-    assertThat(bytes).isEqualTo(Files.readAllLines(GOLDEN));
+    assertThat(bytes).isEqualTo(Files.readAllLines(golden));
+  }
+
+  private void pause(String kind, boolean resumes) {
+    PauseCalls.Builder pause = PauseCalls.newBuilder().setKind(kind).setResumes(resumes);
+    apply(Command.newBuilder().setPauseCalls(pause).build());
+    bytes.add("calls " + HexFormat.of().formatHex(shard.link().calls().toByteArray()));
+  }
+
+  private List<Delivery> steer(DeliveryId id, DropDelivery.Action action) {
+    DropDelivery.Builder which =
+        DropDelivery.newBuilder().setPersistenceId(ANNA).setNumber(id.getNumber());
+    return apply(Command.newBuilder().setDropDelivery(which.setAction(action)).build());
+  }
+
+  @Test
+  void an_operator_pauses_retries_and_fails_only_calls_and_all_keeps_its_bytes()
+      throws IOException {
+    List<Delivery> both = change(call("pay", true), timer("ring", TIME + 5_000));
+    DeliveryId id = both.get(0).getId();
+    assertThat(steer(both.get(1).getId(), DropDelivery.Action.FAIL)).isEqualTo(both);
+    apply(failed(id, false));
+
+    pause("", false);
+    steer(id, DropDelivery.Action.RETRY);
+    assertThat(nextAttempt()).isEqualTo(TIME + 900);
+    pause("charge", true);
+    assertThat(CallKinds.isPaused(shard.link().calls().getPaused(), "mail")).isTrue();
+    assertThat(steer(id, DropDelivery.Action.RETRY).get(0).getCall().hasPause()).isFalse();
+    assertThat(nextAttempt()).isEqualTo(TIME);
+    assertThat(shard.link().calls().getKindsList())
+        .containsExactly(
+            CallsOfKind.newBuilder().setKind("charge").setWaiting(1).setFailing(1).build());
+
+    assertThat(steer(id, DropDelivery.Action.FAIL).get(0)).matches(CallRows::isGivenUp);
+    List<Delivery> ended = apply(outcome(id, "failed"));
+    assertThat(steer(id, DropDelivery.Action.FAIL)).isEqualTo(ended);
+    assertThat(shard.link().calls().getKinds(0).getFailing()).isZero();
+    apply(erase(ANNA));
+    assertThat(shard.link().calls().getKindsList()).isEmpty();
+    assertBytesAre(GOLDEN.resolveSibling("shard-level-5-steering.txt"));
   }
 
   @Test
