@@ -37,11 +37,6 @@
       <version>${troupe.version}</version>
     </dependency>
     <dependency>
-      <groupId>io.troupe</groupId>
-      <artifactId>troupe-projection</artifactId>
-      <version>${troupe.version}</version>
-    </dependency>
-    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-typed_2.13</artifactId>
     </dependency>
@@ -65,6 +60,12 @@
       <version>1.6.8</version>
     </dependency>
 
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testkit</artifactId>
+      <version>${troupe.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

@@ -90,7 +90,7 @@ final class Api implements Http.Routes {
               sharding.entityRefFor(Cart.TYPE, id).<CartState>ask(Cart.Get::new, TIMEOUT);
           case "POST /api/carts/ID/items" -> add(id, request);
           case "POST /api/carts/ID/checkout" -> askOnce(id, request, Cart.CheckOut::new);
-          case "POST /api/carts/ID/pay" -> askOnce(id, request, Cart.Pay::new);
+          case "POST /api/carts/ID/pay" -> pay(id, request);
           default -> null;
         };
     if (answer == null) {
@@ -152,6 +152,11 @@ final class Api implements Http.Routes {
     String sku = product(body.path("sku").textValue()).sku();
     int quantity = quantity(body, -99, 99);
     return askOnce(id, request, replyTo -> new Cart.Add(sku, quantity, replyTo));
+  }
+
+  private CompletionStage<CartState> pay(String id, Request request) throws IOException {
+    String card = text("a card", request.json().path("card").textValue());
+    return askOnce(id, request, replyTo -> new Cart.Pay(card, replyTo));
   }
 
   private CompletionStage<CartState> askOnce(

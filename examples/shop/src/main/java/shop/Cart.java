@@ -1,13 +1,14 @@
 package shop;
 
+import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.pattern.StatusReply;
@@ -16,21 +17,20 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import shop.Calls.Charge;
+import shop.Calls.Refund;
 import shop.CartState.Line;
 import shop.CartState.Status;
 
 /**
  * A shopping cart. Its checkout reserves each line at its {@link Item}. If an item refuses, or the
- * customer does not pay in time, all is released and the cart is open again.
+ * customer does not pay in time, or the payment fails, all is released and the cart is open again.
  */
 public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, CartState> {
   public static final EntityTypeKey<Command> TYPE = EntityTypeKey.create(Command.class, "Cart");
 
   /** The carts, ordered by customer and then by age. */
   public static final View<CartState> BY_CUSTOMER = View.of("carts-by-customer", CartState.class);
-
-  /** The tag of the {@link Ordered} events. */
-  static final String ORDERS = "orders";
 
   private static final String TIMER = "reservation";
   private static final int MAX_QUANTITY = 99;
@@ -49,8 +49,29 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
               }
               out.scheduleAt(TIMER, e.until(), new Expire());
             })
+        .on(
+            PaymentBegun.class,
+            (cart, e, out) -> {
+              out.cancel(TIMER);
+              out.call(Calls.CHARGE, new Charge(cart.payment(), e.card(), cart.cents()));
+            })
+        .onResult(
+            Calls.CHARGE,
+            (charge, receipt) -> new Charged(receipt),
+            (charge, failure) -> new ChargeFailed(failure.effect(), failure.message()))
+        .on(
+            Ordered.class,
+            (cart, e, out) -> {
+              endCheckout(cart, new Item.Sell(cart.id()), out);
+              out.call(Calls.ORDER_HOOK, e);
+            })
         .on(Reopened.class, (cart, e, out) -> endCheckout(cart, new Item.Release(cart.id()), out))
-        .on(Ordered.class, (cart, e, out) -> endCheckout(cart, new Item.Sell(cart.id()), out))
+        .on(
+            PaymentAbandoned.class,
+            (cart, e, out) -> {
+              endCheckout(cart, new Item.Release(cart.id()), out);
+              out.call(Calls.REFUND, new Refund(cart.payment()));
+            })
         .view(
             BY_CUSTOMER,
             (cart, rows) -> {
@@ -75,15 +96,20 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
 
   record CheckOut(ActorRef<StatusReply<CartState>> replyTo) implements Command {}
 
-  record Pay(ActorRef<StatusReply<CartState>> replyTo) implements Command {}
+  record Pay(String card, ActorRef<StatusReply<CartState>> replyTo) implements Command {}
 
   record Get(ActorRef<CartState> replyTo) implements Command {}
 
   /** An item's answer to the checkout with this number. */
   record Answer(int checkout, String sku, boolean reserved) implements Command {}
 
-  /** Comes only during a checkout, as its end cancels the timer. */
+  /** Comes only before a payment, as a payment and the end of a checkout cancel the timer. */
   record Expire() implements Command {}
+
+  /** A cart that is paying gets either this command or {@link ChargeFailed}, once. */
+  record Charged(String receipt) implements Command {}
+
+  record ChargeFailed(AskFailure.Effect effect, String why) implements Command {}
 
   public sealed interface Event extends CborSerializable {}
 
@@ -97,17 +123,24 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
 
   record Reopened(String why) implements Event {}
 
+  record PaymentBegun(String card) implements Event {}
+
+  /** The provider has not answered in time, and may have charged the card. */
+  record PaymentAbandoned() implements Event {}
+
   /** Has all that the web hook is told. */
-  record Ordered(String id, String customer, Map<String, Line> lines, long cents)
+  record Ordered(String id, String customer, Map<String, Line> lines, long cents, String receipt)
       implements Event {}
 
   private final String id;
   private final Duration reservationTime;
+  private final Clock clock;
 
-  Cart(String id, Duration reservationTime) {
+  Cart(String id, Duration reservationTime, Clock clock) {
     super(PersistenceId.of(TYPE.name(), id));
     this.id = id;
     this.reservationTime = reservationTime;
+    this.clock = clock;
   }
 
   @Override
@@ -126,13 +159,15 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
         .onCommand(
             Expire.class, it -> Effect().persist(new Reopened("The reservation has expired.")))
         .onCommand(Pay.class, this::onPay)
+        .onCommand(Charged.class, this::onCharged)
+        .onCommand(ChargeFailed.class, this::onChargeFailed)
         .onCommand(Get.class, (cart, get) -> Effect().reply(get.replyTo(), cart))
         .build();
   }
 
   private Effect<Event, CartState> onCreate(CartState cart, Create create) {
     return cart.status() == Status.NONE
-        ? accept(new Created(create.customer(), Instant.now()), create.replyTo())
+        ? accept(new Created(create.customer(), clock.instant()), create.replyTo())
         : Effect().reply(create.replyTo(), StatusReply.success(cart));
   }
 
@@ -150,7 +185,7 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
 
   private Effect<Event, CartState> onCheckOut(CartState cart, CheckOut checkOut) {
     return cart.status() == Status.OPEN && !cart.lines().isEmpty()
-        ? accept(new CheckedOut(Instant.now().plus(reservationTime)), checkOut.replyTo())
+        ? accept(new CheckedOut(clock.instant().plus(reservationTime)), checkOut.replyTo())
         : refuse("Only an open cart with something in it can be checked out.", checkOut.replyTo());
   }
 
@@ -167,8 +202,19 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
 
   private Effect<Event, CartState> onPay(CartState cart, Pay pay) {
     return cart.status() == Status.RESERVED
-        ? accept(new Ordered(id, cart.customer(), cart.lines(), cart.cents()), pay.replyTo())
+        ? accept(new PaymentBegun(pay.card()), pay.replyTo())
         : refuse("Only a reserved cart can be paid. Check it out first.", pay.replyTo());
+  }
+
+  private Effect<Event, CartState> onCharged(CartState cart, Charged charged) {
+    return Effect()
+        .persist(new Ordered(id, cart.customer(), cart.lines(), cart.cents(), charged.receipt()));
+  }
+
+  private Effect<Event, CartState> onChargeFailed(ChargeFailed failed) {
+    return failed.effect() == AskFailure.Effect.NO
+        ? Effect().persist(new Reopened(failed.why()))
+        : Effect().persist(new PaymentAbandoned());
   }
 
   private Effect<Event, CartState> accept(Event event, ActorRef<StatusReply<CartState>> replyTo) {
@@ -182,10 +228,5 @@ public final class Cart extends EventSourcedBehavior<Cart.Command, Cart.Event, C
   @Override
   public EventHandler<CartState, Event> eventHandler() {
     return CartState::after;
-  }
-
-  @Override
-  public Set<String> tagsFor(Event event) {
-    return event instanceof Ordered ? Set.of(ORDERS) : Set.of();
   }
 }

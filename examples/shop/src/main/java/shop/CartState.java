@@ -27,6 +27,7 @@ public record CartState(
     OPEN,
     RESERVING,
     RESERVED,
+    PAYING,
     ORDERED
   }
 
@@ -59,6 +60,11 @@ public record CartState(
     return progress.status();
   }
 
+  /** Returns the provider's name for the payment of the last checkout. */
+  String payment() {
+    return id + "/" + checkouts;
+  }
+
   /** Returns the total. */
   @JsonProperty(access = JsonProperty.Access.READ_ONLY)
   public long cents() {
@@ -82,6 +88,11 @@ public record CartState(
       return with(Progress.awaiting(awaited, progress.until()));
     } else if (event instanceof Cart.Reopened e) {
       return with(Progress.of(Status.OPEN, e.why()));
+    } else if (event instanceof Cart.PaymentBegun) {
+      return with(Progress.of(Status.PAYING, ""));
+    } else if (event instanceof Cart.PaymentAbandoned) {
+      return with(
+          Progress.of(Status.OPEN, "The provider does not answer. Any charge will be refunded."));
     }
     return with(Progress.of(Status.ORDERED, ""));
   }

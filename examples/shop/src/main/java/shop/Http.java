@@ -103,6 +103,9 @@ public final class Http implements AutoCloseable {
       headers.set("Cache-Control", "no-store");
       headers.set("X-Content-Type-Options", "nosniff");
       headers.set("Content-Security-Policy", "default-src 'self'; frame-ancestors 'none'");
+      if (response.status() == 503) {
+        headers.set("Retry-After", "2");
+      }
       exchange.sendResponseHeaders(response.status(), response.body().length);
       exchange.getResponseBody().write(response.body());
     }

@@ -1,9 +1,10 @@
 package shop;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.Troupe;
 import io.troupe.sharding.ReplicatedSharding;
 import java.io.IOException;
-import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -34,13 +35,13 @@ public final class Node {
     System.exit(1);
   }
 
-  /** Starts the entities and the projection. Serves the API once the store has answered. */
+  /** Starts the calls and the entities. Serves the API once the store has answered. */
   static Http start(ActorSystem<?> system) throws IOException {
     Config settings = system.settings().config().getConfig("shop");
     ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    Calls.serve(sharding, settings);
     sharding.init(items(), Item.effects());
-    sharding.init(carts(system.settings().config()), Cart.effects());
-    OrderHook.start(system, URI.create(settings.getString("web-hook")));
+    sharding.init(carts(system.settings().config(), Troupe.get(system).clock()), Cart.effects());
 
     Product.ALL.stream()
         .map(product -> open(system, product).toCompletableFuture())
@@ -53,9 +54,9 @@ public final class Node {
     return Entity.of(Item.TYPE, it -> new Item(it.getEntityId()));
   }
 
-  static Entity<Cart.Command, ?> carts(Config config) {
+  static Entity<Cart.Command, ?> carts(Config config, Clock clock) {
     Duration reservationTime = config.getDuration("shop.reservation-time");
-    return Entity.of(Cart.TYPE, it -> new Cart(it.getEntityId(), reservationTime));
+    return Entity.of(Cart.TYPE, it -> new Cart(it.getEntityId(), reservationTime, clock));
   }
 
   private static CompletionStage<Item.Stock> open(ActorSystem<?> system, Product product) {

@@ -1,5 +1,5 @@
 const ATTEMPTS = 120;
-const STATUS = { OPEN: "open", RESERVING: "reserving…", RESERVED: "reserved", ORDERED: "ordered" };
+const STATUS = { OPEN: "open", RESERVING: "reserving…", RESERVED: "reserved", PAYING: "paying…", ORDERED: "ordered" };
 const $ = id => document.getElementById(id);
 const money = cents => (cents / 100).toLocaleString("en", { style: "currency", currency: "EUR" });
 const pause = millis => new Promise(done => setTimeout(done, millis));
@@ -106,7 +106,7 @@ function showCart() {
   $("notice").textContent = cart?.progress.notice ?? "";
   $("checkout").disabled = disabled || lines.length === 0;
   $("checkout").hidden = status === "RESERVED";
-  $("pay").hidden = status !== "RESERVED";
+  $("pay").hidden = $("card").hidden = status !== "RESERVED";
 }
 
 async function refreshShop() {
@@ -141,8 +141,20 @@ async function refreshSurroundings() {
   }));
   const running = status.nodes.find(node => node.state === "up");
   Object.assign($("dashboard"), { hidden: !running, href: running?.dashboard ?? "" });
-  $("order-count").textContent = status.orders === 1 ? "1 order" : `${status.orders} orders`;
-  show("orders", status.latest.map(order => row(order.customer, quiet(money(order.cents)))));
+  showSystem("provider", status.provider, "payment");
+  show("charges", status.provider.latest.map(charge => row(charge.state, quiet(money(charge.cents)))));
+  showSystem("warehouse", status.warehouse, "order");
+  show("orders", status.warehouse.latest.map(order => row(order.customer, quiet(money(order.cents)))));
+}
+
+function showSystem(id, { broken, count, requests }, noun) {
+  const [state, toggle, summary] = ["h2 span", "button", "p"].map(part => $(id).querySelector(part));
+  const some = (number, what) => `${number} ${what}${number === 1 ? "" : "s"}`;
+  state.className = broken ? "broken" : "up";
+  state.textContent = "● " + state.className;
+  toggle.textContent = broken ? "Mend" : "Break";
+  toggle.onclick = () => post(`${id}/broken`, { broken: !broken }).then(refreshSurroundings);
+  summary.textContent = `${some(count, noun)} from ${some(requests, "request")}`;
 }
 
 async function keepCalling(refresh, trouble) {
@@ -155,7 +167,7 @@ async function keepCalling(refresh, trouble) {
 }
 
 $("checkout").onclick = () => act(async () => { cart = await post(`api/carts/${cart.id}/checkout`); });
-$("pay").onclick = () => act(async () => { cart = await post(`api/carts/${cart.id}/pay`); });
+$("pay").onclick = () => act(async () => { cart = await post(`api/carts/${cart.id}/pay`, { card: $("card").value }); });
 $("new-cart").onclick = $("customer").oninput = () => act(() => { cart = null; });
 showCart();
 keepCalling(refreshSurroundings, "The shop has ended.");

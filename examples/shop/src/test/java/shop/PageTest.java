@@ -11,6 +11,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import shop.local.LocalShop;
+import shop.local.Provider;
 
 /** The page in Chromium, on three JVMs: {@code mvn test -Dbrowser=true -Dtest=PageTest}. */
 @EnabledIfSystemProperty(named = "browser", matches = "true")
@@ -20,7 +21,7 @@ class PageTest {
   @Test
   void a_customer_shops_while_nodes_are_killed(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws IOException {
-    try (LocalShop shop = new LocalShop(directory, 0);
+    try (LocalShop shop = new LocalShop(directory, 0, "-Dshop.payment-time=1h");
         Browser page = new Browser(directory)) {
       page.open(shop.uri());
       shop.nodes().forEach(node -> page.await("#" + node.name(), "up"));
@@ -36,8 +37,25 @@ class PageTest {
       page.await("#total", "107.00");
       page.click("#checkout");
       page.await("#cart-status", "reserved for");
+      page.click("#card [value=declined]");
       page.click("#pay");
+      page.await("#notice", "Your card is declined.");
+
+      // The broken provider charges the card, and loses its answer. The repeats charge nothing.
+      page.click("#provider button");
+      page.await("#provider", "broken");
+      page.click("#checkout");
+      page.await("#cart-status", "reserved for");
+      page.click("#card [value=good]");
+      page.click("#pay");
+      page.await("#cart-status", "paying");
+      Client.await("the charge is repeated", shop.provider()::requests, all -> all > 3);
+      page.click("#provider button");
       page.await("#carts", "ordered");
+      page.await("#provider", "2 payments from");
+      assertEquals(
+          List.of("charged", "declined"),
+          shop.provider().charges().stream().map(Provider.Charge::state).toList());
       page.await("#popular", "2 sold");
       page.await("#orders", MARKUP);
       assertEquals(0, page.eval("document.querySelectorAll('#bold').length").asInt());
@@ -46,6 +64,8 @@ class PageTest {
       page.await("#total", "129.00");
       page.click("#checkout");
       page.await("#item-drum", "11 in stock, 1 reserved");
+      page.click("#warehouse button");
+      page.await("#warehouse", "broken");
       assertEquals(360, page.photograph(360, "dark"));
       assertEquals(1280, page.photograph(1280, "light"));
 

@@ -14,6 +14,7 @@ import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -32,7 +33,7 @@ class ReleaseTest {
     Config config = ConfigFactory.load();
     return ReleaseRehearsal.of(backups, config)
         .withEntity(Node.items(), Item.effects())
-        .withEntity(Node.carts(config), Cart.effects());
+        .withEntity(Node.carts(config, Clock.systemUTC()), Cart.effects());
   }
 
   @Test
@@ -70,20 +71,17 @@ class ReleaseTest {
   /** Backs up a shop with one cart that waits for its payment. */
   @BeforeAll
   static void takeSample() throws IOException {
-    Http hook = new Http(0, request -> Http.Response.ok(Map.of()));
     Config config =
         ConfigFactory.parseString(
             """
             pekko.actor.provider = local
             pekko.management.http.port = 0
             troupe.sharding.shards = 3
-            shop { http-port = 0, reservation-time = 1h, web-hook = "%s" }
-            """
-                .formatted(hook.uri()));
+            shop { http-port = 0, reservation-time = 1h }
+            """);
     ActorSystem<Void> system =
         ActorSystem.create(Behaviors.empty(), "shop", config.withFallback(ConfigFactory.load()));
-    try (hook;
-        Http api = Node.start(system)) {
+    try (Http api = Node.start(system)) {
       Client shop = new Client(api.uri());
       String cart = shop.newCart("anna");
       shop.post(cart + "/items", Map.of("sku", "hat", "quantity", 1)).ok();

@@ -3,81 +3,98 @@ package shop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static shop.Client.await;
 import static shop.Client.statusOf;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.testkit.DurableEffectsTestKit;
+import io.troupe.testkit.cluster.TestCluster;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import shop.Http.Response;
+import org.junit.jupiter.api.io.TempDir;
 import shop.Item.Stock;
+import shop.local.Provider;
 import shop.local.Warehouse;
 
-/** The API on the real store, in one node without a cluster. Each test has its own products. */
+/** The API on the real store, in one node on a test's clock. Each test has its own carts. */
 class ShopTest {
+  private static final Provider PROVIDER = new Provider();
   private static final Warehouse WAREHOUSE = new Warehouse();
-  private static final AtomicInteger POSTS = new AtomicInteger();
+  private static final Map<String, String> GOOD_CARD = Map.of("card", "good");
+  private static Http provider;
   private static Http hook;
-  private static ActorSystem<Void> system;
+  private static TestCluster cluster;
   private static Http api;
   private static Client shop;
 
   @BeforeAll
-  static void start() throws IOException {
-    hook =
-        new Http(
-            0,
-            request -> {
-              if (POSTS.incrementAndGet() == 1) {
-                return Response.error(503, "The first attempt fails.");
-              }
-              WAREHOUSE.receive(request.header("Idempotency-Key").orElseThrow(), request.json());
-              return Response.ok(Map.of());
-            });
-    Map<String, String> settings =
-        Map.of(
-            "pekko.actor.provider",
-            "local",
-            "troupe.sharding.shards",
-            "3",
-            "pekko.management.http.port",
-            "0",
-            "shop.http-port",
-            "0",
-            "shop.reservation-time",
-            "1h",
-            "shop.web-hook",
-            hook.uri().toString());
-    system =
-        ActorSystem.create(
-            Behaviors.empty(),
-            "shop",
-            ConfigFactory.parseMap(settings).withFallback(ConfigFactory.load()));
-    api = Node.start(system);
+  static void start(@TempDir Path directory) throws IOException {
+    provider = new Http(0, PROVIDER::answer);
+    hook = new Http(0, WAREHOUSE::answer);
+    cluster =
+        TestCluster.in(directory)
+            .size(1)
+            .at(Instant.parse("2030-01-01T09:00:00Z"))
+            .settings(
+                """
+                pekko.management.http.port = 0
+                shop { http-port = 0, provider = "%sprovider", web-hook = "%s" }
+                """
+                    .formatted(provider.uri(), hook.uri()))
+            .start();
+    api = Node.start(cluster.system("node-1"));
     shop = new Client(api.uri());
+  }
+
+  @AfterEach
+  void mend() {
+    PROVIDER.setBroken(false);
+    WAREHOUSE.setBroken(false);
   }
 
   @AfterAll
   static void stop() {
     api.close();
-    system.terminate();
-    system.getWhenTerminated().toCompletableFuture().join();
+    cluster.close();
+    provider.close();
     hook.close();
   }
 
+  /** Returns a cart after some seconds. With 0, all that is due now has been done. */
+  private static JsonNode after(int seconds, String cart) {
+    cluster.timePasses(Duration.ofSeconds(seconds));
+    return shop.get(cart);
+  }
+
+  private static String reservedCart(String sku) {
+    String cart = shop.newCart("eve");
+    shop.post(cart + "/items", Map.of("sku", sku, "quantity", 1)).ok();
+    shop.post(cart + "/checkout", Map.of()).ok();
+    assertEquals("RESERVED", statusOf(after(0, cart)));
+    return cart;
+  }
+
+  private static String noticeOf(JsonNode cart) {
+    return cart.at("/progress/notice").asText();
+  }
+
+  /** Returns all that the provider has done for a cart. */
+  private static List<String> chargesOf(String cart) {
+    return PROVIDER.charges().stream()
+        .filter(it -> ("api/carts/" + it.payment()).startsWith(cart))
+        .map(it -> it.state() + " " + it.cents())
+        .toList();
+  }
+
   @Test
-  void an_order_counts_once_and_reaches_the_stock_and_the_web_hook() {
+  void an_order_counts_once_and_reaches_the_provider_the_stock_and_the_web_hook() {
     JsonNode made = shop.post("api/carts", "new", Map.of("customer", "anna")).ok();
     String cart = "api/carts/" + made.get("id").asText();
     for (int attempt = 0; attempt < 2; attempt++) {
@@ -85,19 +102,55 @@ class ShopTest {
     }
     shop.post(cart + "/items", Map.of("sku", "hat", "quantity", 1)).ok();
     assertEquals(made, shop.post("api/carts", "new", Map.of("customer", "anna")).ok());
-    assertEquals(409, shop.post(cart + "/pay", Map.of()).status());
+    assertEquals(409, shop.post(cart + "/pay", GOOD_CARD).status());
 
     shop.post(cart + "/checkout", Map.of()).ok();
-    assertEquals("RESERVED", statusOf(shop.cartAfter("RESERVING", cart)));
+    assertEquals("RESERVED", statusOf(after(0, cart)));
     assertEquals(new Stock(38, 2, 0), shop.stock("mask"));
-    JsonNode paid = shop.post(cart + "/pay", "pay", Map.of()).ok();
+    PROVIDER.setBroken(true);
+    WAREHOUSE.setBroken(true);
+    long requests = PROVIDER.requests();
+    JsonNode paying = shop.post(cart + "/pay", "pay", GOOD_CARD).ok();
 
-    assertEquals(paid, shop.post(cart + "/pay", "pay", Map.of()).ok());
-    await("the masks are sold", () -> shop.stock("mask"), new Stock(38, 0, 2)::equals);
-    await("the hat is sold", () -> shop.stock("hat"), new Stock(24, 0, 1)::equals);
+    assertEquals(paying, shop.post(cart + "/pay", "pay", GOOD_CARD).ok());
+    assertEquals("PAYING", statusOf(after(40, cart)), "a payment keeps its reservation");
+    assertTrue(PROVIDER.requests() - requests > 15, "Retry-After asks for one in 2 s");
+    PROVIDER.setBroken(false);
+    assertEquals("ORDERED", statusOf(after(10, cart)));
+    assertEquals(List.of("charged 10700"), chargesOf(cart));
+    assertEquals(new Stock(38, 0, 2), shop.stock("mask"));
+    assertEquals(new Stock(24, 0, 1), shop.stock("hat"));
     assertEquals(List.of("mask", "hat"), shop.get("api/popular").findValuesAsText("sku"));
-    List<JsonNode> orders = await("the order comes", WAREHOUSE::orders, all -> !all.isEmpty());
-    assertEquals(2 * 2400 + 5900, orders.get(0).get("cents").asLong());
+    WAREHOUSE.setBroken(false);
+    cluster.timePasses(Duration.ofSeconds(10));
+    assertTrue(WAREHOUSE.requests() > 1);
+    assertEquals(
+        List.of(10_700L), WAREHOUSE.orders().stream().map(it -> it.get("cents").asLong()).toList());
+  }
+
+  @Test
+  void a_declined_card_releases_the_items() {
+    String cart = reservedCart("balls");
+
+    shop.post(cart + "/pay", Map.of("card", "declined")).ok();
+
+    assertEquals("Your card is declined.", noticeOf(after(0, cart)));
+    assertEquals(List.of("declined 1250"), chargesOf(cart));
+    assertEquals(new Stock(100, 0, 0), shop.stock("balls"));
+  }
+
+  @Test
+  void a_charge_that_gets_no_answer_is_given_up_and_refunded() {
+    String cart = reservedCart("balls");
+    PROVIDER.setBroken(true);
+
+    shop.post(cart + "/pay", GOOD_CARD).ok();
+
+    assertEquals("PAYING", statusOf(after(59, cart)));
+    assertEquals(List.of("charged 1250"), chargesOf(cart));
+    assertEquals("OPEN", statusOf(after(1, cart)));
+    assertEquals(List.of("refunded 1250"), chargesOf(cart));
+    assertEquals(new Stock(100, 0, 0), shop.stock("balls"));
   }
 
   @Test
@@ -108,31 +161,22 @@ class ShopTest {
 
     shop.post(cart + "/checkout", Map.of()).ok();
 
-    JsonNode refused = shop.cartAfter("RESERVING", cart);
-    assertEquals("Not enough in stock: Unicycle.", refused.at("/progress/notice").asText());
-    await("the drum is released", () -> shop.stock("drum"), new Stock(12, 0, 0)::equals);
+    assertEquals("Not enough in stock: Unicycle.", noticeOf(after(0, cart)));
+    assertEquals(new Stock(12, 0, 0), shop.stock("drum"));
     shop.post("api/items/unicycle/restock", Map.of("quantity", 1)).ok();
     shop.post(cart + "/checkout", Map.of()).ok();
-    assertEquals("RESERVED", statusOf(shop.cartAfter("RESERVING", cart)));
+    assertEquals("RESERVED", statusOf(after(0, cart)));
     assertEquals(new Stock(11, 1, 0), shop.stock("drum"));
   }
 
   @Test
   void a_reservation_that_is_not_paid_in_time_is_released() {
-    var effects = DurableEffectsTestKit.create(system, Cart.effects(), "c");
-    Cart.Event filled = new Cart.LineSet("hat", new CartState.Line(1, 5900));
-    CartState cart =
-        CartState.none("c").after(new Cart.Created("eve", effects.now())).after(filled);
-    Cart.Event checkedOut = new Cart.CheckedOut(effects.now().plusSeconds(30));
-    effects.persist(cart.after(checkedOut), checkedOut);
+    String cart = reservedCart("lantern");
 
-    assertEquals(List.of(), effects.timePasses(Duration.ofSeconds(29)));
-    assertEquals(List.of(new Cart.Expire()), effects.timePasses(Duration.ofSeconds(1)));
-    Cart.Event expired = new Cart.Reopened("expired");
-    effects.persist(cart.after(checkedOut).after(expired), expired);
-    assertEquals(
-        List.of(new Item.Reserve("c", 1, 1), new Item.Release("c")),
-        effects.takeSends(Item.TYPE, "hat"));
+    assertEquals("RESERVED", statusOf(after(29, cart)));
+    assertEquals(new Stock(59, 1, 0), shop.stock("lantern"));
+    assertEquals("The reservation has expired.", noticeOf(after(1, cart)));
+    assertEquals(new Stock(60, 0, 0), shop.stock("lantern"));
   }
 
   @Test
@@ -140,6 +184,7 @@ class ShopTest {
     List<String> made = new ArrayList<>();
     for (int i = 0; i < 21; i++) {
       made.add(0, shop.newCart("cleo").substring("api/carts/".length()));
+      cluster.timePasses(Duration.ofSeconds(1));
     }
     shop.newCart("cleopatra");
 
@@ -165,6 +210,7 @@ class ShopTest {
     assertEquals(400, shop.send("POST", items, "broken", "{").status());
     assertEquals(400, shop.send("POST", "api/carts", "k", "{\"customer\": \"\\ud800\"}").status());
     assertEquals(413, shop.post("api/carts", Map.of("customer", "x".repeat(9_000))).status());
+    assertEquals(400, shop.post(cart + "/pay", Map.of()).status());
     assertEquals(404, shop.send("GET", "api/carts/unknown", "", "").status());
     Client.Answer damaged = shop.send("GET", "api/carts?customer=dora&after=xyz", "", "");
     assertEquals(400, damaged.status());

@@ -52,10 +52,15 @@ final class Shopper {
     if (statusOf(shop.cartAfter("RESERVING", cart)).equals("OPEN")) {
       lines.keySet().forEach(this::restock);
     } else if (random.nextInt(5) > 0) {
-      Client.Answer answer = post(cart + "/pay", Map.of());
+      String card = random.nextInt(10) == 0 ? "declined" : "good";
+      Client.Answer answer = post(cart + "/pay", Map.of("card", card));
       if (answer.status() != 409) { // else it has expired meanwhile
         answer.ok();
-        paid.put(id, lines);
+        String status = statusOf(shop.cartAfter("PAYING", cart));
+        assertEquals(card.equals("good") ? "ORDERED" : "OPEN", status, id);
+        if (card.equals("good")) {
+          paid.put(id, lines);
+        }
       }
     }
   }

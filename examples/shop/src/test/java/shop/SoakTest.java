@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import shop.local.LocalShop;
 import shop.local.NodeProcess;
+import shop.local.OtherSystem;
 
 /**
  * Kills and pauses the JVMs of the shop under load, and then checks its books: {@code mvn test
@@ -37,13 +38,14 @@ class SoakTest {
   private volatile boolean isOver;
 
   @Test
-  void stock_totals_and_orders_are_exact_after_kills_and_pauses(
+  void stock_totals_charges_and_orders_are_exact_after_kills_and_pauses(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
     long seed = Long.getLong("seed", new Random().nextLong());
     System.out.println("seed " + seed + ", logs in " + directory);
     Random random = new Random(seed);
     ExecutorService threads = Executors.newFixedThreadPool(SHOPPERS);
-    try (LocalShop shop = new LocalShop(directory, 0, "-Dshop.reservation-time=8s")) {
+    try (LocalShop shop =
+        new LocalShop(directory, 0, "-Dshop.reservation-time=8s", "-Dshop.payment-time=1h")) {
       Client client = new Client(shop.uri());
       for (int i = 0; i < SHOPPERS; i++) {
         Shopper shopper = new Shopper("shopper-" + i, client, random.nextLong());
@@ -52,7 +54,7 @@ class SoakTest {
       }
       for (int fault = 1; fault <= Integer.getInteger("faults"); fault++) {
         awaitAllUp(shop);
-        strike(fault, shop.nodes().get(random.nextInt(shop.nodes().size())), random);
+        strike(fault, shop, random);
       }
       awaitAllUp(shop);
       isOver = true;
@@ -63,6 +65,7 @@ class SoakTest {
       assertFalse(paid.isEmpty());
       shoppers.forEach(shopper -> checkCarts(client, shopper));
       Product.ALL.forEach(product -> checkStock(client, product, paid));
+      checkCharges(shop, paid);
       checkOrders(shop, paid);
       System.out.println(carts() + " carts and " + paid.size() + " orders are exact");
     } finally {
@@ -77,8 +80,9 @@ class SoakTest {
     }
   }
 
-  /** The shop must go on while a node is killed. A pause is as long as the fault says. */
-  private void strike(int fault, NodeProcess node, Random random) throws Exception {
+  /** The shop must go on while a node is killed. During a pause, another system is broken too. */
+  private void strike(int fault, LocalShop shop, Random random) throws Exception {
+    NodeProcess node = shop.nodes().get(random.nextInt(shop.nodes().size()));
     if (fault % 2 == 1) {
       System.out.println("fault " + fault + ": " + node.name() + " is killed");
       node.kill();
@@ -89,9 +93,12 @@ class SoakTest {
       System.out.println(
           "fault " + fault + ": " + node.name() + " is paused for " + millis + " ms");
       long pid = node.pid();
+      OtherSystem other = fault % 4 == 2 ? shop.provider() : shop.warehouse();
+      other.setBroken(true);
       signal("STOP", pid);
       Thread.sleep(millis);
       signal("CONT", pid);
+      other.setBroken(false);
     }
   }
 
@@ -149,6 +156,19 @@ class SoakTest {
     assertFalse(stock.available() < 0, sku + " is oversold");
   }
 
+  private static void checkCharges(LocalShop shop, Map<String, Map<String, Integer>> paid) {
+    assertEquals(
+        paid.entrySet().stream()
+            .map(it -> it.getKey() + "/1 " + Shopper.cents(it.getValue()))
+            .sorted()
+            .toList(),
+        shop.provider().charges().stream()
+            .filter(it -> !it.state().equals("declined"))
+            .map(it -> it.payment() + " " + it.cents())
+            .sorted()
+            .toList());
+  }
+
   private static void checkOrders(LocalShop shop, Map<String, Map<String, Integer>> paid) {
     await("all orders have come", () -> shop.warehouse().orders().size(), it -> it >= paid.size());
     Map<String, Long> expected = new HashMap<>();
@@ -158,5 +178,6 @@ class SoakTest {
         .orders()
         .forEach(it -> received.put(it.get("id").asText(), it.get("cents").asLong()));
     assertEquals(expected, received);
+    assertEquals(paid.size(), shop.warehouse().orders().size());
   }
 }

@@ -1,6 +1,5 @@
 package shop.local;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.BindException;
@@ -22,12 +21,12 @@ import shop.Http;
 import shop.Http.Request;
 import shop.Http.Response;
 
-/** Three nodes in JVMs of their own, and a server with the page, the balancer and the warehouse. */
+/** Three nodes in JVMs of their own, and a server with the page and all that surrounds them. */
 public final class LocalShop implements AutoCloseable {
   /** Longer than a node's own timeout. */
   private static final Duration TIMEOUT = Duration.ofSeconds(6);
 
-  private static final int SHOWN_ORDERS = 5;
+  private static final int SHOWN_ROWS = 5;
 
   private final HttpClient client =
       HttpClient.newBuilder()
@@ -35,6 +34,7 @@ public final class LocalShop implements AutoCloseable {
           .proxy(HttpClient.Builder.NO_PROXY)
           .build();
   private final AtomicInteger turn = new AtomicInteger();
+  private final Provider provider = new Provider();
   private final Warehouse warehouse = new Warehouse();
   private final Http server;
   private volatile List<NodeProcess> nodes = List.of();
@@ -46,6 +46,7 @@ public final class LocalShop implements AutoCloseable {
   public LocalShop(Path directory, int port, String... options) throws IOException {
     server = new Http(port, this::answer);
     List<String> all = new ArrayList<>(List.of(options));
+    all.add("-Dshop.provider=" + uri().resolve("provider"));
     all.add("-Dshop.web-hook=" + uri().resolve("warehouse/orders"));
     nodes = NodeProcess.three(directory, all);
     nodes.forEach(NodeProcess::start);
@@ -76,6 +77,10 @@ public final class LocalShop implements AutoCloseable {
     return nodes;
   }
 
+  public Provider provider() {
+    return provider;
+  }
+
   public Warehouse warehouse() {
     return warehouse;
   }
@@ -99,7 +104,10 @@ public final class LocalShop implements AutoCloseable {
       case "GET /shop.js" -> file("shop.js", "text/javascript");
       case "GET /products.svg" -> file("products.svg", "image/svg+xml");
       case "GET /status" -> status();
-      case "POST /warehouse/orders" -> receive(request);
+      case "POST /provider/charges", "POST /provider/refunds" -> provider.answer(request);
+      case "POST /provider/broken" -> setBroken(provider, request);
+      case "POST /warehouse/orders" -> warehouse.answer(request);
+      case "POST /warehouse/broken" -> setBroken(warehouse, request);
       default -> Response.error(404, "There is no such page.");
     };
   }
@@ -127,17 +135,12 @@ public final class LocalShop implements AutoCloseable {
     return Response.error(503, "No node answers. Repeat the request with the same key.");
   }
 
-  private Response receive(Request request) throws IOException {
-    String key =
-        request
-            .header("Idempotency-Key")
-            .orElseThrow(() -> new IllegalArgumentException("Give an Idempotency-Key."));
-    warehouse.receive(key, request.json());
-    return Response.ok(Map.of());
+  private Response setBroken(OtherSystem system, Request request) throws IOException {
+    system.setBroken(request.json().path("broken").asBoolean());
+    return status();
   }
 
   private Response status() throws IOException {
-    List<JsonNode> orders = warehouse.orders();
     return Response.ok(
         Map.of(
             "nodes",
@@ -147,8 +150,16 @@ public final class LocalShop implements AutoCloseable {
                             Map.of(
                                 "name", it.name(), "state", state(it), "dashboard", it.dashboard()))
                     .toList(),
-            "orders", orders.size(),
-            "latest", orders.stream().limit(SHOWN_ORDERS).toList()));
+            "provider", statusOf(provider, provider.charges()),
+            "warehouse", statusOf(warehouse, warehouse.orders())));
+  }
+
+  private static Map<String, ?> statusOf(OtherSystem system, List<?> work) {
+    return Map.of(
+        "broken", system.isBroken(),
+        "requests", system.requests(),
+        "count", work.size(),
+        "latest", work.stream().limit(SHOWN_ROWS).toList());
   }
 
   /** Returns "killed", "starting" or "up". A node listens once the store has answered it. */

@@ -1,0 +1,50 @@
+package shop.local;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import shop.Http.Response;
+
+/** A payment provider without money. It charges every card but the one called "declined". */
+public final class Provider extends OtherSystem {
+  /**
+   * @param state "charged", "declined" or "refunded"
+   */
+  public record Charge(String payment, long cents, String state) {}
+
+  /** By key: like a real provider, this one charges a payment again under another key. */
+  private final Map<String, Charge> charges = latest();
+
+  private final Map<String, Boolean> refunded = latest();
+
+  @Override
+  Response work(String path, String key, JsonNode body) throws IOException {
+    String payment = body.path("payment").asText();
+    if (path.endsWith("/refunds")) {
+      refunded.put(payment, true);
+      charges.replaceAll(
+          (any, it) ->
+              it.payment().equals(payment) && it.state().equals("charged")
+                  ? new Charge(payment, it.cents(), "refunded")
+                  : it);
+      return Response.ok(Map.of());
+    }
+    // A slow request for a charge may come after its refund.
+    boolean isDeclined =
+        body.path("card").asText().equals("declined") || refunded.containsKey(payment);
+    charges.put(
+        key, new Charge(payment, body.path("cents").asLong(), isDeclined ? "declined" : "charged"));
+    return isDeclined
+        ? Response.error(402, "The card is declined.")
+        : new Response(200, "text/plain", UUID.randomUUID().toString().getBytes(UTF_8));
+  }
+
+  /** Returns the charges, the newest first. */
+  public synchronized List<Charge> charges() {
+    return newestFirst(charges);
+  }
+}
