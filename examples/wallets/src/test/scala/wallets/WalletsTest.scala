@@ -1,11 +1,14 @@
 package wallets
 
 import io.troupe.sharding.{KeyReusedException, ReplicatedSharding}
+import io.troupe.sharding.plugin.ReplicatedReadJournal
 import io.troupe.sharding.testkit.DurableEffectsTestKit
 import io.troupe.testkit.multijvm.Waiting
 import org.apache.pekko.actor.typed.ActorSystem
 import org.apache.pekko.actor.typed.scaladsl.Behaviors
 import org.apache.pekko.cluster.sharding.typed.scaladsl.Entity
+import org.apache.pekko.persistence.query.PersistenceQuery
+import org.apache.pekko.stream.Materializer
 import org.junit.jupiter.api.Assertions.{assertEquals, assertThrows}
 import org.junit.jupiter.api.{AfterEach, Test}
 
@@ -47,6 +50,25 @@ class WalletsTest {
 
     assertEquals("cannot transfer 30 of 0 cents", refusal())
     assertThrows(classOf[KeyReusedException], () => await(wallets.payIn("b", "anna", 5)))
+  }
+
+  @Test
+  def a_payout_ends_with_the_answer_of_the_bank_and_comes_back_if_it_is_refused(): Unit = {
+    await(wallets.payIn("a", "anna", 100))
+
+    await(wallets.payOut("b", "anna", "DE02", 30))
+    await(wallets.payOut("c", "anna", "XX99", 50))
+
+    val settled = PersistenceQuery(system)
+      .getReadJournalFor(classOf[ReplicatedReadJournal], ReplicatedReadJournal.IDENTIFIER)
+      .eventsByPersistenceId("Wallet|anna", 0, Long.MaxValue)
+      .asScala
+      .map(_.event)
+      .collect { case it: Wallet.Settled => it }
+      .take(2)
+      .runFold(Set.empty[Wallet.Settled])(_ + _)(Materializer(system))
+    assertEquals(Set(Wallet.Settled("DE02", 0), Wallet.Settled("XX99", 50)), await(settled))
+    Waiting.untilAsserted(() => assertEquals(70L, await(wallets.balance("anna"))))
   }
 
   @Test
