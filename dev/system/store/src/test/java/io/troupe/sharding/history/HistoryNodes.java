@@ -58,6 +58,17 @@ final class HistoryNodes implements AutoCloseable {
       long seed,
       UnaryOperator<String> settings,
       Function<String, Map<String, String>> environment) {
+    this(NodeMain.class, names, directory, seed, settings, environment);
+  }
+
+  /** Does the same with another program, which takes the arguments of {@link NodeMain}. */
+  HistoryNodes(
+      Class<?> main,
+      List<String> names,
+      Path directory,
+      long seed,
+      UnaryOperator<String> settings,
+      Function<String, Map<String, String>> environment) {
     assumeAddressesFor(names);
     this.directory = directory;
     this.network = ProxiedNetwork.between(names);
@@ -66,14 +77,14 @@ final class HistoryNodes implements AutoCloseable {
             network.endpoints().stream()
                 .map(
                     endpoint ->
-                        spec(endpoint, seed, settings.apply(endpoint.node()))
+                        spec(main, endpoint, seed, settings.apply(endpoint.node()))
                             .withEnvironment(environment.apply(endpoint.node())))
                 .toList());
   }
 
-  private JvmSpec spec(Endpoint endpoint, long seed, String settings) {
+  private JvmSpec spec(Class<?> main, Endpoint endpoint, long seed, String settings) {
     String node = endpoint.node();
-    return JvmSpec.of(node, NodeMain.class, directory.resolve(node + ".log"))
+    return JvmSpec.of(node, main, directory.resolve(node + ".log"))
         .withOptions(
             "-Xmx256m",
             "-XX:+UseSerialGC",
