@@ -15,6 +15,7 @@ import io.troupe.bench.events.MoveBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.journal.JournalBenchmark;
+import io.troupe.bench.once.CallsBenchmark;
 import io.troupe.bench.once.KeysBenchmark;
 import io.troupe.bench.once.OnceBenchmark;
 import io.troupe.bench.ring.RingBenchmark;
@@ -37,6 +38,7 @@ import picocli.CommandLine.Command;
       FillBenchmark.class,
       EnginesBenchmark.class,
       OnceBenchmark.class,
+      CallsBenchmark.class,
       KeysBenchmark.class,
       ViewsBenchmark.class,
       IdleBenchmark.class,

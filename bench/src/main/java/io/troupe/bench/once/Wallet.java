@@ -1,6 +1,9 @@
 package io.troupe.bench.once;
 
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.Outbox;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +23,16 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
   static final EntityTypeKey<Command> PLAIN = EntityTypeKey.create(Command.class, "Plain");
 
   static final EntityTypeKey<Command> ONCE = EntityTypeKey.create(Command.class, "Once");
+
+  static final DurableCall<Request, String> QUICK =
+      DurableCall.of("quick", Request.class, String.class);
+  static final DurableCall<Request, String> SLOW =
+      DurableCall.of("slow", Request.class, String.class);
+  static final DurableCall<Request, String> DOWN =
+      DurableCall.of("down", Request.class, String.class);
+
+  /** Stands for the caller of work that ends with a {@link Ring}, and not a {@link Credit}. */
+  static final int NO_CALLER = -1;
 
   static final DurableEffects<Command, Event, Long> EFFECTS =
       DurableEffects.ofEvents(ONCE, Event.class, Long.class)
@@ -41,7 +54,19 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
                   out.scheduleAt(
                       events + "-" + timer, Instant.ofEpochMilli(set.due()), new Ring(timer));
                 }
-              });
+              })
+          .on(Begun.class, Wallet::begin)
+          .onResult(QUICK, Wallet::outcome, Wallet::outcome)
+          .onResult(SLOW, Wallet::outcome, Wallet::outcome)
+          .onResult(DOWN, Wallet::outcome, Wallet::outcome);
+
+  /** A timer of 0 ms, or a call to one of the {@link Providers}. */
+  enum Work {
+    TIMER,
+    QUICK_CALL,
+    SLOW_CALL,
+    FAILING_CALL
+  }
 
   /** Marks what Jackson writes as CBOR. */
   interface Cbor {}
@@ -69,13 +94,17 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
   /** Sets timers that are due at one time of day, and stops the entity. */
   record Schedule(int timers, long due, ActorRef<Reply> replyTo) implements Command {}
 
-  /** The command of a timer. */
+  record Begin(Begun work, ActorRef<Reply> replyTo) implements Command {}
+
+  /** The command of a timer, or the outcome of a call. */
   record Ring(int timer) implements Command {}
 
   /** Asks for the number of events, and stops the entity. */
   record Count(ActorRef<Reply> replyTo) implements Command {}
 
   record Reply(long events) implements Cbor {}
+
+  record Request(int caller) implements Cbor {}
 
   sealed interface Event extends Cbor {}
 
@@ -89,7 +118,9 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
 
   record Scheduled(int timers, long due) implements Event {}
 
-  /** Is told of the sends and timers whose events are stored. Called on any thread. */
+  record Begun(Work work, int count, int caller) implements Event {}
+
+  /** Is told of the sends, timers and calls whose events are stored. Called on any thread. */
   interface Listener {
     void credited(int caller);
 
@@ -104,6 +135,22 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
 
   static Behavior<Command> create(PersistenceId id, Listener listener) {
     return Behaviors.setup(context -> new Wallet(id, listener, context.getSelf()));
+  }
+
+  private static void begin(Long events, Begun begun, Outbox<Command> out) {
+    Request request = new Request(begun.caller());
+    for (int i = 0; i < begun.count(); i++) {
+      switch (begun.work()) {
+        case TIMER -> out.schedule(events + "-" + i, Duration.ZERO, outcome(request, ""));
+        case QUICK_CALL -> out.call(QUICK, request);
+        case SLOW_CALL -> out.call(SLOW, request);
+        case FAILING_CALL -> out.call(DOWN, request);
+      }
+    }
+  }
+
+  private static Command outcome(Request request, Object result) {
+    return request.caller() == NO_CALLER ? new Ring(0) : new Credit(request.caller());
   }
 
   private Wallet(PersistenceId id, Listener listener, ActorRef<Command> self) {
@@ -161,6 +208,8 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
               isResting = false;
               return Effect().none().thenUnstashAll();
             })
+        .onCommand(
+            Begin.class, it -> Effect().persist(it.work()).thenReply(it.replyTo(), Reply::new))
         .onCommand(Ring.class, it -> Effect().persist(new Added(1)).thenRun(listener::rung))
         .onCommand(Count.class, it -> Effect().stop().thenReply(it.replyTo(), Reply::new))
         .build();

@@ -7,6 +7,7 @@ import io.troupe.bench.driver.ResourceUse;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -69,12 +72,20 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
    * @param callers each has a wallet of each type, and one request under way
    */
   Wallets(Path directory, int callers) {
+    this(directory, callers, sharding -> {});
+  }
+
+  /**
+   * @param calls serves the calls on a node
+   */
+  Wallets(Path directory, int callers, Consumer<ReplicatedSharding> calls) {
     ClusterSpec spec = ClusterSpec.onFreePorts(directory);
     this.callers = callers;
     this.credits = new AtomicReferenceArray<>(callers);
     this.nodes = new Nodes(ClusterSpec.NODES, node -> start(spec, node));
     this.shardings = nodes.systems().stream().map(ReplicatedSharding::get).toList();
     for (ReplicatedSharding sharding : shardings) {
+      calls.accept(sharding);
       sharding.init(Entity.of(Wallet.PLAIN, this::create));
       sharding.init(Entity.of(Wallet.ONCE, this::create), Wallet.EFFECTS);
     }
@@ -143,6 +154,28 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
     };
   }
 
+  /** Has a caller's wallet set a timer or make a call. Ends when the outcome is stored. */
+  CompletionStage<?> request(Wallet.Work work, int caller) {
+    events.add(2);
+    return untilCredit(caller, () -> begin(wallet("", caller), new Wallet.Begun(work, 1, caller)));
+  }
+
+  /** Has the callers' wallets begin work, each in one write, and waits for all the outcomes. */
+  void complete(Wallet.Work work, int count) {
+    long all = rings() + count;
+    events.add(2L * count);
+    Wallet.Begun one = new Wallet.Begun(work, 1, Wallet.NO_CALLER);
+    forEach(count, number -> begin(wallet("", number % callers), one));
+    Waiting.until(
+        count + " outcomes are stored",
+        Duration.ofMinutes(15),
+        () -> Optional.of(rings()).filter(now -> now >= all));
+  }
+
+  static CompletionStage<Wallet.Reply> begin(EntityRef<Wallet.Command> wallet, Wallet.Begun work) {
+    return wallet.ask(replyTo -> new Wallet.Begin(work, replyTo), TIMEOUT);
+  }
+
   private String newKey() {
     callersKeys.increment();
     ThreadLocalRandom random = ThreadLocalRandom.current();
@@ -155,9 +188,15 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
 
   private CompletionStage<?> transfer(EntityRef<Wallet.Command> from, int caller) {
     String to = String.valueOf(ThreadLocalRandom.current().nextInt(callers));
+    return untilCredit(
+        caller,
+        () -> from.<Wallet.Reply>ask(replyTo -> new Wallet.Pay(to, caller, replyTo), TIMEOUT));
+  }
+
+  private CompletionStage<?> untilCredit(int caller, Supplier<CompletionStage<?>> ask) {
     CompletableFuture<Boolean> credit = new CompletableFuture<>();
     credits.set(caller, credit);
-    return from.<Wallet.Reply>ask(replyTo -> new Wallet.Pay(to, caller, replyTo), TIMEOUT)
+    return ask.get()
         .toCompletableFuture()
         .thenCompose(paid -> credit.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
   }
@@ -181,7 +220,7 @@ final class Wallets implements Wallet.Listener, AutoCloseable {
     return takes.sum();
   }
 
-  /** Returns the timers that have taken effect so far. */
+  /** Returns the timers and calls that have taken effect so far. */
   long rings() {
     return rings.sum();
   }
