@@ -41,7 +41,7 @@ public final class DropStuckCommand implements Callable<Integer> {
                 chosen.summary(),
                 chosen.hasCalls()
                     ? " The entity of a dropped call gets no outcome; with `troupe calls fail` it"
-                          + " does."
+                        + " does."
                     : ""));
     try (Printer out = new Printer(spec)) {
       chosen.change("/deliveries/drop-many", "dropped", "dropped", out);
