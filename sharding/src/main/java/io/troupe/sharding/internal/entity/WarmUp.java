@@ -134,7 +134,8 @@ final class WarmUp {
             DeclaredEffects.Kind.EVENTS,
             (state, event, out) -> {},
             List.of(),
-            (view, state) -> Map.of());
+            (view, state) -> Map.of(),
+            Map.of());
     EntityType type =
         EntityType.typed(
             Entity.of(key, context -> behavior(context.getEntityId()))

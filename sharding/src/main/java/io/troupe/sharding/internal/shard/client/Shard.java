@@ -91,6 +91,7 @@ public final class Shard {
           uploadBytes,
           largeReads,
           new Activity(),
+          shortNodes,
           compatibility,
           clock,
           offsetClock,
