@@ -112,6 +112,7 @@ final class Outage {
           OpenLoop.run(
                   PROBES_PER_SECOND,
                   seconds,
+                  probes.get(),
                   () -> request.apply(probes.getAndIncrement() % wallets.callers()))
               .latencies());
     } while (!isOver.getAsBoolean());
