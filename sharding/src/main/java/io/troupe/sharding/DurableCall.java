@@ -1,6 +1,6 @@
 package io.troupe.sharding;
 
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.spi.DeliveryFilter;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.Objects;
@@ -122,7 +122,7 @@ public final class DurableCall<Q, R> {
    *     hyphens and underscores
    */
   public static <Q, R> DurableCall<Q, R> of(String name, Class<Q> request, Class<R> result) {
-    if (!RowLimits.KIND_OF_CALL.matcher(name).matches()) {
+    if (!DeliveryFilter.KIND_OF_CALL.matcher(name).matches()) {
       throw new IllegalArgumentException(
           "the name of a call is invalid: give 1 to 64 ASCII letters, digits, dots, hyphens and"
               + " underscores");

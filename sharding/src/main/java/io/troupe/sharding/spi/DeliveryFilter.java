@@ -1,7 +1,7 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.common.RowLimits;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Chooses sends, timers and calls for {@link StuckDeliveries}. Each must meet all conditions that
@@ -20,6 +20,8 @@ public record DeliveryFilter(
     Optional<Kind> kind,
     Optional<String> cause,
     Optional<String> call) {
+  /** The name of a kind of call. */
+  public static final Pattern KIND_OF_CALL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
   /** Has no condition. */
   public static final DeliveryFilter ALL =
@@ -46,7 +48,7 @@ public record DeliveryFilter(
       throw new IllegalArgumentException("give a receiver or a sender as TYPE|ID");
     } else if (cause.filter(String::isEmpty).isPresent()) {
       throw new IllegalArgumentException("the cause is empty: give a part of the last failure");
-    } else if (call.filter(RowLimits.KIND_OF_CALL.asMatchPredicate().negate()).isPresent()) {
+    } else if (call.filter(KIND_OF_CALL.asMatchPredicate().negate()).isPresent()) {
       throw new IllegalArgumentException("give the name of a DurableCall as the kind of call");
     }
   }

@@ -101,7 +101,8 @@ class ArchitectureTest {
             "liveness",
             "offsetsOfCopy",
             "offsetAfterCopy",
-            "onBehalfOf");
+            "onBehalfOf",
+            "pausingCalls");
   }
 
   private static boolean reachesJobRunner(JavaMethod method, int depth) {

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.common;
 
 import java.time.Duration;
-import java.util.regex.Pattern;
 
 /** The limits of keyed commands, sends and timers. With them, each row fits into a message. */
 public final class RowLimits {
@@ -16,9 +15,6 @@ public final class RowLimits {
 
   /** The level from which a timer may be a call. */
   public static final int LEVEL_OF_CALLS = 5;
-
-  /** The name of a kind of call. */
-  public static final Pattern KIND_OF_CALL = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
   /** The most kinds of call that are paused by their names, or that a shard reports. */
   public static final int MAX_KINDS_OF_CALL = 100;

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
+import io.troupe.sharding.internal.shard.machine.ErasedTraces;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +80,7 @@ final class NodeScrub {
 
   /** Call it once. */
   void watchTraces() {
-    setup.shards().forEach(shard -> shard.link().erasedTraces().watch(this::lookForTracesSoon));
+    setup.shards().forEach(shard -> tracesIn(shard).watch(this::lookForTracesSoon));
     lookAgainIfAnyTraces();
   }
 
@@ -109,10 +110,12 @@ final class NodeScrub {
     }
   }
 
+  private static ErasedTraces tracesIn(Shard shard) {
+    return shard.link().erasedTraces();
+  }
+
   private Stream<Integer> withTraces() {
-    return setup.shards().stream()
-        .filter(shard -> shard.link().erasedTraces().exist())
-        .map(Shard::number);
+    return setup.shards().stream().filter(shard -> tracesIn(shard).exist()).map(Shard::number);
   }
 
   /** Begins a round if one is due. Call it for each new state of the ring group. */
@@ -172,7 +175,7 @@ final class NodeScrub {
       return CompletableFuture.failedStage(
           new IOException("its former replica of shard " + shard + " is being deleted"));
     } else if (replica.isAbsent()) {
-      setup.shards().get(shard).link().erasedTraces().droppedUpTo(Long.MAX_VALUE);
+      tracesIn(setup.shards().get(shard)).droppedUpTo(Long.MAX_VALUE);
       return CompletableFuture.completedStage(true);
     }
     return setup
@@ -197,7 +200,7 @@ final class NodeScrub {
         .thenCompose(
             isDropped -> {
               if (isDropped && !shard.link().status().hasErasedEvents()) {
-                shard.link().erasedTraces().droppedUpTo(index);
+                tracesIn(shard).droppedUpTo(index);
                 return CompletableFuture.completedStage(true);
               } else if (polls == 0) {
                 return CompletableFuture.failedStage(

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.rows.FieldsDigest;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import io.troupe.sharding.spi.DeliveryFilter;
 import java.util.List;
 
 /**
@@ -137,7 +138,7 @@ final class RowLines {
 
   static Delivery call(JsonFields fields) {
     String kind = fields.text("call");
-    if (!RowLimits.KIND_OF_CALL.matcher(kind).matches()) {
+    if (!DeliveryFilter.KIND_OF_CALL.matcher(kind).matches()) {
       throw JsonFields.wrong("call", "must be the name of a DurableCall");
     }
     Call.Builder call =

@@ -79,7 +79,7 @@ public final class ShardDatabase implements AutoCloseable {
   /** The failure of the last attempt to open, until one succeeds. */
   private volatile @Nullable Exception notOpened;
 
-  /** Why the database must not be used at the moment. */
+  /** The reason why the database must not be used at the moment. */
   private volatile @Nullable String hindrance;
 
   private final DirectoryAnchor anchor;
