@@ -48,11 +48,13 @@ public final class DurableCall<Q, R> {
    *
    * @param effect whether the other system has done the work. Only a {@link FinalFailure} can tell:
    *     for a call that was given up it is always {@code UNKNOWN}
+   * @param key the one that each attempt has had, by which the other system may know the call
    */
-  public record Failure(AskFailure.Effect effect, String message) {
+  public record Failure(AskFailure.Effect effect, String message, String key) {
     public Failure {
       Objects.requireNonNull(effect, "effect");
       Objects.requireNonNull(message, "message");
+      Objects.requireNonNull(key, "key");
     }
   }
 
@@ -73,9 +75,8 @@ public final class DurableCall<Q, R> {
       this.effect = Objects.requireNonNull(effect, "effect");
     }
 
-    /** Returns the outcome that the entity gets. */
-    public Failure failure() {
-      return new Failure(effect, String.valueOf(getMessage()));
+    public AskFailure.Effect effect() {
+      return effect;
     }
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.testkit;
 
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
@@ -248,7 +249,8 @@ public final class DurableEffectsTestKit<M, E, S> {
   }
 
   /** Ends a call with a failure. Otherwise as {@link #complete}. */
-  public <Q> Optional<M> fail(Call<Q, ?> call, DurableCall.Failure failure) {
+  public <Q> Optional<M> fail(Call<Q, ?> call, AskFailure.Effect effect, String message) {
+    DurableCall.Failure failure = new DurableCall.Failure(effect, message, call.key());
     return end(call, effects.commandOfFailure(call.kind(), call.request(), failure));
   }
 

@@ -254,6 +254,33 @@ class CallOutcomesTest {
         });
   }
 
+  @Test
+  void a_failure_has_the_key_of_its_call() {
+    Payers.run(
+        1,
+        "",
+        payers -> {
+          payers.serve(0, POLICY.giveUpAfter(ofSeconds(2)));
+          payers.init(
+              0,
+              Payers.effects()
+                  .onResult(
+                      CHARGE,
+                      Payers.Outcome::new,
+                      (request, failure) -> new Payers.Outcome(request, failure.key())));
+          payers.provider =
+              it -> it.equals("down") ? down(it) : failedFuture(new DurableCall.FinalFailure("no"));
+          List<String> ids = List.of("down", "declined");
+          ids.forEach(id -> payers.charge(id, id));
+          payers.world.pass(ofSeconds(3));
+
+          for (String id : ids) {
+            assertThat(payers.notesOf(id))
+                .containsExactly(id + ": " + payers.attemptsOf(id).get(0).key());
+          }
+        });
+  }
+
   @ParameterizedTest
   @EnumSource(names = {"STASHES", "THROWS"})
   void an_outcome_that_the_entity_cannot_take_is_stored_and_the_call_is_not_repeated(Mood mood) {

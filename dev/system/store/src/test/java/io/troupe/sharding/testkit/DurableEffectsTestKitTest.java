@@ -210,7 +210,8 @@ class DurableEffectsTestKitTest {
             ACTORS.system(),
             DurableEffects.ofEvents(TYPE, Order.class, String.class)
                 .on(Order.class, (state, order, out) -> order.accept(out))
-                .onResult(call, (request, result) -> result, (request, why) -> why.message()),
+                .onResult(
+                    call, (request, result) -> result, (request, why) -> why.message() + why.key()),
             "anna");
     calls.persist("", out -> List.of("a", "b", "c").forEach(it -> out.call(it, call, it)));
     var cancelled = calls.calls(call).get(0);
@@ -221,8 +222,9 @@ class DurableEffectsTestKitTest {
 
     assertThat(calls.timers()).hasSize(1);
     assertThat(calls.calls()).singleElement().matches(DurableEffectsTestKit.Call::isGivenUp);
-    var failure = new DurableCall.Failure(AskFailure.Effect.UNKNOWN, "given up");
-    assertThat(calls.fail(calls.calls(call).get(0), failure)).hasValue("given up");
+    var last = calls.calls(call).get(0);
+    assertThat(calls.fail(last, AskFailure.Effect.UNKNOWN, "given up"))
+        .hasValue("given up" + last.key());
     assertThatThrownBy(() -> calls.complete(cancelled, "paid")).hasMessageContaining("no more");
     assertThatThrownBy(() -> calls.persist("", out -> out.call(call, new byte[70_000])))
         .hasMessageContainingAll("of the call charge takes", "less in one request");

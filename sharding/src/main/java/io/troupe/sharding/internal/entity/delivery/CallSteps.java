@@ -104,7 +104,9 @@ final class CallSteps implements CallAttempt.Steps {
     if (request == null) {
       return retrySoon(call, "its request cannot be read: " + textOf(cause), false, now);
     } else if (cause instanceof DurableCall.FinalFailure last) {
-      return outcomeOf(null, last.failure());
+      String message = String.valueOf(last.getMessage());
+      return outcomeOf(
+          null, new DurableCall.Failure(last.effect(), message, call.getCall().getKey()));
     }
     long next =
         cause instanceof DurableCall.RetryAfter named
