@@ -6,24 +6,35 @@ import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why deliveries fail, at most once a second for each kind of message. */
+/** Logs why deliveries fail on a node. A warning is not repeated within a second or a minute. */
 final class DeliveryLog {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryLog.class);
 
   /** A send or a timer is logged at this failure. The first ones are usual in a failover. */
   private static final int FAILURE_TO_LOG = 3;
 
+  private static final Duration QUIET = Duration.ofSeconds(1);
+
+  /** In an outage of another system, each new call of its kind fails in the same way. */
+  private static final Duration QUIET_IN_OUTAGE = Duration.ofMinutes(1);
+
+  private static final int MAX_TOPICS = 1_024;
+
+  /** A message, and the kind of call that it is about, if any. */
+  private record Topic(String message, String kind) {}
+
   private final LongSupplier clock;
   private final LeaderWork work;
-  private final Map<String, Long> loggedNanos = new HashMap<>();
+  private final Map<Topic, Long> quietUntilNanos = new HashMap<>();
 
   DeliveryLog(LongSupplier clock, LeaderWork work) {
     this.work = work;
@@ -31,9 +42,24 @@ final class DeliveryLog {
   }
 
   void attemptFailed(Delivery delivery, String why) {
-    if (delivery.getFailures() + 1 == FAILURE_TO_LOG) {
+    String kind = delivery.getCall().getKind();
+    if (delivery.getFailures() + 1 != FAILURE_TO_LOG) {
+      return;
+    } else if (CallRows.isOpen(delivery)) {
       warn(
-          "a {} for an entity of type {} has failed {} times, and is tried until it succeeds or is"
+          kind,
+          QUIET_IN_OUTAGE,
+          "a call of {} has failed {} times, and has no outcome yet. `troupe deliveries --call {}`"
+              + " lists all that fail: {}",
+          Printable.of(kind),
+          FAILURE_TO_LOG,
+          Printable.of(kind),
+          Printable.of(why));
+    } else {
+      warn(
+          kind,
+          QUIET,
+          "{} for an entity of type {} has failed {} times, and is tried until it succeeds or is"
               + " dropped: {}",
           wordFor(delivery),
           Printable.of(EntityTypes.of(Attempts.receiverOf(delivery.getId()))),
@@ -44,17 +70,19 @@ final class DeliveryLog {
 
   private static String wordFor(Delivery delivery) {
     if (delivery.hasCall()) {
-      return "call of " + delivery.getCall().getKind();
+      return "the outcome of a call of " + Printable.of(delivery.getCall().getKind());
     }
-    return delivery.getId().hasReceiver() ? "send" : "timer";
+    return delivery.getId().hasReceiver() ? "a send" : "a timer";
   }
 
   /** A call has failed for good, and no entity hears of it. */
   void callFailed(Delivery call, String why) {
     warn(
-        "a {} for an entity of type {} has failed for good, and that type had no onResult for it:"
-            + " {}",
-        wordFor(call),
+        call.getCall().getKind(),
+        QUIET,
+        "a call of {} for an entity of type {} has failed for good, and that type had no onResult"
+            + " for it: {}",
+        Printable.of(call.getCall().getKind()),
         Printable.of(EntityTypes.of(call.getId().getPersistenceId())),
         Printable.of(why));
   }
@@ -73,16 +101,18 @@ final class DeliveryLog {
 
   private void shardFailed(int shard, Throwable cause) {
     warn(
+        "",
+        QUIET,
         "shard {} cannot read or update its sends and timers, which is tried again: {}",
         shard,
         Printable.of(cause.toString()));
   }
 
-  private void warn(String message, Object... arguments) {
+  private void warn(String kind, Duration quiet, String message, Object... arguments) {
     long now = clock.getAsLong();
-    Long last = loggedNanos.get(message);
-    if (last == null || now - last >= TimeUnit.SECONDS.toNanos(1)) {
-      loggedNanos.put(message, now);
+    quietUntilNanos.values().removeIf(until -> now - until >= 0);
+    if (quietUntilNanos.size() < MAX_TOPICS
+        && quietUntilNanos.putIfAbsent(new Topic(message, kind), now + quiet.toNanos()) == null) {
       LOG.warn(message, arguments);
     }
   }
