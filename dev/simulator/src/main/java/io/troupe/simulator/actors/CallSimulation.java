@@ -361,7 +361,6 @@ public final class CallSimulation extends OutageWorld {
     Map<String, String> before;
     do {
       before = books;
-      catchUpWithWrongClocks();
       pass(Duration.ofSeconds(4)); // stashed orders, and those that are on their way
       await(() -> waiting() == 0, () -> "replicas have " + waiting() + " calls and timers");
       books = readBooks();
@@ -373,16 +372,6 @@ public final class CallSimulation extends OutageWorld {
     isAuditing = false;
   }
 
-  /** A call is due at the time of day of its write, as a timer without a delay is. */
-  private void catchUpWithWrongClocks() {
-    NodeId first = nodes().get(0);
-    Duration error =
-        timeOfDayAhead(first).plusMillis(latestTimeOfDayMillis() - timeOfDayMillis(first));
-    for (int node = 0; node < nodes().size(); node++) {
-      setTimeOfDayError(node, error);
-    }
-  }
-
   /** No clock ends a key within ten minutes, which only a long outage or a restore can bridge. */
   private boolean mayForgetKeys() {
     return scenario.outages().stream()
@@ -391,13 +380,17 @@ public final class CallSimulation extends OutageWorld {
         && (isRestored || scenario.outages().stream().anyMatch(CallSimulation::isLong));
   }
 
+  /** Leaves out the timers of a shard if a clock that was ahead has set them all. */
   private long waiting() {
+    long soon = nodes().stream().mapToLong(this::timeOfDayMillis).min().orElseThrow() + 4_000;
     return all().stream()
         .flatMap(node -> Stream.ofNullable(node.life()))
         .flatMap(life -> StoreNode.get(life.system()).shards().placedNow().stream())
         .flatMap(shards -> shards.all().stream())
         .filter(Shard::isHere)
-        .mapToLong(shard -> shard.link().deliveries().timers())
+        .map(Shard::link)
+        .filter(link -> link.calls().getWaiting() > 0 || link.deliveries().oldestDue() <= soon)
+        .mapToLong(link -> link.deliveries().timers())
         .sum();
   }
 

@@ -85,7 +85,12 @@ final class CallTurns {
   private final Map<DueKind, Map<ReceiverQueue, Sender>> ready = new EnumMap<>(DueKind.class);
 
   private final Deque<DueKind> lines =
-      new ArrayDeque<>(List.of(DueKind.GIVEN_UP_CALLS, DueKind.NEW_CALLS, DueKind.FAILED_CALLS));
+      new ArrayDeque<>(
+          List.of(
+              DueKind.GIVEN_UP_CALLS,
+              DueKind.GIVEN_UP_NEW_CALLS,
+              DueKind.NEW_CALLS,
+              DueKind.FAILED_CALLS));
   private final Map<Purpose, Integer> underWay = new EnumMap<>(Purpose.class);
   private int delivering;
   private int failuresInRow;
@@ -157,8 +162,7 @@ final class CallTurns {
   }
 
   private Purpose purposeOf(DueKind kind, ReceiverQueue.Item item) {
-    if (kind == DueKind.GIVEN_UP_CALLS
-        || timeOfDay.getAsLong() >= CallTimes.end(item.delivery, policy.get())) {
+    if (kind.isGivenUp() || timeOfDay.getAsLong() >= CallTimes.end(item.delivery, policy.get())) {
       return Purpose.ENDING;
     }
     return kind == DueKind.NEW_CALLS ? Purpose.FIRST : Purpose.RETRY;

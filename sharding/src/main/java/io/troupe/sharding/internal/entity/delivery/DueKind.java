@@ -8,7 +8,7 @@ import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 
 /** A receiver has a queue for each kind, so that no kind of delivery waits behind another. */
 enum DueKind {
-  /** Sends that the receiver has not been offered yet. One of them may be what it waits for. */
+  /** Sends, and stored outcomes of calls, that have not failed. The receiver may wait for one. */
   NEW_SENDS(DueOrder.UNTRIED),
   /** Timers in the order of their times. Their failures are stored without a next attempt. */
   TIMERS(DueOrder.TIMED),
@@ -17,11 +17,13 @@ enum DueKind {
   /** Those that have failed, after their pause. */
   FAILED(DueOrder.TIMED),
   /** Calls before their first failure. The receiver of a call is its kind, and not its entity. */
-  NEW_CALLS(DueOrder.TIMED),
+  NEW_CALLS(DueOrder.UNTRIED),
   /** Calls whose function has failed, after their pause. */
   FAILED_CALLS(DueOrder.TIMED),
   /** Calls that need only their outcome. They wait for no system that is down. */
-  GIVEN_UP_CALLS(DueOrder.TIMED);
+  GIVEN_UP_CALLS(DueOrder.TIMED),
+  /** The same, for calls that have never failed. */
+  GIVEN_UP_NEW_CALLS(DueOrder.UNTRIED);
 
   private final DueOrder index;
 
@@ -33,13 +35,17 @@ enum DueKind {
     return index;
   }
 
-  /** The first attempt of a send is due whatever clocks say. */
+  /** The first attempt of a send or a call is due whatever clocks say. */
   long dueAt(DuePlace place) {
-    return this == NEW_SENDS && !place.equals(DuePlace.AFTER_ALL) ? 0 : place.time();
+    return index == DueOrder.UNTRIED && !place.equals(DuePlace.AFTER_ALL) ? 0 : place.time();
   }
 
   boolean isOfCalls() {
-    return this == NEW_CALLS || this == FAILED_CALLS || this == GIVEN_UP_CALLS;
+    return this == NEW_CALLS || this == FAILED_CALLS || isGivenUp();
+  }
+
+  boolean isGivenUp() {
+    return this == GIVEN_UP_CALLS || this == GIVEN_UP_NEW_CALLS;
   }
 
   /** Returns the receiver in whose queue a delivery waits. */
@@ -51,13 +57,13 @@ enum DueKind {
 
   static DueKind of(Delivery delivery) {
     if (CallRows.isOpen(delivery) && CallRows.isGivenUp(delivery)) {
-      return GIVEN_UP_CALLS;
+      return delivery.getFailures() == 0 ? GIVEN_UP_NEW_CALLS : GIVEN_UP_CALLS;
     } else if (CallRows.isOpen(delivery)) {
       return delivery.getFailures() == 0 ? NEW_CALLS : FAILED_CALLS;
+    } else if (DuePlace.isUntried(delivery)) {
+      return NEW_SENDS;
     } else if (delivery.getId().hasTimer() && delivery.getNextAttempt() == 0) {
       return TIMERS;
-    } else if (delivery.getFailures() == 0) {
-      return NEW_SENDS;
     }
     return delivery.getLastFailure().equals(Tickets.WHY_STASHED) ? STASHED : FAILED;
   }

@@ -99,7 +99,7 @@ final class ShardCalls implements CallTurns.Sender {
 
   /** A call that is given up gets its outcome also while its kind is paused. */
   private boolean isPaused(ReceiverQueue queue) {
-    return queue.name().kind() != DueKind.GIVEN_UP_CALLS
+    return !queue.name().kind().isGivenUp()
         && CallKinds.isPaused(
             newer(paused, lead.shard().link().dueFeed().paused()), queue.name().receiver());
   }

@@ -261,6 +261,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
       DueKind kind = DueKind.of(after);
       boolean isUntried =
           kind == DueKind.NEW_SENDS
+              && !after.hasCall() // an outcome is stored after its first delivery
               && setup.run().clock().getAsLong() - lead.sinceNanos() > TAKEOVER_NANOS;
       queuesOf(kind).add(after, isUntried, nowMillis);
       checkPause(after);
@@ -279,7 +280,10 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     }
   }
 
-  /** A call may pause for any time, so a pause that began in the future begins again now. */
+  /**
+   * A call may pause for any time, so a pause that began in the future begins again now. A failed
+   * call without a pause has the place of its write, which may be in the future too.
+   */
   private void checkPauseOfCall(Delivery call) {
     CallPause pause = call.getCall().getPause();
     if (pause.getSince() > nowMillis + CLOCK_SLACK_MILLIS && call.getNextAttempt() != 0) {
@@ -288,6 +292,17 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
           nowMillis + call.getNextAttempt() - pause.getSince(),
           call.getLastFailure(),
           pause.toBuilder().setSince(nowMillis).build());
+    } else if (call.getFailures() > 0
+        && call.getNextAttempt() == 0
+        && call.getDue() > nowMillis + CLOCK_SLACK_MILLIS) {
+      ended.failed(
+          call.getId(),
+          nowMillis,
+          call.getLastFailure(),
+          pause.toBuilder()
+              .setSince(nowMillis)
+              .setIsAfterGivingUp(CallRows.isGivenUp(call))
+              .build());
     }
   }
 

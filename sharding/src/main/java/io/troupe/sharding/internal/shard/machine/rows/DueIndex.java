@@ -45,7 +45,7 @@ final class DueIndex {
   private final RowKeys keys;
   private final Overlay overlay;
 
-  /** Sends that have not failed, by the time of their write. They are due whatever clocks say. */
+  /** Those that are {@link DuePlace#isUntried}, by the time of their write. */
   private final TimeIndex untried;
 
   /** All others, by the time of their next attempt. */
@@ -66,8 +66,7 @@ final class DueIndex {
     this.counts = counts;
     this.keys = keys;
     this.overlay = overlay;
-    this.untried =
-        new TimeIndex(keys.shard(), keys.timeIndex(0), overlay, counts, Count.UNTRIED_SENDS);
+    this.untried = new TimeIndex(keys.shard(), keys.timeIndex(0), overlay, counts, Count.UNTRIED);
     this.timed = new TimeIndex(keys.shard(), keys.timeIndex(1), overlay, counts, Count.TIMED);
     this.failing = new TimeIndex(keys.shard(), keys.timeIndex(2), overlay, counts, Count.FAILING);
   }
@@ -90,7 +89,7 @@ final class DueIndex {
   /** Gives the feed all that has happened up to an offset. */
   void publish(long passed) {
     if (feed.isWatched()) {
-      long indexed = counts.get(Count.UNTRIED_SENDS) + counts.get(Count.TIMED);
+      long indexed = counts.get(Count.UNTRIED) + counts.get(Count.TIMED);
       feed.publish(
           unpublished, passed, counts.get(Count.SENDS) + counts.get(Count.TIMERS) > indexed);
     }
@@ -155,7 +154,8 @@ final class DueIndex {
 
   /** Returns a delivery if it is small and among the next that are due. Else it may still wait. */
   Optional<Delivery> inMemory(DeliveryId id) {
-    return (id.hasTimer() ? Optional.<ByteString>empty() : untried.inHead(id.getNumber()))
+    return untried
+        .inHead(id.getNumber())
         .or(() -> timed.inHead(id.getNumber()))
         .map(DueIndex::parse)
         .filter(entry -> entry.hasCommand() && entry.getId().equals(id));
@@ -183,7 +183,7 @@ final class DueIndex {
   }
 
   private TimeIndex indexOf(Delivery delivery) {
-    return delivery.getFailures() == 0 && !delivery.getId().hasTimer() ? untried : timed;
+    return DuePlace.isUntried(delivery) ? untried : timed;
   }
 
   private TimeIndex indexOf(DueOrder order) {
@@ -235,7 +235,7 @@ final class DueIndex {
                     && entries.put(place, parse(entry)) == null);
     entries.replaceAll(
         (place, entry) ->
-            range.getIndex() == DueOrder.UNTRIED && !entry.hasCommand()
+            range.getIndex() == DueOrder.UNTRIED && !entry.hasCommand() && !entry.getId().hasTimer()
                 ? entry.toBuilder()
                     .setDue(place.time())
                     .build() // all that a send has before it fails

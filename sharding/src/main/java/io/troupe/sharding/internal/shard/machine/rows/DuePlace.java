@@ -12,12 +12,24 @@ public record DuePlace(long time, long number) implements Comparable<DuePlace> {
   public static final DuePlace BEFORE_ALL = new DuePlace(0, 0);
   public static final DuePlace AFTER_ALL = new DuePlace(Long.MAX_VALUE, Long.MAX_VALUE);
 
-  /** Returns the place of the next attempt. No attempt of a timer comes before the timer's time. */
+  /**
+   * Returns whether a delivery is due whatever clocks say: a send or a call that has not failed.
+   */
+  public static boolean isUntried(Delivery delivery) {
+    return delivery.getFailures() == 0 && (!delivery.getId().hasTimer() || delivery.hasCall());
+  }
+
+  /**
+   * Returns the place of the next attempt. No attempt of a timer comes before the timer's time. The
+   * time of a send or a call is that of its write, whose clock may have been ahead.
+   */
   public static DuePlace of(Delivery delivery) {
     if (delivery.getFailures() == 0) {
       return firstOf(delivery);
     }
-    long earliest = delivery.getId().hasTimer() ? firstOf(delivery).time() : 0;
+    boolean keepsTime =
+        delivery.hasCall() ? delivery.getNextAttempt() == 0 : delivery.getId().hasTimer();
+    long earliest = keepsTime ? firstOf(delivery).time() : 0;
     return new DuePlace(
         Math.max(earliest, delivery.getNextAttempt()), delivery.getId().getNumber());
   }

@@ -15,7 +15,7 @@ final class RowCounts extends Overlay.Entry {
     NEWEST_RECEIPT,
     SENDS,
     TIMERS,
-    UNTRIED_SENDS,
+    UNTRIED,
     TIMED,
     FAILING
   }
