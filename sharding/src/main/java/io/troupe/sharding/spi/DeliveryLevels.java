@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param timers also those that are not due yet
  * @param failing the sends, timers and calls whose last attempt has failed
  * @param oldestDueAge how long the oldest of them has been due, by this node's clock; zero if none
- *     is due. A send and a call are due from their writes on
+ *     is due. A send and a call are due from their writes on, but a paused call does not count
  * @param calls by kind: those that this node serves, that wait, or that a pause names
  */
 public record DeliveryLevels(

@@ -147,7 +147,8 @@ class SteeringCallsTest {
 
       run(load + " --pause-calls").done();
 
-      awaitOutput("status", "all calls are paused", "has been due");
+      awaitOutput("deliveries", "call charge"); // it has waited for over a second
+      awaitOutput("status", "all calls are paused");
       assertThat(attempts).isEmpty();
       run("calls resume charge").done();
       untilAsserted(() -> assertThat(outcomes).containsExactly("paid card good"));

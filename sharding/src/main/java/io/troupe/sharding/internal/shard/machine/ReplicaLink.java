@@ -158,7 +158,10 @@ public final class ReplicaLink {
     return dueFeed;
   }
 
-  /** Returns the {@link #deliveries} for health: no timer counts as due before it was set. */
+  /**
+   * Returns the {@link #deliveries} for health: no paused call is due, nor a timer before it was
+   * set.
+   */
   public WaitingDeliveries reportedDeliveries() {
     WaitingDeliveries now = deliveries;
     return new WaitingDeliveries(

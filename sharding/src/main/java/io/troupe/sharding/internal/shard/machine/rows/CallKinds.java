@@ -40,6 +40,10 @@ public final class CallKinds {
     return isPaused(paused, kind);
   }
 
+  boolean isAnyPaused() {
+    return paused.getAll() || paused.getExceptionsCount() > 0;
+  }
+
   /** Takes what is stored. */
   void read() {
     counts.clear();

@@ -9,11 +9,13 @@ import io.troupe.sharding.internal.proto.rows.DueRange;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +56,9 @@ final class DueIndex {
   /** Those of the timed ones that have failed, by the time at which they were first due. */
   private final TimeIndex failing;
 
+  /** Empty unless a kind of call is paused. */
+  private final Map<TimeIndex, UnpausedEntries> unpaused = new HashMap<>();
+
   private final PastTimers past = new PastTimers();
   private final DueFeed feed;
   private final RowCounts counts;
@@ -77,6 +82,7 @@ final class DueIndex {
     timed.reset();
     failing.reset();
     past.clear();
+    unpaused.clear();
     forgetChanges();
   }
 
@@ -139,16 +145,30 @@ final class DueIndex {
         delivery.getSerializedSize() <= MAX_COPY_BYTES
             ? delivery.toByteString()
             : Delivery.newBuilder().setId(delivery.getId()).build().toByteString();
-    indexOf(delivery).add(DuePlace.of(delivery), entry);
+    add(indexOf(delivery), DuePlace.of(delivery), entry, delivery);
     if (delivery.getFailures() != 0) {
-      failing.add(DuePlace.firstOf(delivery), entry);
+      add(failing, DuePlace.firstOf(delivery), entry, delivery);
+    }
+  }
+
+  private void add(TimeIndex index, DuePlace place, ByteString entry, Delivery delivery) {
+    index.add(place, entry);
+    if (calls.isAnyPaused() && !isPaused(delivery)) {
+      unpausedOf(index).add(place, entry);
+    }
+  }
+
+  private void remove(TimeIndex index, DuePlace place) {
+    index.remove(place);
+    if (calls.isAnyPaused()) {
+      unpausedOf(index).remove(place);
     }
   }
 
   private void delete(Delivery delivery) {
-    indexOf(delivery).remove(DuePlace.of(delivery));
+    remove(indexOf(delivery), DuePlace.of(delivery));
     if (delivery.getFailures() != 0) {
-      failing.remove(DuePlace.firstOf(delivery));
+      remove(failing, DuePlace.firstOf(delivery));
     }
   }
 
@@ -249,18 +269,55 @@ final class DueIndex {
     return Math.min(untried.firstTime(), Math.min(timed.firstTime(), failing.firstTime()));
   }
 
-  /** Does the same as {@link #oldestDue}, but counts no timer from before its write. */
+  /**
+   * Does the same as {@link #oldestDue}, but counts no paused call, and no timer from before its
+   * write.
+   */
   long oldestWait() {
     return Math.min(
-        untried.firstTime(), Math.min(past.firstWaitIn(timed), past.firstWaitIn(failing)));
+        firstUnpausedTime(untried),
+        Math.min(
+            past.firstWaitIn(place -> unpausedAfter(timed, place)),
+            past.firstWaitIn(place -> unpausedAfter(failing, place))));
   }
 
-  /** The entry is parsed only if somebody asks. */
+  /** Leaves out paused calls. The entry is parsed only if somebody asks. */
   Supplier<Optional<Delivery>> oldest() {
-    TimeIndex sooner = untried.firstTime() < timed.firstTime() ? untried : timed;
-    var oldest =
-        (failing.firstTime() < sooner.firstTime() ? failing : sooner).after(DuePlace.BEFORE_ALL);
+    TimeIndex sooner = firstUnpausedTime(untried) < firstUnpausedTime(timed) ? untried : timed;
+    TimeIndex first = firstUnpausedTime(failing) < firstUnpausedTime(sooner) ? failing : sooner;
+    var oldest = unpausedAfter(first, DuePlace.BEFORE_ALL);
     return () -> oldest.map(entry -> parse(entry.getValue()));
+  }
+
+  private long firstUnpausedTime(TimeIndex index) {
+    return unpausedAfter(index, DuePlace.BEFORE_ALL)
+        .map(first -> first.getKey().time())
+        .orElse(WaitingDeliveries.NEVER);
+  }
+
+  private Optional<Map.Entry<DuePlace, ByteString>> unpausedAfter(TimeIndex index, DuePlace place) {
+    return calls.isAnyPaused() ? unpausedOf(index).after(place) : index.after(place);
+  }
+
+  private UnpausedEntries unpausedOf(TimeIndex index) {
+    return unpaused.computeIfAbsent(index, any -> new UnpausedEntries(index, this::isPaused));
+  }
+
+  private boolean isPaused(ByteString entry) {
+    Delivery delivery = parse(entry);
+    return delivery.getId().hasTimer() && isPaused(whole(delivery));
+  }
+
+  private boolean isPaused(Delivery delivery) {
+    return CallRows.isOpen(delivery)
+        && !CallRows.isGivenUp(delivery)
+        && calls.isPaused(delivery.getCall().getKind());
+  }
+
+  /** Call it when other kinds of call are paused than before. */
+  void pausesChanged() {
+    unpaused.clear();
+    counts.noteChange();
   }
 
   /** See {@link WaitingDeliveries#nextAttempt}. */

@@ -4,6 +4,8 @@ import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Remembers when timers were set whose times had passed, so that health counts their wait from
@@ -30,13 +32,13 @@ final class PastTimers {
   }
 
   /** Returns the earliest time from which an entry of an index has been both stored and due. */
-  long firstWaitIn(TimeIndex index) {
+  long firstWaitIn(Function<DuePlace, Optional<Map.Entry<DuePlace, ByteString>>> after) {
     long first = WaitingDeliveries.NEVER;
-    Optional<DuePlace> next = index.after(DuePlace.BEFORE_ALL).map(Map.Entry::getKey);
+    Optional<DuePlace> next = after.apply(DuePlace.BEFORE_ALL).map(Map.Entry::getKey);
     while (next.isPresent() && setAt.containsKey(next.get().number())) {
       DuePlace place = next.get();
       first = Math.min(first, Math.max(place.time(), setAt.getOrDefault(place.number(), 0L)));
-      next = index.after(place).map(Map.Entry::getKey);
+      next = after.apply(place).map(Map.Entry::getKey);
     }
     return Math.min(first, next.map(DuePlace::time).orElse(first));
   }

@@ -49,6 +49,11 @@ final class RowCounts extends Overlay.Entry {
     overlay.put(this);
   }
 
+  /** Has the rows reported again, although no number has changed. */
+  void noteChange() {
+    hasChanged = true;
+  }
+
   /** Returns whether a number was changed or read after the last call. */
   boolean takeHasChanged() {
     boolean had = hasChanged;

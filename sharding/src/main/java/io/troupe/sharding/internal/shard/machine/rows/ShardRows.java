@@ -289,9 +289,11 @@ public final class ShardRows implements RowWriter {
   }
 
   public Reply pause(PauseCalls command) {
-    return calls.apply(command)
-        ? Replies.DONE
-        : Replies.refused(Refused.Reason.NOT_NEXT, "too many kinds of call are named");
+    if (!calls.apply(command)) {
+      return Replies.refused(Refused.Reason.NOT_NEXT, "too many kinds of call are named");
+    }
+    due.pausesChanged();
+    return Replies.DONE;
   }
 
   public StoredCalls storedCalls() {

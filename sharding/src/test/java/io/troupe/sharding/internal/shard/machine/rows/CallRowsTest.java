@@ -7,9 +7,11 @@ import static io.troupe.sharding.internal.shard.machine.Commands.erase;
 import static io.troupe.sharding.internal.shard.machine.Commands.object;
 import static io.troupe.sharding.internal.shard.machine.Commands.request;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.TIME;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.cancel;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.delivered;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.deliveriesOf;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.rows;
+import static io.troupe.sharding.internal.shard.machine.RowCommands.send;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.timer;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.writeRows;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,12 +24,14 @@ import io.troupe.sharding.internal.proto.rows.PauseCalls;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.machine.OneShard;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -154,6 +158,34 @@ class CallRowsTest {
     apply(erase(ANNA));
     assertThat(shard.link().calls().getKindsList()).isEmpty();
     assertBytesAre(GOLDEN.resolveSibling("shard-level-5-steering.txt"));
+  }
+
+  private long oldestReported() {
+    return shard.link().reportedDeliveries().oldestDue();
+  }
+
+  @Test
+  void paused_calls_are_not_overdue_and_hide_nothing_that_is() {
+    TimerChange.Builder large = call("large", true).toBuilder().setCommand(object("x".repeat(600)));
+    apply(failed(change(large.build()).get(0).getId(), false));
+    change(IntStream.range(0, 700).mapToObj(i -> call("c" + i, true)).toArray(TimerChange[]::new));
+
+    pause("charge", false);
+    assertThat(oldestReported()).isEqualTo(WaitingDeliveries.NEVER);
+    change(timer("ring", TIME + 5_000));
+    assertThat(oldestReported()).isEqualTo(TIME + 5_000);
+    apply(writeRows(ANNA, rows().setTime(TIME + 9).addSends(send("Account|ben", "hello"))));
+    assertThat(oldestReported()).isEqualTo(TIME + 9);
+    assertThat(shard.link().oldestDelivery().orElseThrow().getId().hasReceiver()).isTrue();
+    shard.restartMachine();
+    assertThat(oldestReported()).isEqualTo(TIME + 9);
+
+    change(giveUp("c5"));
+    assertThat(oldestReported()).as("no pause holds it").isEqualTo(TIME);
+    change(cancel("c5"));
+    assertThat(oldestReported()).isEqualTo(TIME + 9);
+    pause("charge", true);
+    assertThat(oldestReported()).isEqualTo(TIME);
   }
 
   @Test
