@@ -9,11 +9,13 @@ import io.troupe.sharding.internal.proto.rows.DueRange;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
+import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.rows.RowCounts.Count;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +47,7 @@ final class DueIndex {
   private final RowKeys keys;
   private final Overlay overlay;
 
-  /** Sends that have not failed, by the time of their write. They are due whatever clocks say. */
+  /** Those that are {@link DuePlace#isUntried}, by the time of their write. */
   private final TimeIndex untried;
 
   /** All others, by the time of their next attempt. */
@@ -53,6 +55,9 @@ final class DueIndex {
 
   /** Those of the timed ones that have failed, by the time at which they were first due. */
   private final TimeIndex failing;
+
+  /** Empty unless a kind of call is paused. */
+  private final Map<TimeIndex, UnpausedEntries> unpaused = new HashMap<>();
 
   private final PastTimers past = new PastTimers();
   private final DueFeed feed;
@@ -66,8 +71,7 @@ final class DueIndex {
     this.counts = counts;
     this.keys = keys;
     this.overlay = overlay;
-    this.untried =
-        new TimeIndex(keys.shard(), keys.timeIndex(0), overlay, counts, Count.UNTRIED_SENDS);
+    this.untried = new TimeIndex(keys.shard(), keys.timeIndex(0), overlay, counts, Count.UNTRIED);
     this.timed = new TimeIndex(keys.shard(), keys.timeIndex(1), overlay, counts, Count.TIMED);
     this.failing = new TimeIndex(keys.shard(), keys.timeIndex(2), overlay, counts, Count.FAILING);
   }
@@ -78,6 +82,7 @@ final class DueIndex {
     timed.reset();
     failing.reset();
     past.clear();
+    unpaused.clear();
     forgetChanges();
   }
 
@@ -90,7 +95,7 @@ final class DueIndex {
   /** Gives the feed all that has happened up to an offset. */
   void publish(long passed) {
     if (feed.isWatched()) {
-      long indexed = counts.get(Count.UNTRIED_SENDS) + counts.get(Count.TIMED);
+      long indexed = counts.get(Count.UNTRIED) + counts.get(Count.TIMED);
       feed.publish(
           unpublished, passed, counts.get(Count.SENDS) + counts.get(Count.TIMERS) > indexed);
     }
@@ -140,22 +145,37 @@ final class DueIndex {
         delivery.getSerializedSize() <= MAX_COPY_BYTES
             ? delivery.toByteString()
             : Delivery.newBuilder().setId(delivery.getId()).build().toByteString();
-    indexOf(delivery).add(DuePlace.of(delivery), entry);
+    add(indexOf(delivery), DuePlace.of(delivery), entry, delivery);
     if (delivery.getFailures() != 0) {
-      failing.add(DuePlace.firstOf(delivery), entry);
+      add(failing, DuePlace.firstOf(delivery), entry, delivery);
+    }
+  }
+
+  private void add(TimeIndex index, DuePlace place, ByteString entry, Delivery delivery) {
+    index.add(place, entry);
+    if (calls.isAnyPaused() && !isPaused(delivery)) {
+      unpausedOf(index).add(place, entry);
+    }
+  }
+
+  private void remove(TimeIndex index, DuePlace place) {
+    index.remove(place);
+    if (calls.isAnyPaused()) {
+      unpausedOf(index).remove(place);
     }
   }
 
   private void delete(Delivery delivery) {
-    indexOf(delivery).remove(DuePlace.of(delivery));
+    remove(indexOf(delivery), DuePlace.of(delivery));
     if (delivery.getFailures() != 0) {
-      failing.remove(DuePlace.firstOf(delivery));
+      remove(failing, DuePlace.firstOf(delivery));
     }
   }
 
   /** Returns a delivery if it is small and among the next that are due. Else it may still wait. */
   Optional<Delivery> inMemory(DeliveryId id) {
-    return (id.hasTimer() ? Optional.<ByteString>empty() : untried.inHead(id.getNumber()))
+    return untried
+        .inHead(id.getNumber())
         .or(() -> timed.inHead(id.getNumber()))
         .map(DueIndex::parse)
         .filter(entry -> entry.hasCommand() && entry.getId().equals(id));
@@ -183,7 +203,7 @@ final class DueIndex {
   }
 
   private TimeIndex indexOf(Delivery delivery) {
-    return delivery.getFailures() == 0 && !delivery.getId().hasTimer() ? untried : timed;
+    return DuePlace.isUntried(delivery) ? untried : timed;
   }
 
   private TimeIndex indexOf(DueOrder order) {
@@ -235,7 +255,7 @@ final class DueIndex {
                     && entries.put(place, parse(entry)) == null);
     entries.replaceAll(
         (place, entry) ->
-            range.getIndex() == DueOrder.UNTRIED && !entry.hasCommand()
+            range.getIndex() == DueOrder.UNTRIED && !entry.hasCommand() && !entry.getId().hasTimer()
                 ? entry.toBuilder()
                     .setDue(place.time())
                     .build() // all that a send has before it fails
@@ -249,18 +269,55 @@ final class DueIndex {
     return Math.min(untried.firstTime(), Math.min(timed.firstTime(), failing.firstTime()));
   }
 
-  /** Does the same as {@link #oldestDue}, but counts no timer from before its write. */
+  /**
+   * Does the same as {@link #oldestDue}, but counts no paused call, and no timer from before its
+   * write.
+   */
   long oldestWait() {
     return Math.min(
-        untried.firstTime(), Math.min(past.firstWaitIn(timed), past.firstWaitIn(failing)));
+        firstUnpausedTime(untried),
+        Math.min(
+            past.firstWaitIn(place -> unpausedAfter(timed, place)),
+            past.firstWaitIn(place -> unpausedAfter(failing, place))));
   }
 
-  /** The entry is parsed only if somebody asks. */
+  /** Leaves out paused calls. The entry is parsed only if somebody asks. */
   Supplier<Optional<Delivery>> oldest() {
-    TimeIndex sooner = untried.firstTime() < timed.firstTime() ? untried : timed;
-    var oldest =
-        (failing.firstTime() < sooner.firstTime() ? failing : sooner).after(DuePlace.BEFORE_ALL);
+    TimeIndex sooner = firstUnpausedTime(untried) < firstUnpausedTime(timed) ? untried : timed;
+    TimeIndex first = firstUnpausedTime(failing) < firstUnpausedTime(sooner) ? failing : sooner;
+    var oldest = unpausedAfter(first, DuePlace.BEFORE_ALL);
     return () -> oldest.map(entry -> parse(entry.getValue()));
+  }
+
+  private long firstUnpausedTime(TimeIndex index) {
+    return unpausedAfter(index, DuePlace.BEFORE_ALL)
+        .map(first -> first.getKey().time())
+        .orElse(WaitingDeliveries.NEVER);
+  }
+
+  private Optional<Map.Entry<DuePlace, ByteString>> unpausedAfter(TimeIndex index, DuePlace place) {
+    return calls.isAnyPaused() ? unpausedOf(index).after(place) : index.after(place);
+  }
+
+  private UnpausedEntries unpausedOf(TimeIndex index) {
+    return unpaused.computeIfAbsent(index, any -> new UnpausedEntries(index, this::isPaused));
+  }
+
+  private boolean isPaused(ByteString entry) {
+    Delivery delivery = parse(entry);
+    return delivery.getId().hasTimer() && isPaused(whole(delivery));
+  }
+
+  private boolean isPaused(Delivery delivery) {
+    return CallRows.isOpen(delivery)
+        && !CallRows.isGivenUp(delivery)
+        && calls.isPaused(delivery.getCall().getKind());
+  }
+
+  /** Call it when other kinds of call are paused than before. */
+  void pausesChanged() {
+    unpaused.clear();
+    counts.noteChange();
   }
 
   /** See {@link WaitingDeliveries#nextAttempt}. */

@@ -15,7 +15,7 @@ final class RowCounts extends Overlay.Entry {
     NEWEST_RECEIPT,
     SENDS,
     TIMERS,
-    UNTRIED_SENDS,
+    UNTRIED,
     TIMED,
     FAILING
   }
@@ -47,6 +47,11 @@ final class RowCounts extends Overlay.Entry {
     numbers[count.ordinal()] += difference;
     hasChanged = true;
     overlay.put(this);
+  }
+
+  /** Has the rows reported again, although no number has changed. */
+  void noteChange() {
+    hasChanged = true;
   }
 
   /** Returns whether a number was changed or read after the last call. */
