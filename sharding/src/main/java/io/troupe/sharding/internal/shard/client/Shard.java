@@ -82,7 +82,7 @@ public final class Shard {
       OffsetClock offsetClock,
       Scheduler scheduler,
       ExecutionContextExecutor executor) {
-    /** Returns the same parts for shards whose requests are no load on the node. */
+    /** Returns the same parts for shards whose requests are no load on the node or its disk. */
     public Shared withOwnActivity() {
       return new Shared(
           self,
@@ -91,7 +91,7 @@ public final class Shard {
           uploadBytes,
           largeReads,
           new Activity(),
-          shortNodes,
+          new ShortNodes(clock, node -> true),
           compatibility,
           clock,
           offsetClock,

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.node.Shortage;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.spi.StoreListener;
@@ -21,6 +22,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.typed.PublishedEvent;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,6 +75,17 @@ class WarmUpTest {
     published.ref().tell("nothing before");
     published.expectMessage(Waiting.PATIENCE, "nothing before");
     Waiting.until("its region has stopped", () -> !exists("/system/troupe-warm-up"));
+  }
+
+  @Test
+  void the_warm_up_needs_no_room_on_the_disk() {
+    NodeRun run = StoreNode.get(kit.system()).run();
+    RegionTransport transport = new RegionTransport(kit.system(), run.self(), run.measurements());
+    Shortage shortage = new Shortage(kit.system());
+
+    assertThat(Waiting.get(WarmUp.run(kit.system(), transport, () -> false))).isTrue();
+
+    shortage.end();
   }
 
   private boolean exists(String path) {
