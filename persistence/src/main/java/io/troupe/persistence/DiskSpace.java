@@ -12,7 +12,7 @@ import org.apache.pekko.annotation.InternalApi;
  *   <li>{@link #lowBytes}: health asks for room;
  *   <li>{@link #resumeBytes}: users' writes are taken again;
  *   <li>{@link #reserveBytes}: users' writes are refused;
- *   <li>{@link #spareBytes}: no temporary file grows, and no snapshot is received;
+ *   <li>{@link #spareBytes}: no temporary file of a job grows, and no snapshot is received;
  *   <li>{@link #floorBytes}: the engines get no more work;
  *   <li>{@link #lastBytes}: LevelDB is neither opened nor written to.
  * </ol>

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.zip.CRC32C;
 import org.apache.pekko.annotation.InternalApi;
 
@@ -22,21 +24,49 @@ public final class ScratchFile implements AutoCloseable {
 
   private final Path path;
   private final FileChannel channel;
-  private final DiskGauge gauge;
+  private final Supplier<DiskSpace> disk;
+  private final ToLongFunction<DiskSpace> leastFree;
   private long length;
 
-  private ScratchFile(Path path, FileChannel channel) {
+  private ScratchFile(
+      Path path,
+      FileChannel channel,
+      Supplier<DiskSpace> disk,
+      ToLongFunction<DiskSpace> leastFree) {
     this.path = path;
     this.channel = channel;
-    this.gauge = new DiskGauge(DurableFile.parentOf(path));
+    this.disk = disk;
+    this.leastFree = leastFree;
   }
 
   /** Says where some bytes are in the file, and what their CRC-32C is. */
   public record Place(long offset, int size, int checksum) {}
 
-  /** Makes a file in a directory, which is created if it does not exist. */
+  /**
+   * Makes a file in a directory, which is created if it does not exist. The file stops growing
+   * before it takes room which a node on this disk would need.
+   */
   public static ScratchFile create(Path directory) throws IOException {
     Directories.create(directory);
+    return create(directory, new DiskGauge(directory)::now, DiskSpace::spareBytes);
+  }
+
+  /**
+   * Does the same for bytes that would fill the heap of a replica. The file grows for as long as
+   * replicas run.
+   */
+  public static ScratchFile createForReplica(Path directory) throws IOException {
+    Directories.create(directory);
+    return createForReplica(directory, new DiskGauge(directory)::now);
+  }
+
+  static ScratchFile createForReplica(Path directory, Supplier<DiskSpace> disk) throws IOException {
+    return create(directory, disk, DiskSpace::floorBytes);
+  }
+
+  private static ScratchFile create(
+      Path directory, Supplier<DiskSpace> disk, ToLongFunction<DiskSpace> leastFree)
+      throws IOException {
     String name = "scratch." + FILES.incrementAndGet() + DurableFileWriter.TEMPORARY_SUFFIX;
     Path path = directory.resolve(name);
     FileChannel channel =
@@ -48,7 +78,7 @@ public final class ScratchFile implements AutoCloseable {
             StandardOpenOption.WRITE);
     try {
       Files.deleteIfExists(path);
-      return new ScratchFile(path, channel);
+      return new ScratchFile(path, channel, disk, leastFree);
     } catch (Throwable e) {
       channel.close();
       throw e;
@@ -60,11 +90,14 @@ public final class ScratchFile implements AutoCloseable {
     return length;
   }
 
-  /** Appends all of {@code bytes}, unless that takes room which a node on this disk would need. */
+  /** Appends all of {@code bytes}, unless the disk has too little room. */
   public Place append(byte[] bytes) throws IOException {
-    DiskSpace disk = gauge.now();
-    if (disk.freeBytes() < disk.spareBytes()) {
-      throw new IOException("less than " + DiskSpace.inMib(disk.spareBytes()) + " are free");
+    DiskSpace now = disk.get();
+    long least = leastFree.applyAsLong(now);
+    if (now.freeBytes() < least) {
+      throw new IOException(
+          "less than %s are free for temporary files in %s"
+              .formatted(DiskSpace.inMib(least), DurableFile.parentOf(path)));
     }
     long offset = length;
     ByteBuffer left = ByteBuffer.wrap(bytes);

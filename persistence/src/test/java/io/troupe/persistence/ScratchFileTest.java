@@ -8,6 +8,7 @@ import io.troupe.persistence.ScratchFile.Place;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,23 @@ class ScratchFileTest {
 
     file.close();
     assertThatExceptionOfType(ClosedChannelException.class).isThrownBy(() -> file.read(first));
+  }
+
+  @Test
+  void the_file_of_a_replica_grows_down_to_the_floor_at_which_replicas_stop() throws IOException {
+    long total = 1L << 40;
+    AtomicLong free = new AtomicLong(new DiskSpace(0, total).floorBytes());
+    try (ScratchFile file =
+        ScratchFile.createForReplica(directory, () -> new DiskSpace(free.get(), total))) {
+      file.append(new byte[1]);
+
+      free.decrementAndGet();
+
+      assertThatExceptionOfType(IOException.class)
+          .isThrownBy(() -> file.append(new byte[1]))
+          .withMessageContainingAll("256 MiB", directory.toString());
+      assertThat(file.length()).isEqualTo(1);
+    }
   }
 
   @Test

@@ -119,7 +119,8 @@ final class LogOverflow {
   /** Few files are open: one is used again until it has half of what a log may have in memory. */
   private synchronized ScratchFile fileFor(long lastIndex) throws IOException {
     boolean hasRoom = !segments.isEmpty() && segments.getLast().file.length() < maxBytes / 2;
-    ScratchFile file = hasRoom ? segments.removeLast().file : ScratchFile.create(directory);
+    ScratchFile file =
+        hasRoom ? segments.removeLast().file : ScratchFile.createForReplica(directory);
     segments.addLast(new Segment(lastIndex, file));
     return file;
   }

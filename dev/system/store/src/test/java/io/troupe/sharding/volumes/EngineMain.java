@@ -95,7 +95,7 @@ final class EngineMain {
     try (ScratchFile file = ScratchFile.create(data)) {
       assertThatIOException()
           .isThrownBy(() -> file.append(new byte[1]))
-          .withMessage("less than 48 MiB are free");
+          .withMessageStartingWith("less than 48 MiB are free for temporary files in ");
     }
   }
 
