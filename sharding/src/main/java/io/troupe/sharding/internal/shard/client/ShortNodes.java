@@ -62,7 +62,8 @@ public final class ShortNodes {
   /** Any other command deletes, or is small and needed to read, to back up or to keep running. */
   private static boolean addsData(Command command) {
     return switch (command.getBodyCase()) {
-      case APPEND, SAVE_SNAPSHOT, WRITE_ROWS, REBUILD_ROWS, COPY_EVENTS, IMPORT_ROWS, LOAD -> true;
+      case APPEND, SAVE_SNAPSHOT, WRITE_ROWS, REBUILD_ROWS, COPY_EVENTS, IMPORT_ROWS -> true;
+      case LOAD -> command.getLoad().hasBegin() || command.getLoad().hasBatch();
       case CHANGE_STATE -> addsData(command.getChangeState());
       default -> false;
     };

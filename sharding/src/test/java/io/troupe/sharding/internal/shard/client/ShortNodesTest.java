@@ -6,6 +6,9 @@ import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.common.ProjectionIds;
+import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.Opening;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Claim;
@@ -92,6 +95,22 @@ class ShortNodesTest {
                 Command.newBuilder().setDeleteSnapshots(DeleteSnapshots.newBuilder()).build(),
                 Command.newBuilder().setErase(Erase.getDefaultInstance()).build()))
         .noneMatch(this::refuses);
+  }
+
+  /** Its shards would stay closed, also for reads and deletions. */
+  @Test
+  void a_restore_can_end_or_be_taken_back() {
+    nodes.set(A, true);
+    nodes.set(B, true);
+
+    assertThat(refusesStep(Load.newBuilder().setBegin("backup"))).isTrue();
+    assertThat(refusesStep(Load.newBuilder().setBatch(Batch.getDefaultInstance()))).isTrue();
+    assertThat(refusesStep(Load.newBuilder().setOpen(Opening.getDefaultInstance()))).isFalse();
+    assertThat(refusesStep(Load.newBuilder().setCancel(true))).isFalse();
+  }
+
+  private boolean refusesStep(Load.Builder step) {
+    return refuses(Command.newBuilder().setLoad(step).build());
   }
 
   private static Command stateOf(String id) {
