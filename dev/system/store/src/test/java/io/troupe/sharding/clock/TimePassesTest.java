@@ -29,6 +29,7 @@ import io.troupe.sharding.clock.Diary.Note;
 import io.troupe.sharding.clock.Diary.Read;
 import io.troupe.sharding.clock.Diary.Send;
 import io.troupe.sharding.clock.Diary.State;
+import io.troupe.sharding.internal.node.Shortage;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.TrialFailure;
@@ -98,6 +99,31 @@ class TimePassesTest {
     cluster.start("node-1");
     cluster.timePasses(Duration.ofSeconds(1));
     assertThat(noteWithKey().entries()).isEqualTo(2);
+  }
+
+  /** The second timer is due during the pause of the first. */
+  @Test
+  void a_timer_whose_write_lacks_room_is_not_overtaken() {
+    start();
+    Every second = new Every(ofHours(1).plusMillis(100));
+    Later first = new Later(ofHours(1), new Note());
+    ask("anna", first);
+    ask("anna", second);
+
+    Shortage shortage = new Shortage(system());
+    cluster.timePasses(ofHours(1));
+    shortage.end();
+    cluster.timePasses(ofMinutes(1));
+
+    List<Entry> entries =
+        get(
+            PersistenceQuery.get(system())
+                .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+                .currentEventsByPersistenceId("Diary|anna", 0, Long.MAX_VALUE)
+                .map(it -> (Entry) it.event())
+                .runWith(Sink.seq(), system()));
+    assertThat(entries).map(Entry::what).containsExactly(first, second, new Note(), second);
+    assertThat(entries.get(2).time()).isAfter(START.plus(ofHours(1)));
   }
 
   /** The pauses are 0.2, 0.4, 0.8 and 1.6 s. */

@@ -162,6 +162,13 @@ final class CommandWrite implements WithRows.Source {
   }
 
   @Override
+  public void rejectedForNow(Throwable why) {
+    if (envelope != null) {
+      envelope.writeRefusedForNow("its write is refused: " + why);
+    }
+  }
+
+  @Override
   public void failed(Throwable why) {
     voidTimers();
     if (envelope != null) {

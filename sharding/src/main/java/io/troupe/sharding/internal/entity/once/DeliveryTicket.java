@@ -83,6 +83,12 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
     }
   }
 
+  /** The command has not failed by itself, so it is no suspect, and a timer keeps its place. */
+  @Override
+  final void writeRefusedForNow(String why) {
+    answerAll(KeyedAnswer.interrupted(why));
+  }
+
   /** Their attempts end at once, so that their senders have room for other commands. */
   private void suspectAlike(String why) {
     KeyedAnswer notTried =

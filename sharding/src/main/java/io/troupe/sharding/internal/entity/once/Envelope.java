@@ -151,6 +151,15 @@ final class Envelope implements NoSerializationVerificationNeeded {
     }
   }
 
+  /** The same, if the command is not to blame. */
+  void writeRefusedForNow(String why) {
+    synchronized (tickets) {
+      if (counts()) {
+        ticket.writeRefusedForNow(why);
+      }
+    }
+  }
+
   /** The command's write may be stored or not. */
   void writeFailed(String why) {
     synchronized (tickets) {

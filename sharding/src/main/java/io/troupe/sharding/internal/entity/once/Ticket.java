@@ -184,6 +184,11 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
     fail(why);
   }
 
+  /** The store has no room for the command's write at the moment. */
+  void writeRefusedForNow(String why) {
+    crashed(why);
+  }
+
   /** Returns whether a command that the entity has lost is queued. If not, it goes on at once. */
   boolean queueAgain() {
     return false;

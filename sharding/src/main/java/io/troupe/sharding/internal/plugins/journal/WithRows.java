@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.plugins.journal;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.shard.client.PassingRefusal;
 import java.util.Optional;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +31,9 @@ public record WithRows(@Nullable Object payload, Source source) {
     /** The write is certain not to be stored, and a repeat would fare no better. */
     void rejected(Throwable why);
 
+    /** The write is certain not to be stored, as the store has no room for it at the moment. */
+    void rejectedForNow(Throwable why);
+
     /** The write may be stored or not. */
     void failed(Throwable why);
 
@@ -38,7 +42,11 @@ public record WithRows(@Nullable Object payload, Source source) {
       if (failure == null) {
         stored();
       } else if (Stages.causeOf(failure) instanceof JournalException.Overloaded neverSent) {
-        rejected(neverSent);
+        if (PassingRefusal.marks(neverSent)) {
+          rejectedForNow(neverSent);
+        } else {
+          rejected(neverSent);
+        }
       } else {
         failed(Stages.causeOf(failure));
       }

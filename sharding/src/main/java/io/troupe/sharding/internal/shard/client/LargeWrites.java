@@ -69,7 +69,7 @@ final class LargeWrites {
               ? "a quarter of the heap"
               : StoreSettings.MAX_LARGE_WRITES + " times troupe.sharding.max-object-bytes";
       return CompletableFuture.failedFuture(
-          new JournalException.Overloaded(
+          PassingRefusal.of(
               "a write of "
                   + bytes
                   + " bytes is refused: the large writes that wait on this node take "

@@ -52,7 +52,7 @@ public final class ShortNodes {
     return lacking.isEmpty() || 2 * withRoom > nodes.size()
         ? Optional.empty()
         : Optional.of(
-            new JournalException.Overloaded(
+            PassingRefusal.of(
                 ("this write is refused, and has no effect: shard %s is short of disk space on %s."
                         + " Reads and deletions go on. Writes are taken again when there is room:"
                         + " see `troupe status`")
