@@ -52,7 +52,7 @@ public final class ShortNodes {
     return lacking.isEmpty() || 2 * withRoom > nodes.size()
         ? Optional.empty()
         : Optional.of(
-            new JournalException.Overloaded(
+            PassingRefusal.of(
                 ("this write is refused, and has no effect: shard %s is short of disk space on %s."
                         + " Reads and deletions go on. Writes are taken again when there is room:"
                         + " see `troupe status`")
@@ -62,7 +62,8 @@ public final class ShortNodes {
   /** Any other command deletes, or is small and needed to read, to back up or to keep running. */
   private static boolean addsData(Command command) {
     return switch (command.getBodyCase()) {
-      case APPEND, SAVE_SNAPSHOT, WRITE_ROWS, REBUILD_ROWS, COPY_EVENTS, IMPORT_ROWS, LOAD -> true;
+      case APPEND, SAVE_SNAPSHOT, WRITE_ROWS, REBUILD_ROWS, COPY_EVENTS, IMPORT_ROWS -> true;
+      case LOAD -> command.getLoad().hasBegin() || command.getLoad().hasBatch();
       case CHANGE_STATE -> addsData(command.getChangeState());
       default -> false;
     };
