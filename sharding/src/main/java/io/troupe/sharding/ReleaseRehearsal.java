@@ -47,7 +47,11 @@ public final class ReleaseRehearsal {
   public enum Kind {
     /** The backup has entities for which the release has no behavior. */
     TYPE,
-    /** An entity does not recover. */
+    /**
+     * An entity does not recover, or would recover another state. For another state, the cause
+     * begins with {@code STATE} if the state is not read back as it was written, and with {@code
+     * REPLAY} if the events lead to another state than the snapshot has.
+     */
     RECOVERY,
     /** An event before an entity's snapshot cannot be read, so a projection would fail at it. */
     OLD_EVENT,
@@ -58,11 +62,7 @@ public final class ReleaseRehearsal {
     /** A stored reply cannot be read, so a repeat of its command would not get it. */
     REPLY,
     /** An entity's rows in a view cannot be made, stored or read. */
-    VIEW,
-    /** An entity's state cannot be written, or is not read back as it was. */
-    STATE,
-    /** The events before an entity's snapshot lead to another state than the snapshot has. */
-    REPLAY
+    VIEW
   }
 
   /**
@@ -259,7 +259,7 @@ public final class ReleaseRehearsal {
 
   /**
    * Accepts that the release makes other states of the old events of one type or prefix, which then
-   * has no {@link Kind#REPLAY}. {@link #run} refuses a name that has no behavior.
+   * has no {@code REPLAY} among its findings. {@link #run} refuses a name that has no behavior.
    */
   public ReleaseRehearsal withoutReplay(String typeOrPrefix) {
     return expecting(
@@ -278,7 +278,7 @@ public final class ReleaseRehearsal {
 
   /**
    * Reads only the events that a recovery needs, so there is no {@link Kind#OLD_EVENT} and no
-   * {@link Kind#REPLAY}.
+   * {@code REPLAY}.
    */
   public ReleaseRehearsal withoutOldEvents() {
     return new ReleaseRehearsal(release, part.withoutOldEvents(), idFiles);
@@ -310,15 +310,15 @@ public final class ReleaseRehearsal {
     Kind kind =
         switch (found.kind()) {
           case TYPE -> Kind.TYPE;
-          case RECOVERY -> Kind.RECOVERY;
+          case RECOVERY, STATE, REPLAY -> Kind.RECOVERY;
           case OLD_EVENT -> Kind.OLD_EVENT;
           case SEND -> Kind.SEND;
           case TIMER -> Kind.TIMER;
           case REPLY -> Kind.REPLY;
           case VIEW -> Kind.VIEW;
-          case STATE -> Kind.STATE;
-          case REPLAY -> Kind.REPLAY;
         };
-    return new Finding(kind, found.type(), found.cause(), found.count(), found.ids());
+    // A new constant would break the switches of programs that were written without it.
+    String check = kind.name().equals(found.kind().name()) ? "" : found.kind() + ": ";
+    return new Finding(kind, found.type(), check + found.cause(), found.count(), found.ids());
   }
 }

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The one monotonic clock of all nodes in a JVM that has a debugger's agent. It stands still while
@@ -24,8 +25,8 @@ public final class DebuggedClock {
 
   private static final long BETWEEN_READINGS_MILLIS = 10;
 
-  private static final Optional<DebuggedClock> OF_THIS_JVM =
-      hasAgent() ? Optional.of(new DebuggedClock(System::nanoTime)) : Optional.empty();
+  private static final @Nullable DebuggedClock OF_THIS_JVM =
+      hasAgent() ? new DebuggedClock(System::nanoTime) : null;
 
   private final LongSupplier machine;
 
@@ -43,7 +44,7 @@ public final class DebuggedClock {
 
   /** Returns the clock; empty without an agent, as in production. */
   public static Optional<DebuggedClock> ofThisJvm() {
-    return OF_THIS_JVM;
+    return Optional.ofNullable(OF_THIS_JVM);
   }
 
   /** A runtime without the module java.management counts as one without an agent. */

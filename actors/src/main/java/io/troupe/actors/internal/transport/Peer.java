@@ -16,6 +16,7 @@ import io.troupe.protocols.support.SupportTiming;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +47,7 @@ final class Peer {
   private final PeerSilence silence;
 
   /** Empty if one of the two nodes is a guest, which keeps nothing. */
-  private final Optional<Exchange> exchange;
+  private final @Nullable Exchange exchange;
 
   private List<Item> items = new ArrayList<>();
   private int bytes;
@@ -75,7 +76,7 @@ final class Peer {
     this.pace = new BeatPace(timing, now);
     this.silence = new PeerSilence(timing.lease());
     boolean isOfGuest = hello.isGuest() || setup.identity().isGuest();
-    this.exchange = isOfGuest ? Optional.empty() : Optional.of(setup.witness().meet(hello));
+    this.exchange = isOfGuest ? null : setup.witness().meet(hello);
     this.watchedNanos = now;
     this.reachability = new Reachability(support, STALL_BEATS * timing.beat().toNanos(), now);
     heard();
@@ -178,9 +179,7 @@ final class Peer {
 
   /** Takes the histories of an envelope; returns whether its Raft messages may be delivered. */
   boolean onHistories(Optional<HistoryNews> news) {
-    return exchange.isEmpty()
-        || news.isEmpty()
-        || setup.witness().receive(exchange.get(), news.get());
+    return exchange == null || news.isEmpty() || setup.witness().receive(exchange, news.get());
   }
 
   /** Returns whether the recipients were last told that the node is reachable. */
@@ -289,7 +288,9 @@ final class Peer {
     if (understands(level)) {
       long incarnation = setup.identity().incarnation();
       Optional<HistoryNews> news =
-          level < Witness.LEVEL ? Optional.empty() : exchange.map(setup.witness()::newsFor);
+          level < Witness.LEVEL
+              ? Optional.empty()
+              : Optional.ofNullable(exchange).map(setup.witness()::newsFor);
       links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round, news));
     }
   }

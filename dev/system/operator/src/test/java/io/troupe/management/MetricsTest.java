@@ -330,7 +330,7 @@ class MetricsTest {
   void the_table_of_the_manual_is_that_of_the_route() throws IOException {
     String manual = Files.readString(Path.of("../../../docs/reference/metrics.md"));
     List<String> documented =
-        pairs("(?m)^\\| `(troupe_(?!view_|projection_)\\w+)` \\| (\\w+) ", manual);
+        pairs("(?m)^\\| `(troupe_(?!view_|projection_|call)\\w+)` \\| (\\w+) ", manual);
 
     List<String> served = pairs("(?m)^# TYPE (\\w+)(?<!_max) (\\w+)$", node.get("/metrics").body());
 

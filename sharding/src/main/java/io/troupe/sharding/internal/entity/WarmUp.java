@@ -35,6 +35,7 @@ import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +58,7 @@ final class WarmUp {
   private final WarmUpStore store;
   private final EntityTypeKey<ActorRef<Object>> key;
   private final boolean isPersistent;
-  private final Optional<AskKeys> askKeys;
+  private final @Nullable AskKeys askKeys;
   private final Asks asks;
   private final ActorRef<Object> region;
 
@@ -71,8 +72,8 @@ final class WarmUp {
     this.isPersistent = StoreContract.DURABLE_EFFECTS.fits(system.classicSystem());
     this.askKeys =
         usesKeys && ReplicaHost.get(system).compatibility().level() >= RowLimits.LEVEL
-            ? Optional.of(new AskKeys(system, store.run()))
-            : Optional.empty();
+            ? new AskKeys(system, store.run())
+            : null;
     this.asks = new Asks(TYPE, false, store.run(), store.shards());
     RegionActor.Setup setup =
         new RegionActor.Setup(
@@ -141,14 +142,15 @@ final class WarmUp {
             Entity.of(key, context -> behavior(context.getEntityId()))
                 .withSettings(ClusterShardingSettings.create(system).withRememberEntities(false)),
             system,
-            askKeys.map(
-                keys ->
-                    new OnceType(
-                        system,
-                        none,
-                        settings.keyRetention(),
-                        store.plugins(),
-                        store.config().withFallback(system.settings().config()))));
+            Optional.ofNullable(askKeys)
+                .map(
+                    keys ->
+                        new OnceType(
+                            system,
+                            none,
+                            settings.keyRetention(),
+                            store.plugins(),
+                            store.config().withFallback(system.settings().config()))));
     region.tell(
         new RegionActor.StartHosting(type, HostSettings.of(type, settings), Extractor.typed(TYPE)));
   }
@@ -166,7 +168,9 @@ final class WarmUp {
 
   private CompletionStage<Object> ask(String entityId, boolean hasKey) {
     Optional<LimitedEntityRef.Keys> keys =
-        askKeys.filter(it -> hasKey).map(it -> it.of(TYPE, entityId, Optional.empty()));
+        Optional.ofNullable(askKeys)
+            .filter(it -> hasKey)
+            .map(it -> it.of(TYPE, entityId, Optional.empty()));
     LimitedEntityRef.Options options = new LimitedEntityRef.Options(Optional.empty(), false, keys);
     EntityRef<ActorRef<Object>> entity =
         new LimitedEntityRef<>(Adapter.toClassic(region), key, entityId, options, asks);

@@ -86,12 +86,16 @@ final class DiskWatch {
 
   private void look() {
     Path shards = host.directory("shards");
+    Path journal = host.directory("journal");
     Optional<String> lost =
-        DirectoryAnchor.whyLost(shards)
-            .or(() -> DirectoryAnchor.whyLost(host.directory("journal")));
+        DirectoryAnchor.whyLost(shards).or(() -> DirectoryAnchor.whyLost(journal));
     long now = host.surroundings().nanoTime();
     boolean isShort =
-        room.look(DiskSpace.of(shards), database.isWaitingForRoom(), now) != Level.ENOUGH;
+        room.look(
+                tighter(DiskSpace.of(shards), DiskSpace.of(journal)),
+                database.isWaitingForRoom(),
+                now)
+            != Level.ENOUGH;
     database.hinder(lost.or(room::whyFull), blocking);
     problems = room.problem().stream().toList();
     if (isShort != wasShort || (isShort && now - toldNanos >= REPEAT_NANOS)) {
@@ -104,6 +108,17 @@ final class DiskWatch {
       LOG.info("node {} has room on its disk again", self);
     }
     wasShort = isShort;
+  }
+
+  /** The journal may be on a volume of its own. A volume of unknown size sets no limit. */
+  static DiskSpace tighter(DiskSpace one, DiskSpace other) {
+    return reservesFreeOn(one) <= reservesFreeOn(other) ? one : other;
+  }
+
+  private static double reservesFreeOn(DiskSpace disk) {
+    return disk.reserveBytes() == 0
+        ? Double.POSITIVE_INFINITY
+        : (double) disk.freeBytes() / disk.reserveBytes();
   }
 
   /** Nodes that cannot say how much room they have are taken to be like this one. */

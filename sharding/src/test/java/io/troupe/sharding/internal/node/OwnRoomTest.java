@@ -30,6 +30,16 @@ class OwnRoomTest {
   }
 
   @Test
+  void of_two_volumes_the_one_that_is_nearer_to_its_reserve_counts() {
+    DiskSpace smallAndEmpty = new DiskSpace(200L << 20, 256L << 20);
+    DiskSpace largeAndFull = new DiskSpace(1L << 30, 100L << 30);
+
+    assertThat(DiskWatch.tighter(smallAndEmpty, largeAndFull)).isEqualTo(largeAndFull);
+    assertThat(DiskWatch.tighter(largeAndFull, smallAndEmpty)).isEqualTo(largeAndFull);
+    assertThat(DiskWatch.tighter(new DiskSpace(0, 0), smallAndEmpty)).isEqualTo(smallAndEmpty);
+  }
+
+  @Test
   void a_node_is_short_and_then_full_at_once() {
     assertThat(see(64, 63, 32, 31)).containsExactly(ENOUGH, SHORT, SHORT, FULL);
     assertThat(room.problem().orElseThrow()).contains("until 96 MiB are free");

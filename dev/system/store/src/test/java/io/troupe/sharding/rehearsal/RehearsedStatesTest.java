@@ -197,11 +197,12 @@ class RehearsedStatesTest {
     assertThat(causes)
         .containsOnlyKeys("Retained|a", "Seldom|a", "Durable|a", "Lossy|a", "Unbound|a");
     assertThat(List.of(causes.get("Retained|a"), causes.get("Seldom|a"), causes.get("Durable|a")))
-        .allMatch(it -> it.startsWith("STATE the state that the release writes"))
+        .allMatch(it -> it.startsWith("RECOVERY STATE: the state that the release writes"))
         .allMatch(it -> it.contains("NoSuchMethodException"));
     assertThat(causes.get("Lossy|a"))
-        .isEqualTo("STATE state.count is 3 before it is written and 0 when it is read back");
-    assertThat(causes.get("Unbound|a")).startsWith("STATE its state cannot be written");
+        .isEqualTo(
+            "RECOVERY STATE: state.count is 3 before it is written and 0 when it is read back");
+    assertThat(causes.get("Unbound|a")).startsWith("RECOVERY STATE: its state cannot be written");
   }
 
   @Test
@@ -253,7 +254,8 @@ class RehearsedStatesTest {
         .allSatisfy(
             (id, cause) ->
                 assertThat(cause)
-                    .matches("REPLAY state.text is .* in its snapshot and .* in a replay"));
+                    .matches(
+                        "RECOVERY REPLAY: state.text is .* in its snapshot and .* in a replay"));
     assertThat(rehearsal.withEntity(Diary.ENTITY).run(step -> {}).toString())
         .contains("passes")
         .hasLineCount(1);

@@ -97,7 +97,9 @@ class UnusualDataTest {
             .run(step -> {});
 
     Map<String, String> causes = causesById(result);
-    assertThat(causes.remove("Diary|whole")).startsWith("STATE").contains("the release writes");
+    assertThat(causes.remove("Diary|whole"))
+        .startsWith("RECOVERY STATE:")
+        .contains("the release writes");
     assertThat(causes.remove("Diary|mended")).contains("mended at event 1");
     assertThat(causes)
         .containsOnlyKeys("Diary|shortened", "Diary|bare")

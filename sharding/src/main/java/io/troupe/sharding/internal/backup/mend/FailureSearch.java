@@ -82,7 +82,7 @@ public final class FailureSearch {
   private final ConcurrencyLimit limit;
   private final Map<String, String> failing = new ConcurrentHashMap<>();
   private final AtomicLong tried = new AtomicLong();
-  private volatile Optional<String> next = Optional.empty();
+  private volatile @Nullable String next;
 
   /** Throws a {@link Refusal} if this node cannot recover entities of the type. */
   public FailureSearch(ActorSystem<?> system, Job job, String type) {
@@ -110,14 +110,18 @@ public final class FailureSearch {
   }
 
   public CompletionStage<Mend.Findings> run(Optional<String> after) {
-    next = after;
+    next = after.orElse(null);
     return steps
-        .repeat(() -> lists.entities(type, IDS_IN_PAGE, next).thenCompose(this::tryAll))
-        .thenApply(all -> new Mend.Findings(tried.get(), failing, next));
+        .repeat(
+            () ->
+                lists
+                    .entities(type, IDS_IN_PAGE, Optional.ofNullable(next))
+                    .thenCompose(this::tryAll))
+        .thenApply(all -> new Mend.Findings(tried.get(), failing, Optional.ofNullable(next)));
   }
 
   private CompletionStage<Boolean> tryAll(EntityPage page) {
-    next = page.next();
+    next = page.next().orElse(null);
     return Stages.all(page.ids().stream().map(id -> limit.take(() -> tryTwice(id))))
         .thenCompose(
             all -> job.reportAsync(new Progress("trying entities", tried.addAndGet(all.size()), 0)))

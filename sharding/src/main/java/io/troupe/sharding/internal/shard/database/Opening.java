@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Opening {
   private final StateDatabase database;
-  private final Optional<FilePlace> files;
+  private final @Nullable FilePlace files;
   private final Map<Integer, Durability> durabilities = new ConcurrentHashMap<>();
 
   /** Stops the newest machine of each shard. */
@@ -34,12 +34,12 @@ public final class Opening {
    */
   Opening(StateDatabase database, Optional<FilePlace> files) {
     this.database = database;
-    this.files = files;
+    this.files = files.orElse(null);
   }
 
   /** Returns what has become of the engine's files; empty if they are in their place. */
   Optional<String> whyLost() {
-    return files.flatMap(FilePlace::whyLost);
+    return Optional.ofNullable(files).flatMap(FilePlace::whyLost);
   }
 
   StateDatabase database() {

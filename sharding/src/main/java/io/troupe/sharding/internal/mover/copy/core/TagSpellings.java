@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the tags that a database takes for one. After a copy, a query by such a tag would give
@@ -17,11 +18,11 @@ public final class TagSpellings {
   private static final int MAX_TAGS = 100_000;
   private static final int MAX_NAMED = 20;
 
-  private final Optional<Collation> collation;
+  private final @Nullable Collation collation;
   private final Map<String, Boolean> isCopied = new HashMap<>();
 
   public TagSpellings(Optional<Collation> collation) {
-    this.collation = collation;
+    this.collation = collation.orElse(null);
   }
 
   /**
@@ -30,7 +31,7 @@ public final class TagSpellings {
    * @param isOfThisCopy false for a tag of another type, or of an earlier copy
    */
   public void add(String tag, boolean isOfThisCopy) {
-    if (collation.isPresent()
+    if (collation != null
         && !tag.isEmpty()
         && (isCopied.size() < MAX_TAGS || isCopied.containsKey(tag))) {
       isCopied.merge(tag, isOfThisCopy, Boolean::logicalOr);
@@ -40,7 +41,7 @@ public final class TagSpellings {
   /** Throws a {@link Refusal} that names such tags, or returns warnings. Blocks. */
   public List<String> requireOneOfEach() {
     String named =
-        collation.stream()
+        Optional.ofNullable(collation).stream()
             .flatMap(it -> it.groupsAmong(isCopied.keySet()).stream())
             .filter(group -> group.stream().anyMatch(tag -> isCopied.getOrDefault(tag, false)))
             .limit(MAX_NAMED)
