@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.dispatch.Futures;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +63,7 @@ public final class GroupCommit {
   private int lastWrites;
   private long lastNanos;
   private LongConsumer onSync = nanos -> {};
-  private BiConsumer<Runnable, Runnable> wakes = (wake, commit) -> wake.run();
+  private Executor wakes = Runnable::run;
   private boolean isWakeDue;
   private volatile JournalException.@Nullable Unavailable failure;
   private boolean closing;
@@ -95,13 +95,9 @@ public final class GroupCommit {
   /**
    * Sets who wakes the writer thread. It may wait a moment for that, so that writes which come
    * together share a batch. Call it before {@link #start}.
-   *
-   * @param starter gets two tasks, and has one of them run. The first wakes the writer thread. The
-   *     second commits a batch in its place: it waits for the disk, so it must run later, on a
-   *     thread that has nothing else to do
    */
-  public void wakeBy(BiConsumer<Runnable, Runnable> starter) {
-    wakes = starter;
+  public void wakeBy(Executor executor) {
+    wakes = executor;
   }
 
   public void start() {
@@ -131,7 +127,7 @@ public final class GroupCommit {
       queuedWrites++;
       if (underWay == null && isWorthASync() && !isWakeDue) {
         isWakeDue = true;
-        wakes.accept(this::wake, this::commitHere);
+        wakes.execute(this::wake);
       }
       return batch.done.future();
     } finally {
@@ -147,23 +143,6 @@ public final class GroupCommit {
     } finally {
       lock.unlock();
     }
-  }
-
-  /** Commits one batch on the calling thread. Under load the writer thread gathers the batches. */
-  private void commitHere() {
-    Batch batch;
-    lock.lock();
-    try {
-      if (underWay != null || queue.isEmpty() || lastWrites >= MANY_WRITES) {
-        wake();
-        return;
-      }
-      isWakeDue = false;
-      batch = takeFirst();
-    } finally {
-      lock.unlock();
-    }
-    commit(batch);
   }
 
   /** Completes when all that was appended before is durable, and can be read. */
@@ -241,37 +220,19 @@ public final class GroupCommit {
 
   private void commitBatches() {
     for (Batch batch = next(); batch != null; batch = next()) {
-      commit(batch);
-    }
-  }
-
-  private void commit(Batch batch) {
-    Runnable recordEnd =
-        HAS_RECORDER ? CommitEvent.begin(name, batch.entries, batch.bytes) : () -> {};
-    long beganNanos = System.nanoTime();
-    try {
-      log.append(batch.changes, batch.entries, batch.logBytes);
-      recordEnd.run();
-      lastNanos = System.nanoTime() - beganNanos;
-      onSync.accept(lastNanos);
-      makeRoomFor(batch);
-      batch.done.success(true);
-    } catch (Throwable e) {
-      fail(batch, e);
-    } finally {
-      endBatch();
-    }
-  }
-
-  private void endBatch() {
-    lock.lock();
-    try {
-      underWay = null;
-      if (!queue.isEmpty() || closing) {
-        work.signal();
+      Runnable recordEnd =
+          HAS_RECORDER ? CommitEvent.begin(name, batch.entries, batch.bytes) : () -> {};
+      long beganNanos = System.nanoTime();
+      try {
+        log.append(batch.changes, batch.entries, batch.logBytes);
+        recordEnd.run();
+        lastNanos = System.nanoTime() - beganNanos;
+        onSync.accept(lastNanos);
+        makeRoomFor(batch);
+        batch.done.success(true);
+      } catch (Throwable e) {
+        fail(batch, e);
       }
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -289,22 +250,18 @@ public final class GroupCommit {
   private @Nullable Batch next() {
     lock.lock();
     try {
-      while (underWay != null || (queue.isEmpty() && !closing)) {
+      underWay = null;
+      while (queue.isEmpty() && !closing) {
         work.awaitUninterruptibly();
       }
       awaitAsManyAsBefore();
-      return queue.isEmpty() ? null : takeFirst();
+      underWay = queue.pollFirst();
+      lastWrites = underWay == null ? 0 : underWay.changes.size();
+      queuedWrites -= lastWrites;
+      return underWay;
     } finally {
       lock.unlock();
     }
-  }
-
-  private Batch takeFirst() {
-    Batch first = queue.removeFirst();
-    underWay = first;
-    lastWrites = first.changes.size();
-    queuedWrites -= lastWrites;
-    return first;
   }
 
   /**

@@ -125,24 +125,29 @@ public final class LeveldbJournal extends AsyncWriteJournal {
    * already, the last two arguments have no effect.
    *
    * @param onSync is told how many nanoseconds it took to write and sync each batch. It runs on the
-   *     thread that writes, and must neither block nor throw
-   * @param wakes gets what wakes the journal's thread, and what writes a batch in its place. It
-   *     runs the first at once, or either of them later
+   *     journal's thread, and must neither block nor throw
+   * @param wakes runs what wakes the journal's thread, at once or when more writes have gathered
    */
   @InternalApi
-  public static Opened openForNode(
-      Config config, String path, LongConsumer onSync, BiConsumer<Runnable, Runnable> wakes)
+  public static Opened open(Config config, String path, LongConsumer onSync, Executor wakes)
       throws IOException {
     JournalSettings settings = settingsAt(config, path);
     return OPEN.acquire(settings.directory(), settings, it -> EventStore.open(it, onSync, wakes))
         ::release;
   }
 
-  /** Like {@link #openForNode}, but only the journal's own thread writes. */
+  /**
+   * Opens the journal for the logs of a node. Both tasks that {@code wakes} gets wake the journal's
+   * thread.
+   *
+   * @deprecated use {@link #open(Config, String, LongConsumer, Executor)}
+   */
+  @Deprecated
   @InternalApi
-  public static Opened open(Config config, String path, LongConsumer onSync, Executor wakes)
+  public static Opened openForNode(
+      Config config, String path, LongConsumer onSync, BiConsumer<Runnable, Runnable> wakes)
       throws IOException {
-    return openForNode(config, path, onSync, (wake, commit) -> wakes.execute(wake));
+    return open(config, path, onSync, wake -> wakes.accept(wake, wake));
   }
 
   /**

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiConsumer;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.apache.pekko.persistence.AtomicWrite;
@@ -60,12 +60,11 @@ public final class EventStore implements Leases.Shared {
    * @throws JournalException.Damaged if something is missing or altered
    */
   public static EventStore open(JournalSettings settings) throws IOException {
-    return open(settings, nanos -> {}, (wake, commit) -> wake.run());
+    return open(settings, nanos -> {}, Runnable::run);
   }
 
   /** Does the same; see {@link GroupCommit#onSync} and {@link GroupCommit#wakeBy}. */
-  public static EventStore open(
-      JournalSettings settings, LongConsumer onSync, BiConsumer<Runnable, Runnable> wakes)
+  public static EventStore open(JournalSettings settings, LongConsumer onSync, Executor wakes)
       throws IOException {
     JournalFromFormat3.run(settings);
     StoreDirectory directory = StoreDirectory.open(settings);

@@ -2,7 +2,6 @@ package io.troupe.persistence.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.Puts;
@@ -71,57 +70,6 @@ class GroupCommitTest {
 
   private static void await(Future<Boolean> durable) throws Exception {
     Await.result(durable, Duration.create(1, TimeUnit.MINUTES));
-  }
-
-  /** Returns when another thread than the writer waits for the disk with the first write. */
-  private Future<Boolean> appendOnAnotherThread() {
-    commits.close();
-    commits =
-        new GroupCommit(
-            this::write,
-            new JournalSettings(directory, true, true, true, 1_000, 3_000, 1_000, 1 << 20));
-    commits.wakeBy((wake, commit) -> new Thread(commit).start());
-    Future<Boolean> first = append(1, 10);
-    while (!disk.hasQueuedThreads()) {
-      Thread.yield();
-    }
-    return first;
-  }
-
-  @Test
-  void the_writer_and_the_closing_wait_for_a_batch_of_another_thread() throws Exception {
-    Future<Boolean> first = appendOnAnotherThread();
-    Future<Boolean> second = append(2, 10);
-    commits.start();
-    Thread writer =
-        Thread.getAllStackTraces().keySet().stream()
-            .filter(thread -> thread.getName().equals("troupe-journal-" + directory))
-            .findFirst()
-            .orElseThrow();
-    while (writer.getState() != Thread.State.WAITING) {
-      Thread.yield();
-    }
-    assertThat(disk.getQueueLength()).isOne();
-    assertThat(first.isCompleted()).isFalse();
-
-    disk.release(2);
-    commits.close();
-
-    assertThat(writes).hasValue(2);
-    await(second);
-  }
-
-  @Test
-  void a_sync_that_fails_on_another_thread_is_final_too() {
-    appendOnAnotherThread();
-    commits.start();
-    Future<Boolean> second = append(2, 10);
-
-    broken.set(true);
-    disk.release(2);
-
-    assertThatThrownBy(() -> await(second)).isInstanceOf(JournalException.Unavailable.class);
-    assertThat(writes).hasValue(1);
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.troupe.actors.internal.cycle;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.AbstractExecutorService;
 import java.util.concurrent.CountDownLatch;
@@ -20,10 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>One thread runs the {@link Tasks} until there are none: that is a cycle. A further thread
  * joins it only when tasks have waited for {@link Settings#maxWaitNanos}, or take as long. All
  * tasks are in the pool, none with a thread, so a thread that blocks holds up only its own task.
- *
- * <p>A thread that would wake another and then sleep does the other's work itself. It leaves this
- * pool first, which takes another thread for any new task. In another pool it is a visitor, to
- * which that pool's limits apply. Thread-safe.
+ * Thread-safe.
  */
 public final class CyclePool extends AbstractExecutorService {
   /** The threads that may replace those which are blocked. */
@@ -45,15 +41,14 @@ public final class CyclePool extends AbstractExecutorService {
   private final ThreadFactory threads;
   private final CountDownLatch terminated = new CountDownLatch(1);
   private final Object lock = new Object();
-  private final Sleeper asSleeper = new Sleeper(this::addThreadIfWanted, this::visit);
 
   // Guarded by the lock.
   private final Tasks tasks;
   private final List<Worker> workers = new ArrayList<>();
   private final ArrayDeque<Worker> idle = new ArrayDeque<>();
 
-  /** Those that the next {@link Step#WAKE} wakes. */
-  private final ArrayDeque<Sleeper> toWake = new ArrayDeque<>();
+  /** The pools that the next {@link Step#WAKE} wakes. */
+  private final List<CyclePool> toWake = new ArrayList<>();
 
   /** The workers that are neither idle nor blocked. */
   private int running;
@@ -83,16 +78,6 @@ public final class CyclePool extends AbstractExecutorService {
       synchronized (pool.lock) {
         pool.tasks.add(step, task, now);
       }
-    }
-  }
-
-  /** Has work begin at the end of the calling thread's cycle, or at once if it has none. */
-  public static void wakeAtEnd(Sleeper sleeper) {
-    CyclePool pool = current();
-    if (pool == null) {
-      sleeper.wake().run();
-    } else {
-      pool.addToWake(sleeper);
     }
   }
 
@@ -128,91 +113,27 @@ public final class CyclePool extends AbstractExecutorService {
       // A thread of this pool looks for itself, before its next task.
       wantsThread = caller != this && wantsThread(System.nanoTime());
     }
-    if (!wantsThread) {
-      return;
-    }
-    if (caller != null && putsOff()) {
-      caller.addToWake(asSleeper);
-    } else if (putsOff() && !isInTask()) {
-      Wakes.add(asSleeper);
-    } else {
+    if (wantsThread && caller != null && putsOff()) {
+      caller.wakeAtEnd(this);
+    } else if (wantsThread) {
       addThreadIfWanted();
     }
   }
 
-  private static boolean isInTask() {
-    Worker worker = CURRENT.get();
-    return worker != null && worker.isInTask;
-  }
-
-  private void addToWake(Sleeper sleeper) {
+  private void wakeAtEnd(CyclePool other) {
     synchronized (lock) {
-      if (toWake.isEmpty()) {
-        tasks.add(Step.WAKE, this::wakeAllButLast, System.nanoTime());
-      }
-      if (!toWake.contains(sleeper)) {
-        toWake.add(sleeper);
+      if (!toWake.contains(other)) {
+        toWake.add(other);
+        tasks.add(Step.WAKE, () -> wake(other), System.nanoTime());
       }
     }
   }
 
-  /** Leaves the last to the calling worker. */
-  private void wakeAllButLast() {
-    List<Sleeper> others;
+  private void wake(CyclePool other) {
     synchronized (lock) {
-      Objects.requireNonNull(CURRENT.get()).lastToWake = toWake.removeLast();
-      others = List.copyOf(toWake);
-      toWake.clear();
+      toWake.remove(other);
     }
-    others.forEach(Objects.requireNonNull(CURRENT.get())::wake);
-  }
-
-  /** Runs this pool's tasks on the calling thread, which has left its own pool. */
-  private void visit() {
-    Worker home = Objects.requireNonNull(CURRENT.get());
-    Worker visitor = admit(home);
-    if (visitor == null) {
-      addThreadIfWanted();
-      return;
-    }
-    CURRENT.set(visitor);
-    try {
-      Sleeper next = visitor.runTasks();
-      if (next != null) {
-        Wakes.add(next);
-      }
-    } finally {
-      CURRENT.set(home);
-    }
-  }
-
-  /**
-   * Admits a visitor in the place of an idle thread, if both are of one ActorSystem. So a pool with
-   * a visitor has a thread of its own, for which {@link WatchedPool} watches it.
-   */
-  private @Nullable Worker admit(Worker home) {
-    synchronized (lock) {
-      long now = System.nanoTime();
-      Worker own = home.pool() == this ? home : idle.peek();
-      if (own == null
-          || isShutDown
-          || isFull()
-          || !wantsThread(now)
-          || !own.thread
-              .getUncaughtExceptionHandler()
-              .equals(home.thread.getUncaughtExceptionHandler())) {
-        return null;
-      }
-      Worker visitor = new Worker(home.thread, own.name);
-      workers.add(visitor);
-      visitor.setRunning(true);
-      keptUpNanos = now;
-      return visitor;
-    }
-  }
-
-  private boolean isFull() {
-    return workers.size() >= settings.threads() + MAX_EXTRA_THREADS;
+    other.addThreadIfWanted();
   }
 
   private boolean wantsThread(long nowNanos) {
@@ -230,7 +151,8 @@ public final class CyclePool extends AbstractExecutorService {
     synchronized (lock) {
       long now = System.nanoTime();
       isNew = idle.isEmpty();
-      if (!wantsThread(now) || (isNew && isFull())) {
+      if (!wantsThread(now)
+          || (isNew && workers.size() >= settings.threads() + MAX_EXTRA_THREADS)) {
         return;
       }
       added = isNew ? new Worker() : idle.pop();
@@ -303,26 +225,10 @@ public final class CyclePool extends AbstractExecutorService {
 
   /** One thread. It is running, blocked in a task, or idle. Its fields change under the lock. */
   private final class Worker {
-    private final Thread thread;
-    private final String name;
-    private final boolean isVisitor;
+    private final Thread thread = threads.newThread(this::work);
     private volatile boolean isRunning;
     private boolean isInTask;
     private long taskBeganNanos;
-
-    private @Nullable Sleeper lastToWake;
-
-    private Worker() {
-      this.thread = threads.newThread(this::work);
-      this.name = thread.getName();
-      this.isVisitor = false;
-    }
-
-    private Worker(Thread visiting, String name) {
-      this.thread = visiting;
-      this.name = name;
-      this.isVisitor = true;
-    }
 
     private CyclePool pool() {
       return CyclePool.this;
@@ -349,71 +255,15 @@ public final class CyclePool extends AbstractExecutorService {
     private void work() {
       CURRENT.set(this);
       do {
-        Sleeper next = runTasks();
-        if (next != null) {
-          workElsewhere(next);
+        for (Runnable task = next(); task != null; task = next()) {
+          try {
+            task.run();
+          } catch (Throwable thrown) {
+            report(thrown);
+          }
+          Thread.interrupted(); // or the next task would take it for its own
         }
       } while (awaitWork());
-    }
-
-    /**
-     * Returns null when there is no task, or else the work for which this worker has left the pool.
-     */
-    private @Nullable Sleeper runTasks() {
-      if (!thread.getName().equals(name)) {
-        thread.setName(name); // logs and dumps name the dispatcher
-      }
-      for (Runnable task = next(); task != null; task = next()) {
-        run(task);
-        Sleeper last = lastToWake;
-        if (last != null) {
-          lastToWake = null;
-          if (leaveIfNoTask()) {
-            return last;
-          }
-          wake(last);
-        }
-      }
-      return null;
-    }
-
-    private void wake(Sleeper sleeper) {
-      run(sleeper.wake());
-    }
-
-    private void run(Runnable task) {
-      try {
-        task.run();
-      } catch (Throwable thrown) {
-        report(thrown);
-      }
-      Thread.interrupted(); // or the next task would take it for its own
-    }
-
-    private boolean leaveIfNoTask() {
-      synchronized (lock) {
-        if (!tasks.isEmpty()) {
-          return false;
-        }
-        isInTask = false;
-        wasLastTaskSlow = false;
-        end();
-        return true;
-      }
-    }
-
-    /** Goes from one piece of work to the next, and then becomes an idle thread of this pool. */
-    private void workElsewhere(Sleeper first) {
-      run(
-          () -> {
-            for (Sleeper next = first; next != null; ) {
-              next = Wakes.afterAllButLast(next.runHere());
-            }
-          });
-      synchronized (lock) {
-        workers.add(this);
-        idle.push(this);
-      }
     }
 
     private void report(Throwable thrown) {
@@ -437,9 +287,7 @@ public final class CyclePool extends AbstractExecutorService {
         isInTask = task != null;
         taskBeganNanos = now;
         setRunning(isInTask);
-        if (!isInTask && isVisitor) {
-          end();
-        } else if (!isInTask) {
+        if (!isInTask) {
           idle.push(this);
         }
         if (!tasks.hasReady()) {
@@ -459,9 +307,6 @@ public final class CyclePool extends AbstractExecutorService {
       while (!isRunning) {
         long leftNanos = untilNanos - System.nanoTime();
         synchronized (lock) {
-          if (leftNanos <= 0 && workers.stream().anyMatch(worker -> worker.isVisitor)) {
-            leftNanos = KEEP_ALIVE_NANOS;
-          }
           if (!isRunning && (isShutDown || leftNanos <= 0)) {
             end();
             return false;

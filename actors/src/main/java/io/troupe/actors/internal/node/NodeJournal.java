@@ -8,7 +8,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.JournalPlugin;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.cycle.CyclePool;
-import io.troupe.actors.internal.cycle.Sleeper;
+import io.troupe.actors.internal.cycle.Step;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.leveldb.LeveldbJournal;
@@ -130,11 +130,11 @@ final class NodeJournal implements AutoCloseable {
       new JournalPluginRecord(directory).requireEmbedded();
       identity.check();
       embedded =
-          LeveldbJournal.openForNode(
+          LeveldbJournal.open(
               journal.withFallback(settings.config()),
               OWN_JOURNAL,
               nanos -> onSync.accept(nanos),
-              (wake, commit) -> CyclePool.wakeAtEnd(new Sleeper(wake, commit)));
+              wake -> CyclePool.at(Step.WAKE, wake));
       identity.remember();
       if (!settings.config().getBoolean(EMBEDDED_JOURNAL + ".fsync")) {
         LOG.warn(

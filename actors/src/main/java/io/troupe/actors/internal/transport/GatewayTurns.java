@@ -2,7 +2,6 @@ package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.cycle.CyclePool;
 import io.troupe.actors.internal.cycle.Step;
-import io.troupe.actors.internal.cycle.Wakes;
 import io.troupe.actors.internal.wire.Envelope;
 import java.util.Objects;
 import java.util.Queue;
@@ -152,13 +151,10 @@ public final class GatewayTurns implements Gateway {
    */
   void receiveDirect(Envelope envelope) {
     Started now = Objects.requireNonNull(started);
-    Wakes.after(
-        () -> {
-          if (!isStopped && !tryToReceive(now, envelope)) {
-            leftEnvelopes.incrementAndGet();
-            now.actor().accept(new Left(envelope));
-          }
-        });
+    if (!isStopped && !tryToReceive(now, envelope)) {
+      leftEnvelopes.incrementAndGet();
+      now.actor().accept(new Left(envelope));
+    }
   }
 
   private boolean tryToReceive(Started now, Envelope envelope) {

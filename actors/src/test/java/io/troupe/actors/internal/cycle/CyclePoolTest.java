@@ -7,44 +7,32 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class CyclePoolTest {
   private static final long FOR_EVER = Duration.ofDays(1).toNanos();
 
   private final List<CyclePool> pools = new ArrayList<>();
   private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
-  private final Thread.UncaughtExceptionHandler handler = (where, thrown) -> uncaught.add(thrown);
   private final AtomicInteger threads = new AtomicInteger();
   private final Semaphore begun = new Semaphore(0);
   private final Semaphore mayEnd = new Semaphore(0);
 
   private CyclePool pool(int size, long maxWaitNanos, long blockedAfterNanos) {
-    return pool(size, maxWaitNanos, blockedAfterNanos, handler);
-  }
-
-  private CyclePool pool(
-      int size,
-      long maxWaitNanos,
-      long blockedAfterNanos,
-      Thread.UncaughtExceptionHandler ofSystem) {
     CyclePool pool =
         new CyclePool(
             new CyclePool.Settings(size, maxWaitNanos, blockedAfterNanos),
             work -> {
               Thread thread = new Thread(work, "cycle-" + threads.incrementAndGet());
-              thread.setUncaughtExceptionHandler(ofSystem);
+              thread.setUncaughtExceptionHandler((where, thrown) -> uncaught.add(thrown));
               return thread;
             });
     pools.add(pool);
@@ -131,70 +119,6 @@ class CyclePoolTest {
     pool.replaceBlocked();
 
     awaitBegun(3);
-  }
-
-  private static Thread idleThreadOf(CyclePool pool) throws Exception {
-    Thread thread = pool.submit(Thread::currentThread).get(60, SECONDS);
-    while (!pool.equals(LockSupport.getBlocker(thread))
-        || thread.getState() != Thread.State.TIMED_WAITING) {
-      Thread.yield();
-    }
-    return thread;
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void a_thread_without_work_runs_the_next_dispatcher_of_its_own_system(boolean isOwn)
-      throws Exception {
-    CyclePool pool = pool(1, FOR_EVER, FOR_EVER);
-    CyclePool other = pool(1, FOR_EVER, FOR_EVER, isOwn ? handler : (where, thrown) -> {});
-    Thread first = idleThreadOf(pool);
-    Thread second = idleThreadOf(other);
-    CompletableFuture<Thread> ran = new CompletableFuture<>();
-
-    pool.execute(() -> other.execute(() -> ran.complete(Thread.currentThread())));
-
-    assertThat(ran.get(60, SECONDS)).isSameAs(isOwn ? first : second);
-    assertThat(ran.get().getName()).isEqualTo(second.getName());
-  }
-
-  @Test
-  void a_visitor_that_blocks_holds_up_neither_dispatcher() throws Exception {
-    CyclePool pool = pool(1, FOR_EVER, FOR_EVER);
-    CyclePool other = pool(1, FOR_EVER, 0);
-    idleThreadOf(other);
-    pool.execute(() -> other.execute(this::block));
-    awaitBegun(1);
-
-    pool.execute(begun::release);
-    awaitBegun(1);
-    other.execute(begun::release);
-    other.replaceBlocked();
-    awaitBegun(1);
-  }
-
-  @Test
-  void a_thread_that_waits_for_the_disk_has_left_its_dispatcher() throws InterruptedException {
-    CyclePool pool = pool(1, FOR_EVER, FOR_EVER);
-    pool.execute(() -> CyclePool.wakeAtEnd(new Sleeper(() -> {}, this::block)));
-    awaitBegun(1);
-
-    pool.execute(begun::release);
-
-    awaitBegun(1);
-  }
-
-  @Test
-  void a_thread_with_further_tasks_stays_and_wakes_another() throws InterruptedException {
-    CyclePool pool = pool(1, FOR_EVER, FOR_EVER);
-
-    pool.execute(
-        () -> {
-          CyclePool.wakeAtEnd(new Sleeper(begun::release, () -> {}));
-          CyclePool.at(Step.WAKE, begun::release);
-        });
-
-    awaitBegun(2);
   }
 
   @Test
