@@ -42,8 +42,10 @@ spec:
       terminationGracePeriodSeconds: 3720
       automountServiceAccountToken: false
       enableServiceLinks: false
+      # This and the container's securityContext meet the Pod Security level restricted.
       securityContext:
         runAsNonRoot: true
+        seccompProfile: { type: RuntimeDefault }
         fsGroup: 10001
         fsGroupChangePolicy: OnRootMismatch
       # Two pods on one machine could hold the majority of a shard.
@@ -62,6 +64,9 @@ spec:
       containers:
         - name: bank
           image: bank:1
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
           ports:
             - { name: remoting, containerPort: 25520 }
             - { name: direct, containerPort: 25530 }

@@ -89,6 +89,7 @@ final class ControlPlane {
         """
             .formatted(client, CONTROLLERS));
     awaitAnswer(NAMESPACE + "/serviceaccounts/default");
+    kubectl("label namespace default pod-security.kubernetes.io/enforce=restricted");
   }
 
   /** Returns the output of kubectl, which must succeed. */
