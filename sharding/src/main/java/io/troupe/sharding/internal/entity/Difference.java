@@ -55,7 +55,7 @@ public enum Difference {
           + " dropped"),
   PEKKO_REFERENCE(
       "of Pekko's own ClusterSharding reaches Troupe's entities, but its asks are missing from the"
-          + " metrics, are not refused in an overload, and wait for their timeout when a node dies:"
+          + " metrics, and are not refused in an overload:"
           + " write ReplicatedSharding.get(system).entityRefFor(type, id)"),
   GRACEFUL_SHUTDOWN(
       "stops this node's entities and the region, but moves no shard: until the node ends,"
