@@ -2,6 +2,7 @@ package io.troupe.persistence.commit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.Puts;
