@@ -72,7 +72,9 @@ class CallTroublesTest {
   }
 
   private static List<DeliveryName> stuck(Payers payers) {
-    return payers.stuck().stream().map(it -> new DeliveryName(it.persistenceId(), it.number())).toList();
+    return payers.stuck().stream()
+        .map(it -> new DeliveryName(it.persistenceId(), it.number()))
+        .toList();
   }
 
   @Test
