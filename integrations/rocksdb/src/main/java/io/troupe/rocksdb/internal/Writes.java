@@ -57,9 +57,16 @@ final class Writes {
     }
   }
 
+  /**
+   * Writes also stop while both buffers are full, which the flush ends without a merge. So a write
+   * fails only if it is stopped again after a look that has found no flush.
+   */
   private void write(WriteBatch batch) {
+    boolean needsMerge = false;
     while (!handle.call(db -> tryWrite(db, batch))) {
-      if (isWaitingForRoom()) {
+      boolean neededMerge = needsMerge;
+      needsMerge = handle.call(db -> db.getLongProperty("rocksdb.num-immutable-mem-table")) == 0;
+      if (neededMerge && needsMerge && isWaitingForRoom()) {
         throw new JournalException.Unavailable(
             "RocksDB takes no writes until " + handle.files() + " has room to merge its tables");
       }
