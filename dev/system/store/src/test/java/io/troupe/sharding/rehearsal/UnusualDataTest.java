@@ -98,7 +98,7 @@ class UnusualDataTest {
 
     Map<String, String> causes = causesById(result);
     assertThat(causes.remove("Diary|whole"))
-        .startsWith("RECOVERY STATE:")
+        .startsWith("RECOVERY Diary (1): STATE:")
         .contains("the release writes");
     assertThat(causes.remove("Diary|mended")).contains("mended at event 1");
     assertThat(causes)
