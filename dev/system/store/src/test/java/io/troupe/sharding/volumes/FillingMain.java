@@ -73,7 +73,9 @@ final class FillingMain {
       assertThat(logs.write(PATIENCE)).isEmpty();
     }
     assertThat(third.freeMib()).isGreaterThanOrEqualTo(8);
-    assertThat(ShardingAdmin.get(cluster.system("node-3")).readiness().isYes()).isFalse();
+    until(
+        "the third node is not ready",
+        () -> !ShardingAdmin.get(cluster.system("node-3")).readiness().isYes());
 
     third.removeNeighbour();
     assertAllIsWell();
