@@ -59,7 +59,7 @@ class PlantedBugsTest {
         arguments(new OmittedCall("LocalReplica", "leads", "equals"), 3),
         arguments(new OmittedCall("ShardMachine", "write", "putLongs"), 1),
         arguments(new OmittedCall("ShardReader", "writeChanges", "run"), 5),
-        arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 26),
+        arguments(new OmittedCall("Durability", "upTo", "isDurable", "true"), 186),
         arguments(new OmittedCall("EntityLease", "isOpen", "getAsLong"), 24),
         arguments(new OmittedCall("GatedMailbox$GatedQueue", "dequeue", "isOpen", "true"), 32),
         arguments(new OmittedCall("EntityLease", "resumeAll", "forEach"), 6),
