@@ -5,8 +5,10 @@ import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.TroupeManagement;
+import io.troupe.protocols.NodeId;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -135,6 +137,30 @@ class OldCopiesTest {
   @Test
   void copies_of_all_nodes_from_different_moments_are_recovered_from_the_newest()
       throws IOException {
+    startAllOnCopiesFromDifferentMoments();
+
+    String all = cluster.nodes().stream().map(this::at).collect(Collectors.joining(","));
+    assertThat(Ran.at(all, "recover", "--yes").done()).contains("node-3 continues 3 groups");
+    awaitNoProblems();
+    assertThat(Accounts.deposit(cluster.system(A), "anna", 1)).isEqualTo(111);
+  }
+
+  @Test
+  void an_old_copy_that_is_recovered_after_the_other_nodes_follows_them() throws IOException {
+    startAllOnCopiesFromDifferentMoments();
+    List<NodeId> survivors = Stream.of(C, B, A).map(NodeId::new).toList();
+
+    for (String node : List.of(C, B, A)) {
+      assertThat(get(ShardingAdmin.get(cluster.system(node)).recover(survivors)))
+          .isInstanceOfSatisfying(
+              AdminResult.Done.class, done -> assertThat((List<?>) done.value()).hasSize(3));
+    }
+
+    awaitNoProblems();
+    assertThat(Accounts.deposit(cluster.system(A), "anna", 1)).isEqualTo(111);
+  }
+
+  private void startAllOnCopiesFromDifferentMoments() throws IOException {
     for (String node : cluster.nodes()) {
       copyAndStart(node);
       cluster.awaitReady();
@@ -145,14 +171,8 @@ class OldCopiesTest {
     for (String node : cluster.nodes()) {
       putBack(node);
     }
-
     List.of(C, B, A).forEach(cluster::startUnready);
-
     awaitProblem(C, "node-1 was started on an old", "node-2 was started on an", "troupe recover");
-    String all = cluster.nodes().stream().map(this::at).collect(Collectors.joining(","));
-    assertThat(Ran.at(all, "recover", "--yes").done()).contains("node-3 continues 3 groups");
-    awaitNoProblems();
-    assertThat(Accounts.deposit(cluster.system(A), "anna", 1)).isEqualTo(111);
   }
 
   /** The copy is that of a crash, as a snapshot of a volume is. */

@@ -5,6 +5,7 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RoleKind;
+import io.troupe.sharding.internal.cluster.health.SurvivorLogs;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.Majority;
 import java.util.List;
@@ -30,8 +31,10 @@ final class GroupRecovery {
   private final List<NodeId> holders;
   private final List<NodeId> nextHolders;
   private final NodeId first;
-  private final boolean isLostByLogs;
   private final Supplier<CompletionStage<?>> read;
+
+  /** Is replaced only while it leaves open whether the group can elect a leader. */
+  private volatile SurvivorLogs logs;
 
   /** Whether an attempt has found the group without a majority. */
   private volatile boolean wasLost;
@@ -42,8 +45,7 @@ final class GroupRecovery {
    * @param holders the nodes of the group in the placement
    * @param nextHolders the nodes that it is moving to, if any
    * @param first the survivor that continues the group
-   * @param isLostByLogs whether the logs of the survivors show that the group has no majority,
-   *     whatever the placement says
+   * @param logs may show that the group has no majority, whatever the placement says
    * @param read reads linearizably from the group, and fails without an answer
    */
   GroupRecovery(
@@ -52,23 +54,21 @@ final class GroupRecovery {
       List<NodeId> holders,
       List<NodeId> nextHolders,
       NodeId first,
-      boolean isLostByLogs,
+      SurvivorLogs logs,
       Supplier<CompletionStage<?>> read) {
     this.replica = replica;
     this.survivors = survivors;
     this.holders = holders;
     this.nextHolders = nextHolders;
     this.first = first;
-    this.isLostByLogs = isLostByLogs;
+    this.logs = logs;
     this.read = read;
   }
 
   /** Makes one attempt, and returns whether there was anything to recover. */
   CompletionStage<Boolean> attempt() {
     boolean mayBeLost =
-        isLostByLogs
-            || !hasMajority(holders)
-            || (!nextHolders.isEmpty() && !hasMajority(nextHolders));
+        isLostByLogs() || isLostByPlacement() || (!awaited().isEmpty() && !replica.isStopped());
     if (!mayBeLost || replica.isAbsent()) {
       return CompletableFuture.completedStage(wasLost);
     }
@@ -81,6 +81,18 @@ final class GroupRecovery {
             })
         .thenCompose(this::recover)
         .thenApply(done -> wasLost);
+  }
+
+  private boolean isLostByLogs() {
+    return logs.cannotElectLeader(replica.group().id());
+  }
+
+  private boolean isLostByPlacement() {
+    return !hasMajority(holders) || (!nextHolders.isEmpty() && !hasMajority(nextHolders));
+  }
+
+  private List<NodeId> awaited() {
+    return logs.awaitedFor(replica.group().id());
   }
 
   /** Returns whether this node is to continue the group, and has no state from which it could. */
@@ -97,8 +109,8 @@ final class GroupRecovery {
       return read.get().thenApply(isServed -> false);
     } else if (status.lastIndex() == 0 && !holders.contains(status.node())) {
       return CompletableFuture.completedStage(false); // it will follow whoever continues the group
-    } else if (!isLostByLogs && canElectLeader(status)) {
-      return CompletableFuture.completedStage(false);
+    } else if (!isLostByLogs() && (!isLostByPlacement() || canElectLeader(status))) {
+      return awaited().isEmpty() ? CompletableFuture.completedStage(false) : askAgain();
     }
     wasLost = true;
     List<NodeId> others =
@@ -112,6 +124,19 @@ final class GroupRecovery {
             ? CompletableFuture.completedStage(false)
             : replica.deleteIfServedBy(others, holders, read);
     return isDeleted.thenCompose(deleted -> deleted ? followOther() : continueAlone(status));
+  }
+
+  /** A replica that was passed over would never follow the survivor that continues its group. */
+  private CompletionStage<Boolean> askAgain() {
+    List<NodeId> silent = awaited();
+    return logs.next()
+        .thenApply(
+            later -> {
+              logs = later;
+              throw refusal(
+                  "it has no leader, and its replicas on %s do not run: see their logs, and ask again"
+                      .formatted(silent));
+            });
   }
 
   /** A replica that has learnt no commit since its start reports the members of an earlier time. */

@@ -51,7 +51,6 @@ record MajorityRecovery(
               .formatted(known.ringVoters()));
     }
     RingClient ring = store.ring().client();
-    boolean isLost = logs.cannotElectLeader(ring.replica().group().id());
     GroupRecovery ofRing =
         new GroupRecovery(
             ring.replica(),
@@ -59,7 +58,7 @@ record MajorityRecovery(
             known.ringVoters(),
             List.of(),
             first.get(),
-            isLost,
+            logs,
             ring::read);
     CompletionStage<AdminResult<Boolean>> ringStep = attempts.repeat(ofRing::attempt);
     Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps = new LinkedHashMap<>();
@@ -118,7 +117,7 @@ record MajorityRecovery(
               holders,
               placement.moves().getOrDefault(shard.number(), List.of()),
               first.get(),
-              logs.cannotElectLeader(id),
+              logs,
               () -> read(shard));
       steps.put(id, attempts.repeat(recovery::attempt, recovery::isInVain));
     }

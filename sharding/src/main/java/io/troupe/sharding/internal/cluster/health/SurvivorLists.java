@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Keeps two survivors from recovering with different lists, by which each could take itself for the
@@ -58,12 +59,14 @@ public final class SurvivorLists {
     if (!begin(survivors)) {
       return refused(differs(self, shown()));
     }
-    return survey(placement, survivors)
+    Supplier<CompletionStage<Survey>> ask = () -> survey(placement, survivors);
+    return ask.get()
         .thenCompose(
             survey ->
                 objection(survey, survivors)
                     .map(SurvivorLists::refused)
-                    .orElseGet(() -> recovery.apply(new SurvivorLogs(self, survivors, survey))))
+                    .orElseGet(
+                        () -> recovery.apply(new SurvivorLogs(self, survivors, survey, ask))))
         .whenComplete((result, failure) -> end(failure != null || mayHaveChanged(result)));
   }
 

@@ -8,23 +8,44 @@ import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.sharding.internal.common.Majority;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicas of the survivors when a recovery begins. The placement says which voters a group
  * shall have. A group that was stopped in a change of members has other voters, which only the logs
- * of its replicas show. Immutable.
+ * of its replicas show. Thread-safe.
  */
 public final class SurvivorLogs {
   private final NodeId self;
   private final List<NodeId> survivors;
   private final Survey survey;
+  private final Supplier<CompletionStage<Survey>> surveyAgain;
+  private @Nullable CompletionStage<SurvivorLogs> next;
 
-  SurvivorLogs(NodeId self, List<NodeId> survivors, Survey survey) {
+  SurvivorLogs(
+      NodeId self,
+      List<NodeId> survivors,
+      Survey survey,
+      Supplier<CompletionStage<Survey>> surveyAgain) {
     this.self = self;
     this.survivors = survivors;
     this.survey = survey;
+    this.surveyAgain = surveyAgain;
+  }
+
+  /** Returns the replicas of a later moment. All groups that ask share one survey. */
+  public synchronized CompletionStage<SurvivorLogs> next() {
+    if (next == null) {
+      next =
+          surveyAgain
+              .get()
+              .thenApply(later -> new SurvivorLogs(self, survivors, later, surveyAgain));
+    }
+    return next;
   }
 
   /**
@@ -38,13 +59,27 @@ public final class SurvivorLogs {
     // The replica of a survivor that has begun its recovery may be stopped, and so not report.
     boolean areMostOldCopies = Majority.of(group.holders(), node -> isOldCopy(group, node));
     return own != null
-        && (areMostOldCopies
-            || Stream.concat(group.holders().stream(), group.target().stream())
-                .filter(survivors::contains)
-                .allMatch(node -> group.replica(node).isPresent() || isEmpty(group, node)))
+        && (areMostOldCopies || unreported(group).isEmpty())
         && survivors.stream()
             .flatMap(node -> logOf(group, node).stream())
             .allMatch(log -> !hasMajorities(group, log) || isContinued(log, own));
+  }
+
+  /**
+   * Returns the survivors whose missing reports leave it open whether a group can elect a leader. A
+   * replica does not report while it starts again, or while its node recovers it.
+   */
+  public List<NodeId> awaitedFor(GroupId id) {
+    return survey.asksOthers() && !cannotElectLeader(id)
+        ? unreported(survey.group(id).orElseThrow())
+        : List.of();
+  }
+
+  private List<NodeId> unreported(GroupView group) {
+    return survivors.stream()
+        .filter(node -> group.holders().contains(node) || group.target().contains(node))
+        .filter(node -> group.replica(node).isEmpty() && !isEmpty(group, node))
+        .toList();
   }
 
   /**
@@ -68,7 +103,11 @@ public final class SurvivorLogs {
   }
 
   private boolean hasMajorities(GroupView group, ReplicaReport log) {
-    Predicate<NodeId> votes = node -> survivors.contains(node) && !isOldCopy(group, node);
+    Predicate<NodeId> votes =
+        node ->
+            survivors.contains(node)
+                && !isOldCopy(group, node)
+                && group.replica(node).filter(its -> isContinued(its, log)).isEmpty();
     return log.majorities().stream().allMatch(voters -> Majority.of(voters, votes));
   }
 

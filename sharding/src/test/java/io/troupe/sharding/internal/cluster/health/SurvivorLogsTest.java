@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,15 @@ class SurvivorLogsTest {
   }
 
   private SurvivorLogs logsOn(String node) {
-    return new SurvivorLogs(id(node), ids("db"), reports.survey());
+    return logsOn(node, "db", reports);
+  }
+
+  private static SurvivorLogs logsOn(String node, String survivors, Reports reports) {
+    return new SurvivorLogs(
+        id(node),
+        ids(survivors),
+        reports.survey(),
+        () -> CompletableFuture.completedStage(reports.survey()));
   }
 
   @Test
@@ -47,6 +56,31 @@ class SurvivorLogsTest {
 
     assertThat(logsOn("b").cannotElectLeader(Survey.RING)).isFalse();
     assertThat(logsOn("b").ringHolders()).contains(id("d"));
+  }
+
+  @Test
+  void a_replica_that_does_not_report_is_awaited_until_a_later_survey_has_it() {
+    reports.node("b").hasReplicas = false;
+    SurvivorLogs first = logsOn("b");
+    reports.node("b").hasReplicas = true;
+
+    SurvivorLogs later = first.next().toCompletableFuture().join();
+
+    assertThat(first.awaitedFor(Survey.shard(0))).isEqualTo(ids("b"));
+    assertThat(first.next().toCompletableFuture().join()).isSameAs(later);
+    assertThat(later.awaitedFor(Survey.shard(0))).isEmpty();
+    assertThat(later.cannotElectLeader(Survey.shard(0))).isTrue();
+  }
+
+  @Test
+  void an_old_copy_stays_lost_after_the_other_survivors_have_recovered() {
+    Reports late = new Reports();
+    late.node("a").condition = Condition.OLD_COPY;
+    late.node("b").condition = Condition.EMPTY;
+    late.node("c").majorities = List.of("c");
+    late.node("c").term += RaftReplica.TERMS_OF_LOST_MEMBERS;
+
+    assertThat(logsOn("a", "cba", late).cannotElectLeader(Survey.shard(0))).isTrue();
   }
 
   @Test
