@@ -3,11 +3,9 @@ package io.troupe.bench;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.engines.EnginesBenchmark;
 import io.troupe.bench.entity.BackupBenchmark;
-import io.troupe.bench.entity.BackupChainBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
 import io.troupe.bench.entity.LoneBenchmark;
 import io.troupe.bench.entity.RestartBenchmark;
-import io.troupe.bench.entity.SingletonBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.IdleBenchmark;
@@ -18,7 +16,6 @@ import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
 import io.troupe.bench.journal.JournalBenchmark;
 import io.troupe.bench.once.CallsBenchmark;
-import io.troupe.bench.once.KeysBenchmark;
 import io.troupe.bench.once.OnceBenchmark;
 import io.troupe.bench.ring.RingBenchmark;
 import picocli.CommandLine;
@@ -34,7 +31,6 @@ import picocli.CommandLine.Command;
       JournalBenchmark.class,
       RingBenchmark.class,
       EntityBenchmark.class,
-      SingletonBenchmark.class,
       RestartBenchmark.class,
       LatencyBenchmark.class,
       EventsBenchmark.class,
@@ -43,12 +39,10 @@ import picocli.CommandLine.Command;
       EnginesBenchmark.class,
       OnceBenchmark.class,
       CallsBenchmark.class,
-      KeysBenchmark.class,
       ViewsBenchmark.class,
       IdleBenchmark.class,
       LoneBenchmark.class,
       BackupBenchmark.class,
-      BackupChainBenchmark.class,
       MoveBenchmark.class
     })
 final class Bench {

@@ -177,7 +177,7 @@ final class BackupRun {
   }
 
   /** Returns the record of an entity with one event. */
-  static BackupRecord history(String id, long offset, long now, SplittableRandom random) {
+  private static BackupRecord history(String id, long offset, long now, SplittableRandom random) {
     byte[] payload = new byte[EVENT_BYTES];
     random.nextBytes(payload);
     Serialized.Builder counted =
