@@ -41,22 +41,25 @@ final class CheckRelease {
           "scm/url",
           "scm/connection");
 
+  private final String groupId;
   private final Path group;
   private final String version;
   private final Map<String, String> moduleOfPackage = new HashMap<>();
   private final List<String> faults = new ArrayList<>();
 
-  private CheckRelease(Path repository, String version) {
-    this.group = repository.resolve("io/troupe");
+  private CheckRelease(Path repository, String groupId, String version) {
+    this.groupId = groupId;
+    this.group = repository.resolve(groupId.replace('.', '/'));
     this.version = version;
   }
 
   public static void main(String[] arguments) throws Exception {
-    if (arguments.length != 2) {
-      System.err.println("Usage: java dev/release/CheckRelease.java REPOSITORY VERSION");
+    if (arguments.length != 3) {
+      System.err.println("Usage: java dev/release/CheckRelease.java REPOSITORY GROUP_ID VERSION");
       System.exit(2);
     }
-    List<String> faults = new CheckRelease(Path.of(arguments[0]), arguments[1]).check();
+    List<String> faults =
+        new CheckRelease(Path.of(arguments[0]), arguments[1], arguments[2]).check();
     faults.forEach(System.err::println);
     System.exit(faults.isEmpty() ? 0 : 1);
   }
@@ -102,7 +105,10 @@ final class CheckRelease {
       require(hasValue, file, "has a property without a value: " + text);
       require(!text.endsWith("-SNAPSHOT"), file, "names the snapshot " + text);
     }
-    for (String needed : texts(pom, "//dependency[groupId='io.troupe']/artifactId")) {
+    for (String named : texts(pom, "//*[starts-with(artifactId, 'troupe-')]/groupId")) {
+      require(named.equals(groupId), file, "names the group id " + named + ", not " + groupId);
+    }
+    for (String needed : texts(pom, "//dependency/artifactId[starts-with(., 'troupe-')]")) {
       require(Files.exists(file(needed, ".jar")), file, "names " + needed + ", which is missing");
     }
   }
