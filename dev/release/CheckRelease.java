@@ -54,24 +54,28 @@ final class CheckRelease {
   }
 
   public static void main(String[] arguments) throws Exception {
-    if (arguments.length != 3) {
-      System.err.println("Usage: java dev/release/CheckRelease.java REPOSITORY GROUP_ID VERSION");
+    if (arguments.length != 4) {
+      System.err.println(
+          "Usage: java dev/release/CheckRelease.java REPOSITORY ARCHIVE GROUP_ID VERSION");
       System.exit(2);
     }
-    List<String> faults =
-        new CheckRelease(Path.of(arguments[0]), arguments[1], arguments[2]).check();
+    var release = new CheckRelease(Path.of(arguments[0]), arguments[2], arguments[3]);
+    List<String> faults = release.check(Path.of(arguments[1]));
     faults.forEach(System.err::println);
     System.exit(faults.isEmpty() ? 0 : 1);
   }
 
-  private List<String> check() throws Exception {
+  private List<String> check(Path archive) throws Exception {
     if (exists(file("troupe-bom", ".pom"))) {
       for (Path artifact : list(group)) {
         checkArtifact(artifact.getFileName().toString());
       }
       exists(file("troupe-sbom", "-cyclonedx.json"));
       checkModule(file("troupe-persistence", "-tests.jar"), "troupe.persistence.contract");
-      checkCommand(file("troupe-cli", "-bin.tar.gz"));
+      exists(file("troupe-cli", "-all.jar"));
+      Path copy = file("troupe-cli", "-bin.tar.gz");
+      require(!Files.exists(copy), copy, "is in the repository, which has the command as a jar");
+      checkCommand(archive);
     }
     return faults;
   }
@@ -90,7 +94,8 @@ final class CheckRelease {
     }
     for (Path each : list(file.getParent())) {
       if (!each.toString().matches(".*\\.(asc|md5|sha1)")) {
-        checkSignatureAndChecksums(each);
+        checkSignature(each);
+        checkChecksums(each);
       }
     }
   }
@@ -130,11 +135,14 @@ final class CheckRelease {
     }
   }
 
-  private void checkSignatureAndChecksums(Path file) throws Exception {
+  private void checkSignature(Path file) throws Exception {
     Path signature = Path.of(file + ".asc");
     if (exists(signature)) {
       run(signature, "gpg", "--batch", "--verify", signature.toString(), file.toString());
     }
+  }
+
+  private void checkChecksums(Path file) throws Exception {
     for (String algorithm : List.of("md5", "sha1")) {
       Path checksum = Path.of(file + "." + algorithm);
       if (exists(checksum)) {
@@ -149,6 +157,7 @@ final class CheckRelease {
     if (!exists(archive)) {
       return;
     }
+    checkSignature(archive);
     Path directory = Files.createTempDirectory("troupe-cli");
     try {
       run(archive, "tar", "-xzf", archive.toString(), "-C", directory.toString());

@@ -138,7 +138,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- Packs troupe.jar with a script that starts it; published with the classifier "bin". -->
+            <!-- Packs troupe.jar with a script that starts it. Not attached, as the repository has that jar already. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
             <version>3.7.1</version>
@@ -149,6 +149,7 @@
                   <goal>single</goal>
                 </goals>
                 <configuration>
+                  <attach>false</attach>
                   <descriptors>
                     <descriptor>src/main/archive/assembly.xml</descriptor>
                   </descriptors>
