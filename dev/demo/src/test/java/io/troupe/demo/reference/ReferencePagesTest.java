@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,14 +21,32 @@ class ReferencePagesTest {
   private static final Path ROOT = Path.of("../..");
   private static final Path PAGES = ROOT.resolve("docs/reference");
   private static final String END = "<!-- end of generated -->";
+  private static final Pattern KEY_WITH_DEFAULT = Pattern.compile("(?m)^\\| `([^`]+)` \\| `");
 
   @Test
   void the_settings_are_those_of_the_reference_files() throws IOException {
     SettingList list = new SettingList(ROOT);
-    Map<String, String> parts =
-        Map.of("sections", list.sections(), "dispatchers", list.dispatchers());
+    String page = list.withDefaults(filled("settings.md", Map.of("sections", list.sections())));
 
-    check("settings.md", list.withDefaults(filled("settings.md", parts)));
+    check("settings.md", page);
+    assertThat(keysOn(page))
+        .as("the page has each key that is no wiring")
+        .containsExactlyInAnyOrderElementsOf(
+            list.keys().stream().filter(key -> !SettingList.isWiring(key)).toList());
+  }
+
+  @Test
+  void no_page_for_users_names_a_key_that_the_settings_leave_out() throws IOException {
+    List<String> wiring =
+        new SettingList(ROOT).keys().stream().filter(SettingList::isWiring).toList();
+    Path docs = ROOT.resolve("docs");
+
+    try (Stream<Path> files = Files.walk(docs)) {
+      assertThat(files.filter(file -> file.toString().endsWith(".md")))
+          .filteredOn(page -> !page.startsWith(docs.resolve("internals")))
+          .isNotEmpty()
+          .allSatisfy(page -> assertThat(Files.readString(page)).doesNotContain(wiring));
+    }
   }
 
   @Test
@@ -48,6 +70,21 @@ class ReferencePagesTest {
   @Test
   void the_metrics_are_those_that_a_node_registers() throws IOException {
     check("metrics.md", filled("metrics.md", Map.of("metrics", MetricList.all())));
+  }
+
+  /** Returns the whole name of each key that has a default below a section's heading. */
+  private static List<String> keysOn(String page) {
+    List<String> keys = new ArrayList<>();
+    for (String section : page.split("\n### ", -1)) {
+      if (section.startsWith("troupe")) {
+        String heading = section.substring(0, section.indexOf('\n'));
+        KEY_WITH_DEFAULT
+            .matcher(section)
+            .results()
+            .forEach(it -> keys.add(heading + "." + it.group(1)));
+      }
+    }
+    return keys;
   }
 
   /** Returns the text of a page, with each part between its two markers. */

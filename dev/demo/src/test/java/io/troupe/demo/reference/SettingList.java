@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,18 +24,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the keys in the libraries' {@code reference.conf}, with their defaults and comments. */
+/**
+ * Lists the keys in the libraries' {@code reference.conf}, with their defaults and comments. Leaves
+ * out the keys that only wire Troupe together.
+ */
 final class SettingList {
   /** Each section directly in one of these gets a heading. */
   private static final Set<String> DIVIDED =
       Set.of("troupe", "troupe.sharding", "troupe.persistence", "troupe.persistence.leveldb");
+
+  /**
+   * The names that make a key or a whole section wiring: the classes to load, dispatchers, and
+   * Pekko's guards around a plugin. A guard's {@code call-timeout} is a setting: writes fail by it.
+   */
+  private static final Pattern WIRING =
+      Pattern.compile(
+          "modules|(.+-)?(class|dispatcher)"
+              + "|max-failures|reset-timeout|replay-filter|write-response-global-order");
 
   private static final Pattern KEY_AND_DEFAULT =
       Pattern.compile("(?m)^\\| `(troupe\\.[\\w.-]+)` \\|[^|]*\\|");
 
   private final Config config;
   private final Map<String, String> sections = new TreeMap<>();
-  private final Map<String, String> dispatchers = new TreeMap<>();
 
   SettingList(Path root) throws IOException {
     try (Stream<Path> modules =
@@ -46,7 +58,6 @@ final class SettingList {
               .sorted()
               .map(file -> ConfigFactory.parseFile(file.toFile()))
               .reduce(ConfigFactory.empty(), Config::withFallback)
-              .withoutPath("troupe.modules")
               .withoutPath("troupe.app");
     }
     addSection("troupe", config.getObject("troupe"));
@@ -56,8 +67,13 @@ final class SettingList {
     return String.join("", sections.values());
   }
 
-  String dispatchers() {
-    return String.join("", dispatchers.values());
+  /** Returns the whole name of each key below {@code troupe}, also of the wiring. */
+  List<String> keys() {
+    return config.withOnlyPath("troupe").entrySet().stream().map(Map.Entry::getKey).toList();
+  }
+
+  static boolean isWiring(String path) {
+    return ConfigUtil.splitPath(path).stream().anyMatch(WIRING.asMatchPredicate());
   }
 
   /** Puts the default into each row that begins with a whole key. Throws if the key is unknown. */
@@ -81,8 +97,7 @@ final class SettingList {
     }
     String body = paragraph(commentOf(section)) + Markdown.table(rows, "key", "default", "meaning");
     if (!body.isEmpty()) {
-      (section.containsKey("executor") ? dispatchers : sections)
-          .put(path, paragraph("### " + path) + body);
+      sections.put(path, paragraph("### " + path) + body);
     }
   }
 
@@ -97,9 +112,10 @@ final class SettingList {
     }
   }
 
-  /** Returns the keys in the order of their file. */
+  /** Returns the keys that are no wiring, in the order of their file. */
   private static List<String> keysOf(ConfigObject section) {
     return section.keySet().stream()
+        .filter(key -> !isWiring(key))
         .sorted()
         .sorted(Comparator.comparingInt(key -> section.get(key).origin().lineNumber()))
         .toList();
