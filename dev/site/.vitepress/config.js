@@ -32,6 +32,9 @@ export default defineConfig({
   outDir: site,
   cacheDir: `${here}/target/cache`,
   ignoreDeadLinks: true, // check.js finds them, and also knows anchors, sources and the Javadoc
+  transformPageData(page) {
+    if (page.relativePath === 'index.md') page.frontmatter.pageClass = 'readme'
+  },
   buildEnd: writeSources,
   vite: { build: { chunkSizeWarningLimit: 2000 } }, // the search index, which is loaded on demand
   markdown: {
