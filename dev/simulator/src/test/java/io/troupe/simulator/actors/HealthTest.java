@@ -3,6 +3,7 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ShardingAdmin;
@@ -257,6 +258,37 @@ class HealthTest {
           second = admin(world, 1).recover(List.of(N1, N2));
           assertThat(List.of(get(world, first), get(world, second)))
               .allMatch(AdminResult.Done.class::isInstance);
+        });
+  }
+
+  @Test
+  void a_replica_from_before_a_recovery_is_not_continued_while_the_recovered_group_is_silent() {
+    run(
+        3,
+        "",
+        world -> {
+          crash(world, 0, 2);
+          assertThat(get(world, admin(world, 1).recover(List.of(N2))))
+              .isInstanceOf(AdminResult.Done.class);
+          world.pass(Duration.ofMinutes(10)); // n2 shows its list so long
+          world.all().get(0).restart();
+          world.pass(A_WHILE);
+
+          world.lose(parcel -> !isAboutHealth(parcel));
+          var duringSilence = admin(world, 0).recover(List.of(N1, N2));
+          world.pass(Duration.ofSeconds(40));
+          world.lose(parcel -> false);
+          world.pass(A_WHILE);
+
+          assertThat(get(world, store(world, 0).ring().client().replica().group().status()).term())
+              .isLessThan(RaftReplica.TERMS_OF_LOST_MEMBERS);
+          assertThat(get(world, duringSilence))
+              .isInstanceOf(AdminResult.Refused.class)
+              .asString()
+              .contains("n2 has continued it");
+          assertThat(get(world, admin(world, 0).recover(List.of(N1, N2))))
+              .isInstanceOfSatisfying(
+                  AdminResult.Done.class, done -> assertThat((List<?>) done.value()).hasSize(3));
         });
   }
 

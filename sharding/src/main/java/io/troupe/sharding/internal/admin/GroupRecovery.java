@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.cluster.health.SurvivorLogs;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.Majority;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -19,9 +20,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Recovers this node's replica of one group, if that has no majority among the survivors.
  *
- * <p>Two guards keep a group from being continued twice: only the first survivor that holds it may
- * do so, and only after it has asked the others in vain. And no replica is deleted before a leader
- * on another node has answered, so the last copy of a group is never lost.
+ * <p>Three guards keep a group from being continued twice: only the first survivor that holds it
+ * may do so, only after it has asked the others in vain, and only if no survivor has continued the
+ * group without it. And no replica is deleted before a leader on another node has answered, so the
+ * last copy of a group is never lost.
  */
 final class GroupRecovery {
   private static final Logger LOG = LoggerFactory.getLogger(GroupRecovery.class);
@@ -159,6 +161,13 @@ final class GroupRecovery {
   private CompletionStage<Boolean> continueAlone(GroupStatus status) {
     if (!first.equals(status.node())) {
       throw refusal("it is to be continued by " + first + ": call recover there first");
+    }
+    Optional<NodeId> later = logs.continuedBy(replica.group().id());
+    if (later.isPresent()) {
+      throw refusal(
+          ("%s has continued it since this node had it, and does not answer: ask again, or name"
+                  + " that node first")
+              .formatted(later.get()));
     }
     lacksState = status.lacksState();
     return replica

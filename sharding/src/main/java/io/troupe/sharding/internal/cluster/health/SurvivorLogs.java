@@ -75,6 +75,17 @@ public final class SurvivorLogs {
         : List.of();
   }
 
+  /** Returns a survivor whose replica belongs to a later recovery of a group than this node's. */
+  public Optional<NodeId> continuedBy(GroupId id) {
+    GroupView group = survey.group(id).orElseThrow();
+    return logOf(group, self)
+        .flatMap(
+            own ->
+                survivors.stream()
+                    .filter(n -> logOf(group, n).filter(log -> isContinued(log, own)).isPresent())
+                    .findFirst());
+  }
+
   private List<NodeId> unreported(GroupView group) {
     return survivors.stream()
         .filter(node -> group.holders().contains(node) || group.target().contains(node))
