@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.settings.Section;
+import org.slf4j.LoggerFactory;
 
 /**
  * The bounds that all groups of a node share.
@@ -23,6 +24,17 @@ record BudgetSettings(
     long journalBytes,
     int journalEvents) {
   private static final String JOURNAL = "troupe.persistence.leveldb.journal";
+
+  /** Logs the budgets that do not fit into the heap. */
+  static void warnOfOversized(Config system) {
+    Heap.oversizedBudgets(
+            system,
+            "troupe.budget.log-bytes",
+            "troupe.budget.request-bytes",
+            "troupe.budget.snapshot-bytes",
+            JOURNAL + ".max-queued-bytes")
+        .forEach(LoggerFactory.getLogger(BudgetSettings.class)::warn);
+  }
 
   /**
    * Reads the settings.

@@ -147,6 +147,7 @@ public final class Node implements ReplicaHost, Extension {
     if (running != null) {
       throw new IllegalStateException("this node is already running, as " + running.self());
     }
+    BudgetSettings.warnOfOversized(system.settings().config());
     NodeStart start = new NodeStart(system, surroundings, settings, direct, met);
     running = start.run(self, dataDir, isGuest, filter, requests, pending::register);
     pending.watch(system);

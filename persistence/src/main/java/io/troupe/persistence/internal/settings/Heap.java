@@ -1,7 +1,9 @@
 package io.troupe.persistence.internal.settings;
 
 import com.typesafe.config.Config;
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The limit of a heap, and the rule by which all budgets of memory follow it. Each budget has a
@@ -58,6 +60,26 @@ public record Heap(long bytes) {
                   + " that flag, a JVM takes a quarter of its container's memory")
               .formatted(bytes >> 20, user, leastMebibytes));
     }
+  }
+
+  /**
+   * Returns a warning for each budget that the application has set to the whole heap or more. Such
+   * a node is not refused, as it runs well under a light load.
+   *
+   * @param keys the whole paths of budgets whose contents are in the heap
+   */
+  public static List<String> oversizedBudgets(Config system, String... keys) {
+    Heap heap = of(system);
+    Section all = Section.of(system, "");
+    return Stream.of(keys)
+        .filter(key -> all.budget(key, 0) >= heap.bytes)
+        .map(
+            key ->
+                ("%s = %s is no less than the JVM's heap of %d MiB, so load can end this node with"
+                        + " an OutOfMemoryError. Remove the setting, as its default follows the"
+                        + " heap, or raise -Xmx")
+                    .formatted(key, all.text(key), heap.bytes >> 20))
+        .toList();
   }
 
   private long shrunk(long usual, long fullBytes) {

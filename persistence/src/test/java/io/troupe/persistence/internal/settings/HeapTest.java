@@ -71,6 +71,17 @@ class HeapTest {
         .withMessageContainingAll("40 MiB", "a node needs at least 48 MiB", "-Xmx");
   }
 
+  @Test
+  void a_budget_of_the_application_that_takes_the_whole_heap_is_named() {
+    String queue = JOURNAL + ".max-queued-bytes";
+    Config config = inSmallHeap(queue + " = 128 MiB, fits = 127 MiB");
+
+    assertThat(Heap.oversizedBudgets(config, queue, "fits", JOURNAL + ".write-buffer-size"))
+        .singleElement()
+        .asString()
+        .contains(queue + " = 128 MiB", "heap of 128 MiB", "-Xmx");
+  }
+
   private static Config inSmallHeap(String settings) {
     return ConfigFactory.load(
         ConfigFactory.parseString(Heap.SIMULATED + " = 128 MiB\n" + settings));

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.downing.OutsideNodes;
@@ -84,6 +85,8 @@ public final class StoreNode implements Extension {
     this.self = LocalNode.join(system);
     if (self.holds()) {
       settings.requireHeapForShards();
+      Heap.oversizedBudgets(system.settings().config(), "troupe.sharding.state.cache-size")
+          .forEach(LoggerFactory.getLogger(StoreNode.class)::warn);
     }
     this.run = new NodeRun(self.node(), host);
     AskNames.startAt(system.classicSystem(), run.id());
