@@ -18,6 +18,7 @@ import java.util.OptionalInt;
  * @param holdTimeout how long a request is tried again before it fails
  * @param compareInterval how often the replicas of a busy shard compare their digests
  * @param maxObjectBytes the largest command
+ * @param maxWriteBytes the largest command with new data; less than the former in a small heap
  * @param uploadBytesInHeap no further large write is taken while so many bytes of them wait
  * @param cacheBytes of heap for what all shards together know of their persistence ids
  * @param refills whether a damaged database is replaced, and filled from other replicas
@@ -28,6 +29,7 @@ public record StoreSettings(
     Duration holdTimeout,
     Duration compareInterval,
     int maxObjectBytes,
+    int maxWriteBytes,
     int uploadBytesInHeap,
     StateOptions stateOptions,
     int cacheBytes,
@@ -49,6 +51,11 @@ public record StoreSettings(
   /** The same for the command that loads such a record. */
   public static final int LOAD_EXCESS_BYTES = RECORD_EXCESS_BYTES + (1 << 10);
 
+  /**
+   * An eighth of the usual heap. Each replica has several copies of a write while it applies it.
+   */
+  private static final int WRITE_BYTES = 128 << 20;
+
   /** The shards' changes that wait to be written take at most the write buffer divided by this. */
   private static final int SHARE_OF_UNWRITTEN = 8;
 
@@ -68,12 +75,14 @@ public record StoreSettings(
   public static StoreSettings read(Config system) {
     Section store = section(system);
     int maxObjectBytes = bytes(store, "max-object-bytes");
+    Heap heapOfObjects = store.heapFor("max-object-bytes");
     return new StoreSettings(
         Heap.of(system),
         store.duration("hold-timeout"),
         store.duration("state.compare-interval", MIN_COMPARE_INTERVAL),
         maxObjectBytes,
-        store.heapFor("max-object-bytes").budget(uploadBytes(maxObjectBytes)),
+        Math.min(maxObjectBytes, heapOfObjects.budget(Math.max(maxObjectBytes, WRITE_BYTES))),
+        heapOfObjects.budget(uploadBytes(maxObjectBytes)),
         readStateOptions(store),
         budget(store, "state.cache-size"),
         store.flag("state.refill"),

@@ -162,6 +162,11 @@ public final class ShardAccess {
     return shared.settings().maxObjectBytes();
   }
 
+  /** Returns the largest command with new data that this node sends, in bytes. */
+  public int maxWriteBytes() {
+    return shared.settings().maxWriteBytes();
+  }
+
   /** Returns the values that this node's replicas keep while they are read in pieces. */
   public LargeItems largeItems() {
     return largeItems;

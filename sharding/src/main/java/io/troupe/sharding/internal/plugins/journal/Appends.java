@@ -32,15 +32,15 @@ final class Appends {
   record Encoded(List<Append.Builder> commands, List<Optional<Exception>> rejections) {}
 
   private final NodeRun run;
-  private final int maxObjectBytes;
+  private final int maxWriteBytes;
   private final EventCodec codec;
 
   /** The event that is stored before those that were rejected since the last recovery. */
   private final Map<String, Long> beforeRejected = new ConcurrentHashMap<>();
 
-  Appends(NodeRun run, int maxObjectBytes, EventCodec codec) {
+  Appends(NodeRun run, int maxWriteBytes, EventCodec codec) {
     this.run = run;
-    this.maxObjectBytes = maxObjectBytes;
+    this.maxWriteBytes = maxWriteBytes;
     this.codec = codec;
   }
 
@@ -76,7 +76,7 @@ final class Appends {
       Long stored = beforeRejected.remove(persistenceId);
       if (bytes > room) {
         encoded.commands().add(begin(write, stored == null ? before : stored));
-        room = maxObjectBytes - COMMAND_OVERHEAD_BYTES - 3L * persistenceId.length();
+        room = maxWriteBytes - COMMAND_OVERHEAD_BYTES - 3L * persistenceId.length();
       }
       Append.Builder last = encoded.commands().get(encoded.commands().size() - 1);
       for (Event event : events) {

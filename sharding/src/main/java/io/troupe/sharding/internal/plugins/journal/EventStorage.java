@@ -42,7 +42,7 @@ public final class EventStorage {
   private EventStorage(ActorSystem system, Plugins plugins) {
     this.plugins = plugins;
     this.codec = new EventCodec(system);
-    this.appends = new Appends(plugins.run(), plugins.shards().maxObjectBytes(), codec);
+    this.appends = new Appends(plugins.run(), plugins.shards().maxWriteBytes(), codec);
     this.pending = new Pending(plugins.executor());
     this.writing =
         new EventWrite.Setup(plugins.run(), plugins.shards(), appends, pending, plugins.claims());

@@ -67,12 +67,13 @@ final class ShardWrites {
   }
 
   void write(Command command, WriteCallback callback) {
-    int maxBytes = shared.settings().maxObjectBytes();
+    StoreSettings settings = shared.settings();
     boolean bringsStoredData =
         command.hasLoad()
             || command.hasMend()
             || command.hasCopyEvents()
             || command.getChangeState().getIsStart();
+    int maxBytes = bringsStoredData ? settings.maxObjectBytes() : settings.maxWriteBytes();
     int excessBytes = bringsStoredData ? StoreSettings.LOAD_EXCESS_BYTES : 0;
     if (command.getSerializedSize() > maxBytes + excessBytes) {
       callback.onFailure(
@@ -80,7 +81,10 @@ final class ShardWrites {
               "a write takes "
                   + command.getSerializedSize()
                   + " bytes; troupe.sharding.max-object-bytes is "
-                  + maxBytes));
+                  + maxBytes
+                  + (maxBytes < settings.maxObjectBytes()
+                      ? ", an eighth of the heap: raise -Xmx on all nodes"
+                      : "")));
     } else if (shared.isAtLevel2()) {
       Request request = withClock(requests.begin(command));
       send(Command.newBuilder().setRequest(request).build(), request.getNumber(), callback);

@@ -57,9 +57,11 @@ public final class Uploads {
     if (parts.size() != last.getNumber() + 1) {
       return Optional.empty();
     }
-    ByteString whole =
-        ByteString.copyFrom(parts.values().stream().map(ByteString::copyFrom).toList());
-    return Optional.of(Overlay.parse(whole.asReadOnlyByteBuffer(), Command.parser()));
+    ByteBuffer whole =
+        ByteBuffer.allocate(parts.values().stream().mapToInt(ByteBuffer::remaining).sum());
+    parts.values().forEach(whole::put);
+    parts.clear(); // the parser makes another copy
+    return Optional.of(Overlay.parse(whole.flip(), Command.parser()));
   }
 
   /** Gives up all that are not complete. */
