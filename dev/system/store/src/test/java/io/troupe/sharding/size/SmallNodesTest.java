@@ -30,7 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three JVMs with the manual's flags for a small node, and the default settings, get up to {@code
  * -Dtroupe.soak.rate} commands a second for {@code -Dtroupe.soak.seconds}. Each command is alone in
- * its frame, which costs the most heap.
+ * its frame, which costs the most heap. The engine is the one in Java, as the resident size with
+ * native LevelDB includes each file that it has read, and so has no bound.
  */
 @Tag("soak")
 @EnabledOnOs(OS.LINUX)
@@ -194,7 +195,7 @@ class SmallNodesTest {
             "-XX:TieredStopAtLevel=1",
             "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
             "-Dlogback.configurationFile=" + LOGBACK)
-        .withEnvironment(Map.of("MALLOC_ARENA_MAX", "2"))
+        .withEnvironment(Map.of("MALLOC_ARENA_MAX", "2", "TROUPE_LEVELDB", "java"))
         .withArguments(
             node, directory.toString(), String.valueOf(pauseNanos), config(node, number));
   }
