@@ -30,8 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Three JVMs with the manual's flags for a small node, and the default settings, get up to {@code
  * -Dtroupe.soak.rate} commands a second for {@code -Dtroupe.soak.seconds}. Each command is alone in
- * its frame, which costs the most heap. The engine is the one in Java, as the resident size with
- * native LevelDB includes each file that it has read, and so has no bound.
+ * its frame, which costs the most heap.
  */
 @Tag("soak")
 @EnabledOnOs(OS.LINUX)
@@ -61,9 +60,28 @@ class SmallNodesTest {
   private Path directory = Path.of("");
 
   @Test
-  void small_nodes_serve_keys_timers_and_a_view_through_a_kill_and_a_backup() throws IOException {
+  void the_live_heap_stays_small_with_the_default_engine() throws IOException {
+    serveThroughKillAndBackup(Map.of());
+
+    assertThat(peakLiveMib.values()).allMatch(mib -> mib < MAX_LIVE_MIB);
+  }
+
+  /** Native LevelDB maps its files, so with it the resident size follows the size of the store. */
+  @Test
+  void the_resident_size_stays_small_with_the_java_engine() throws IOException {
+    serveThroughKillAndBackup(Map.of("TROUPE_LEVELDB", "java"));
+
+    assertThat(peakResidentMib.values()).allMatch(mib -> mib < MAX_RESIDENT_MIB);
+  }
+
+  private void serveThroughKillAndBackup(Map<String, String> engine) throws IOException {
+    Map<String, String> environment = new TreeMap<>(engine);
+    environment.put("MALLOC_ARENA_MAX", "2");
     try (JvmGroup jvms =
-        JvmGroup.of(IntStream.range(0, NAMES.size()).mapToObj(this::spec).toList())) {
+        JvmGroup.of(
+            IntStream.range(0, NAMES.size())
+                .mapToObj(number -> spec(number).withEnvironment(environment))
+                .toList())) {
       jvms.startAll();
       running.addAll(jvms.members());
       running.forEach(this::awaitProgress);
@@ -89,8 +107,6 @@ class SmallNodesTest {
 
     assertThat(Backups.verify(directory.resolve(SmallNode.BACKUPS).toUri(), progress -> {}))
         .isEmpty();
-    assertThat(peakLiveMib.values()).allMatch(mib -> mib < MAX_LIVE_MIB);
-    assertThat(peakResidentMib.values()).allMatch(mib -> mib < MAX_RESIDENT_MIB);
   }
 
   private void killAndRestart(JvmProcess jvm) throws IOException {
@@ -195,7 +211,6 @@ class SmallNodesTest {
             "-XX:TieredStopAtLevel=1",
             "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
             "-Dlogback.configurationFile=" + LOGBACK)
-        .withEnvironment(Map.of("MALLOC_ARENA_MAX", "2", "TROUPE_LEVELDB", "java"))
         .withArguments(
             node, directory.toString(), String.valueOf(pauseNanos), config(node, number));
   }
