@@ -4,19 +4,13 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Sends and timers whose receivers are busy, stash them, or cannot be reached; in virtual time. */
 class BusyReceiversTest {
@@ -207,33 +201,23 @@ class BusyReceiversTest {
   @Test
   @Tag("ci")
   void the_cause_is_logged_if_a_shard_cannot_store_the_outcome_of_an_attempt() {
-    Logger logger = (Logger) LoggerFactory.getLogger("io.troupe.sharding.internal.entity.delivery");
-    ListAppender<ILoggingEvent> lines = new ListAppender<>();
-    lines.list = new CopyOnWriteArrayList<>();
-    lines.start();
-    logger.addAppender(lines);
-    logger.setLevel(Level.WARN);
-    try {
-      run(
-          "",
-          () -> {
-            tell("a", "send total unhandled");
-            world.pass(ofMillis(100));
-            world.all().get(0).disk().fill();
+    Warnings.of(
+        "io.troupe.sharding.internal.entity.delivery",
+        lines ->
+            run(
+                "",
+                () -> {
+                  tell("a", "send total unhandled");
+                  world.pass(ofMillis(100));
+                  world.all().get(0).disk().fill();
 
-            world.await(
-                "nothing is logged",
-                () ->
-                    lines.list.stream()
-                        .anyMatch(
-                            it ->
-                                it.getFormattedMessage()
-                                    .matches(".*its sends and timers.*hold-timeout.*")));
-          });
-    } finally {
-      logger.setLevel(null);
-      logger.detachAppender(lines);
-    }
+                  world.await(
+                      "nothing is logged",
+                      () ->
+                          lines.stream()
+                              .anyMatch(
+                                  it -> it.matches(".*its sends and timers.*hold-timeout.*")));
+                }));
   }
 
   @Test

@@ -10,10 +10,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DeliveryName;
@@ -28,7 +24,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Calls under wrong clocks, outages, erasures and failovers, in virtual time. */
 @Tag("ci")
@@ -137,31 +132,23 @@ class CallTroublesTest {
 
   @Test
   void an_outage_gets_one_warning_for_each_kind_of_call() {
-    Logger logger = (Logger) LoggerFactory.getLogger("io.troupe.sharding.internal.entity.delivery");
-    ListAppender<ILoggingEvent> logged = new ListAppender<>();
-    Level before = logger.getLevel();
-    logged.start();
-    logger.addAppender(logged);
-    logger.setLevel(Level.WARN);
-    try {
-      run(
-          POLICY.giveUpAfter(ofHours(1)),
-          payers -> {
-            payers.provider = CallTroublesTest::down;
-            for (String id : IDS) {
-              payers.charge(id, id);
-              payers.order(id, out -> out.call(MAIL, id));
-              payers.world.pass(ofMillis(700));
-            }
-            payers.world.pass(ofSeconds(5));
-          });
-    } finally {
-      logger.detachAppender(logged);
-      logger.setLevel(before);
-    }
+    List<String> logged =
+        Warnings.of(
+            "io.troupe.sharding.internal.entity.delivery",
+            soFar ->
+                run(
+                    POLICY.giveUpAfter(ofHours(1)),
+                    payers -> {
+                      payers.provider = CallTroublesTest::down;
+                      for (String id : IDS) {
+                        payers.charge(id, id);
+                        payers.order(id, out -> out.call(MAIL, id));
+                        payers.world.pass(ofMillis(700));
+                      }
+                      payers.world.pass(ofSeconds(5));
+                    }));
 
-    assertThat(logged.list)
-        .map(ILoggingEvent::getFormattedMessage)
+    assertThat(logged)
         .noneMatch(it -> it.contains("until it succeeds"))
         .satisfiesExactlyInAnyOrder(
             it -> assertThat(it).contains("--call charge", "500"),

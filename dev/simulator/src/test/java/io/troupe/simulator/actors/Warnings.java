@@ -1,0 +1,49 @@
+package io.troupe.simulator.actors;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.slf4j.LoggerFactory;
+
+/** Collects the warnings of one simulation, while other tests in this JVM use the same logger. */
+final class Warnings {
+  private Warnings() {}
+
+  /**
+   * Runs a simulation in this thread, and returns its warnings. Tests take turns here, as they
+   * change the logger's level.
+   *
+   * @param simulation gets the list of the warnings so far
+   */
+  static synchronized List<String> of(String loggerName, Consumer<List<String>> simulation) {
+    Thread own = Thread.currentThread();
+    List<String> lines = new ArrayList<>();
+    AppenderBase<ILoggingEvent> appender =
+        new AppenderBase<>() {
+          @Override
+          protected void append(ILoggingEvent event) {
+            if (own.equals(Thread.currentThread())) {
+              lines.add(event.getFormattedMessage());
+            }
+          }
+        };
+    Logger logger = (Logger) LoggerFactory.getLogger(loggerName);
+    Level before = logger.getLevel();
+    appender.start();
+    logger.addAppender(appender);
+    logger.setAdditive(false);
+    logger.setLevel(Level.WARN);
+    try {
+      simulation.accept(lines);
+    } finally {
+      logger.setLevel(before);
+      logger.setAdditive(true);
+      logger.detachAppender(appender);
+    }
+    return lines;
+  }
+}
