@@ -70,6 +70,8 @@ class OldNodesTest {
     awaitProblem("node-4", "cannot join", "empty troupe.data-dir");
     assertThat(deposit("node-3")).isEqualTo(102);
     if (level == 5) {
+      // The store serves before its nodes have joined the Pekko Cluster.
+      until("the founders have joined", () -> members("node-1"), count -> count >= 3);
       assertThat(List.of(members("node-1"), members("node-4"))).containsExactly(3, 0);
     }
 
