@@ -87,6 +87,9 @@ public interface ReplicaHost {
    */
   Scheduler scheduler();
 
+  /** Returns what gives this node's background work its turns. */
+  Pace pace();
+
   /** Returns which messages, commands and formats this node may use. */
   Compatibility compatibility();
 

@@ -121,6 +121,11 @@ public interface Surroundings {
    */
   default void reconnect(String address) {}
 
+  /** Returns the number of cores by which background work is paced. */
+  default int cores() {
+    return 2;
+  }
+
   /** Returns whether the node watches the room on its disk, which would spoil a simulation. */
   default boolean hasRealDisk() {
     return false;

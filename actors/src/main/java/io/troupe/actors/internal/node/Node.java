@@ -9,6 +9,7 @@ import io.troupe.actors.Synod;
 import io.troupe.actors.SynodSpec;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.ByteBudget;
+import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
@@ -17,6 +18,7 @@ import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.OldCopies;
+import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.RealTime;
@@ -67,6 +69,7 @@ public final class Node implements ReplicaHost, Extension {
   private final ActorSystem<?> system;
   private final Surroundings surroundings;
   private final Scheduler scheduler;
+  private final Pace pace;
   private final TroupeSettings settings;
   private final GroupSettingsReader groupSettings;
   private final @Nullable DirectSettings direct;
@@ -95,6 +98,8 @@ public final class Node implements ReplicaHost, Extension {
     this.requests = new ByteBudget(settings.budget().requestBytes());
     this.groupSettings = new GroupSettingsReader(settings);
     this.scheduler = RealTime.schedulerOf(system);
+    this.pace =
+        Pace.of(surroundings, scheduler, system.dispatchers().lookup(TroupeDispatcher.SELECTOR));
     GroupActors actors = new GroupActors(settings, surroundings, scheduler);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
@@ -235,6 +240,11 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public Scheduler scheduler() {
     return scheduler;
+  }
+
+  @Override
+  public Pace pace() {
+    return pace;
   }
 
   @Override

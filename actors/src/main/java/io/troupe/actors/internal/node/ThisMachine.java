@@ -100,6 +100,11 @@ final class ThisMachine implements Surroundings {
   }
 
   @Override
+  public int cores() {
+    return Runtime.getRuntime().availableProcessors();
+  }
+
+  @Override
   public boolean hasRealDisk() {
     return true;
   }

@@ -1,0 +1,297 @@
+package io.troupe.actors.spi;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.Scheduler;
+import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContextExecutor;
+
+/**
+ * Gives the {@link BackgroundWork} of one node its turns, so that callers come first.
+ *
+ * <ul>
+ *   <li>Without callers, enough steps run at a time to use all cores.
+ *   <li>Beside callers, there is one turn for two cores, and it is used for a third of the time.
+ *   <li>Callers also make work, such as events for a projection. So a step begins at the latest
+ *       after {@value #CALLS_FOR_TURN} calls, and the work keeps up on a node that is never idle.
+ *   <li>The kind that has had the least time goes next.
+ *   <li>A slow step gives its turn up, and goes on. It may wait for a shard without a leader.
+ * </ul>
+ *
+ * <p>Whoever has work bounds its own steps that wait or run, and so bounds the queues here.
+ * Thread-safe.
+ */
+public final class Pace {
+  static final int PARTS_OF_TURN = 8;
+  static final int CALLS_FOR_TURN = 64;
+
+  private static final int IDLE_TURNS_OF_CORE = 8;
+
+  /** Beside callers, a step and the pause after it take so many times as long as the step. */
+  private static final int STRETCH = 3;
+
+  /** A node is idle when it has had no call for so long. */
+  private static final long QUIET_NANOS = Duration.ofMillis(200).toNanos();
+
+  private static final long SLOW_NANOS = Duration.ofMillis(50).toNanos();
+
+  /** Unused time is kept for so long, as the scheduler makes each pause up to a tick longer. */
+  private static final long SAVED_NANOS = Duration.ofMillis(10).toNanos();
+
+  /** Each step counts for so much as it begins, so that kinds alternate before any has ended. */
+  private static final long LEAST_NANOS = 10_000;
+
+  /** The steps of one kind. */
+  private static final class Line {
+    private final int parts;
+    private final Queue<Step> waiting = new ArrayDeque<>();
+    private long usedNanos;
+    private long begun;
+
+    private Line(BackgroundWork kind) {
+      this.parts = kind.partsOfStep();
+    }
+  }
+
+  private static final class Step {
+    private final Line line;
+    private final CompletableFuture<Boolean> turn = new CompletableFuture<>();
+    private long beganNanos;
+
+    private Step(Line line) {
+      this.line = line;
+    }
+  }
+
+  private final int busyParts;
+  private final int idleParts;
+  private final LongSupplier clock;
+  private final BiConsumer<Duration, Runnable> scheduler;
+  private final Executor executor;
+  private final AtomicLong calls = new AtomicLong();
+  private final Map<BackgroundWork, Line> lines = new EnumMap<>(BackgroundWork.class);
+
+  /** The steps that have a turn, the oldest first. */
+  private final Set<Step> running = new LinkedHashSet<>();
+
+  private int runningParts;
+  private long seenCalls;
+  private long callsAtLastStep;
+  private long idleFromNanos;
+  private long pauseUntilNanos;
+
+  /** The used time of the kind that went last. A kind saves no time while it has no work. */
+  private long floorNanos;
+
+  private boolean hasAlarm;
+  private long alarmNanos;
+  private volatile boolean hasWaiting;
+
+  /**
+   * @param clock monotonic, in nanoseconds
+   * @param executor begins the steps that had to wait
+   */
+  public Pace(
+      int cores, LongSupplier clock, BiConsumer<Duration, Runnable> scheduler, Executor executor) {
+    this.busyParts = Math.max(1, cores / 2) * PARTS_OF_TURN;
+    this.idleParts = cores * IDLE_TURNS_OF_CORE * PARTS_OF_TURN;
+    this.clock = clock;
+    this.scheduler = scheduler;
+    this.executor = executor;
+    this.idleFromNanos = clock.getAsLong();
+    this.pauseUntilNanos = idleFromNanos - SAVED_NANOS;
+  }
+
+  /** Returns the pace of a node. Steps that wait when the node stops may never begin. */
+  public static Pace of(
+      Surroundings surroundings, Scheduler scheduler, ExecutionContextExecutor executor) {
+    return new Pace(
+        surroundings.cores(),
+        surroundings::nanoTime,
+        (delay, alarm) -> {
+          try {
+            scheduler.scheduleOnce(delay, alarm, executor);
+          } catch (IllegalStateException systemHasEnded) {
+            // Nothing is left that a step could work on.
+          }
+        },
+        executor);
+  }
+
+  /** Notes a request for which a caller waits. */
+  public void noteCall() {
+    if (calls.incrementAndGet() % CALLS_FOR_TURN == 0 && hasWaiting) {
+      executor.execute(this::advance);
+    }
+  }
+
+  /**
+   * Runs a step in its turn, and returns its result. A step should take a few milliseconds.
+   *
+   * @param step begins the work, on this thread or on one of consensus, and must not block
+   */
+  public <T> CompletionStage<T> run(
+      BackgroundWork kind, Supplier<? extends CompletionStage<T>> step) {
+    Step own = new Step(lineOf(kind));
+    CompletionStage<T> result =
+        own.turn.thenCompose(turn -> step.get()).whenComplete((value, failure) -> end(own));
+    List<Step> ready;
+    synchronized (this) {
+      own.line.usedNanos = Math.max(own.line.usedNanos, floorNanos);
+      own.line.waiting.add(own);
+      ready = takeReady();
+    }
+    boolean isReady = ready.remove(own);
+    ready.forEach(this::begin);
+    if (isReady) {
+      own.turn.complete(true);
+    }
+    return result;
+  }
+
+  /**
+   * Gives a turn to a step that runs elsewhere, in an actor or on a thread that blocks. The step
+   * ends its turn by running the result.
+   */
+  public CompletionStage<Runnable> turn(BackgroundWork kind) {
+    CompletableFuture<Runnable> turn = new CompletableFuture<>();
+    CompletableFuture<Boolean> ended = new CompletableFuture<>();
+    run(
+        kind,
+        () -> {
+          turn.complete(() -> ended.complete(true));
+          return ended;
+        });
+    return turn;
+  }
+
+  /** Returns the number of steps that wait for a turn. */
+  public synchronized int waiting(BackgroundWork kind) {
+    return lineOf(kind).waiting.size();
+  }
+
+  /** Returns the number of steps that have got a turn. */
+  public synchronized long begun(BackgroundWork kind) {
+    return lineOf(kind).begun;
+  }
+
+  private synchronized Line lineOf(BackgroundWork kind) {
+    return lines.computeIfAbsent(kind, Line::new);
+  }
+
+  private void begin(Step step) {
+    executor.execute(() -> step.turn.complete(true));
+  }
+
+  private void end(Step step) {
+    endTurn(step);
+    advance();
+  }
+
+  private void advance() {
+    takeReady().forEach(this::begin);
+  }
+
+  private synchronized void endTurn(Step step) {
+    if (!running.remove(step)) {
+      return;
+    }
+    long now = clock.getAsLong();
+    long tookNanos = Math.min(now - step.beganNanos, SLOW_NANOS);
+    runningParts -= step.line.parts;
+    step.line.usedNanos += tookNanos * step.line.parts / PARTS_OF_TURN;
+    if (hasCallers(now)) {
+      long owedNanos = Math.max(pauseUntilNanos - now, step.beganNanos - now - SAVED_NANOS);
+      owedNanos += STRETCH * tookNanos * step.line.parts / busyParts;
+      pauseUntilNanos = now + Math.min(owedNanos, (STRETCH - 1) * SLOW_NANOS);
+    }
+  }
+
+  /** A call reads no clock, so it counts from the moment at which it is seen here. */
+  private boolean hasCallers(long now) {
+    long count = calls.get();
+    if (count != seenCalls) {
+      seenCalls = count;
+      idleFromNanos = now + QUIET_NANOS;
+    }
+    return now - idleFromNanos < 0;
+  }
+
+  /** Gives out the turns that are free. Their steps must begin outside the lock. */
+  private synchronized List<Step> takeReady() {
+    long now = clock.getAsLong();
+    while (!running.isEmpty() && untilSlow(now) <= 0) {
+      endTurn(running.iterator().next());
+    }
+    List<Step> ready = new ArrayList<>();
+    Line next = nextLine();
+    for (; next != null && hasRoom(now); next = nextLine()) {
+      Step step = next.waiting.remove();
+      step.beganNanos = now;
+      running.add(step);
+      runningParts += next.parts;
+      callsAtLastStep = seenCalls;
+      floorNanos = next.usedNanos;
+      next.usedNanos += LEAST_NANOS;
+      next.begun++;
+      ready.add(step);
+    }
+    hasWaiting = next != null;
+    if (hasWaiting) {
+      wakeWithin(pauseUntilNanos - now > 0 ? pauseUntilNanos - now : untilSlow(now), now);
+    }
+    return ready;
+  }
+
+  private long untilSlow(long now) {
+    return running.iterator().next().beganNanos + SLOW_NANOS - now;
+  }
+
+  private @Nullable Line nextLine() {
+    Line next = null;
+    for (Line line : lines.values()) {
+      if (!line.waiting.isEmpty() && (next == null || line.usedNanos < next.usedNanos)) {
+        next = line;
+      }
+    }
+    return next;
+  }
+
+  private boolean hasRoom(long now) {
+    boolean givesWay =
+        hasCallers(now) && seenCalls / CALLS_FOR_TURN == callsAtLastStep / CALLS_FOR_TURN;
+    return givesWay
+        ? runningParts < busyParts && pauseUntilNanos - now <= 0
+        : runningParts < idleParts;
+  }
+
+  private void wakeWithin(long nanos, long now) {
+    long at = now + nanos;
+    if (!hasAlarm || at - alarmNanos < 0) {
+      hasAlarm = true;
+      alarmNanos = at;
+      scheduler.accept(Duration.ofNanos(nanos), () -> onAlarm(at));
+    }
+  }
+
+  private void onAlarm(long at) {
+    synchronized (this) {
+      hasAlarm &= alarmNanos != at;
+    }
+    advance();
+  }
+}
