@@ -15,15 +15,16 @@ import java.util.Collection;
  * <p>Thread-safe.
  */
 public interface Compatibility {
-  /**
-   * The highest level that this release understands. Level 1 is that of release 58752d80, level 2
-   * that of release 2c5f7b03, level 3 that of release b4105cb2, and level 4 that of release
-   * 7ac2d377.
-   */
-  int NEWEST = 5;
+  /** The highest level that this release understands. {@link Feature} says what each one has. */
+  int NEWEST = 6;
 
   /** Returns the level that this node may use, which is durable. Does not block. */
   int level();
+
+  /** Returns whether this node may use a feature. Once true, it stays true. Does not block. */
+  default boolean supports(Feature feature) {
+    return feature.isIn(level());
+  }
 
   /**
    * Raises {@link #level} to the highest level that all these members, and every other node that

@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -24,7 +25,6 @@ import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -146,7 +146,7 @@ public final class EntityReader {
 
   /** Returns the entity's mark; empty if it was never mended. */
   public CompletionStage<Optional<Mended>> mended() {
-    if (shard.level() < Mends.LEVEL) {
+    if (!shard.supports(Feature.MENDS)) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     return shard
@@ -209,7 +209,7 @@ public final class EntityReader {
   public CompletionStage<DeliveryPage> deliveries(Optional<String> from, int limit) {
     ReadDeliveries.Builder which = ReadDeliveries.newBuilder().setPersistenceId(id);
     from.map(EntityReader::placeIn).ifPresent(which::setAfter);
-    if (!shard.storesRows()) {
+    if (!shard.supports(Feature.ROWS)) {
       return CompletableFuture.completedStage(new DeliveryPage(List.of(), Optional.empty()));
     }
     return shard

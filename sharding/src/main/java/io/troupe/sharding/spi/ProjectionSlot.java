@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.Slot;
 import io.troupe.sharding.internal.plugins.projection.StoredOffsets;
@@ -163,7 +164,8 @@ public final class ProjectionSlot {
             .states()
             .access()
             .open()
-            .thenCompose(shards -> shards.all().get(0).awaitMoves())
+            .thenCompose(
+                shards -> shards.all().get(0).await(Feature.MOVES, "moving a read model needs"))
             .thenCompose(level -> positions.update(slot, hold)));
   }
 

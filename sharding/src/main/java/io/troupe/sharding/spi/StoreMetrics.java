@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
@@ -198,7 +199,9 @@ public final class StoreMetrics implements Extension {
     return Stages.all(
             shards().stream()
                 .filter(
-                    shard -> shard.storesRows() && shard.leader().equals(Optional.of(run.self())))
+                    shard ->
+                        shard.supports(Feature.ROWS)
+                            && shard.leader().equals(Optional.of(run.self())))
                 .map(ViewReads::keptBy))
         .thenApply(kept -> StoredViews.summaries(kept, declared));
   }

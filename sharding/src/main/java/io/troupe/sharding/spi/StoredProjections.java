@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -14,7 +15,6 @@ import io.troupe.sharding.internal.plugins.projection.UnknownTypes;
 import io.troupe.sharding.internal.proto.projection.Import;
 import io.troupe.sharding.internal.proto.projection.Layout;
 import io.troupe.sharding.internal.proto.projection.Position;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.spi.ProjectionStatus.Lag;
 import io.troupe.sharding.spi.ProjectionStatus.State;
 import java.time.Duration;
@@ -164,7 +164,7 @@ public final class StoredProjections {
         .thenCompose(
             layout ->
                 positions
-                    .list(Optional.of(name), Shard::storesRows)
+                    .list(Optional.of(name), shard -> shard.supports(Feature.PROJECTIONS))
                     .thenApply(stored -> slots(name, layout, stored)));
   }
 
@@ -189,7 +189,9 @@ public final class StoredProjections {
 
   /** Returns all projections, by name and key. It reads a page of each shard for each of them. */
   public CompletionStage<List<ProjectionStatus>> statusOfAll() {
-    return positions.list(Optional.empty(), Shard::storesRows).thenCompose(this::withLags);
+    return positions
+        .list(Optional.empty(), shard -> shard.supports(Feature.PROJECTIONS))
+        .thenCompose(this::withLags);
   }
 
   /** Returns the projections whose offsets are in the shards that this node leads. */

@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.ViewKey;
@@ -13,7 +14,6 @@ import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.views.KeptViews;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.records.Mends;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -29,7 +29,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * no type. Stages fail as those of {@code Views} do, and complete on internal threads. Thread-safe.
  */
 public final class StoredViews {
-
   /**
    * One view in all shards.
    *
@@ -89,10 +88,8 @@ public final class StoredViews {
    */
   public static Optional<StoredViews> ofOpenStore(ActorSystem<?> system) {
     Shards shards = StoreNode.get(system).shards().open().toCompletableFuture().getNow(null);
-    if (shards != null && !shards.all().get(0).storesRows()) {
-      throw new IllegalStateException(
-          "views and lists of entities need compatibility level 3: upgrade all nodes, and do not"
-              + " set troupe.compatibility.max-level below 3");
+    if (shards != null && !shards.all().get(0).supports(Feature.VIEWS)) {
+      throw new IllegalStateException(Feature.VIEWS.refusal("views and lists of entities need"));
     }
     return shards == null
         ? Optional.empty()
@@ -189,10 +186,9 @@ public final class StoredViews {
    * @throws IllegalStateException if the store is below compatibility level 5
    */
   public CompletionStage<EntityPage> mended(String type, int limit, Optional<String> after) {
-    if (level < Mends.LEVEL_OF_HOLDS) {
+    if (!Feature.MENDED_LIST.isIn(level)) {
       throw new IllegalStateException(
-          "the list of mended entities needs compatibility level 5: upgrade all nodes, and do not"
-              + " set troupe.compatibility.max-level below 5");
+          Feature.MENDED_LIST.refusal("the list of mended entities needs"));
     }
     return reads.entities(type, /* onlyMended= */ true, limit, after);
   }

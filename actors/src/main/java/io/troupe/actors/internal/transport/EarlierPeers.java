@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.wire.DirectAccess;
+import io.troupe.actors.spi.Feature;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class EarlierPeers {
    * @param isSought says whether an address is looked for anyway, and so is never given up
    */
   void seek(Predicate<String> isSought) {
-    if (setup.level().level() < Greeter.LEVEL_WITHOUT_ARTERY) {
+    if (!setup.level().supports(Feature.WITHOUT_ARTERY)) {
       return;
     }
     if (setup.surroundings().nanoTime() - startedNanos > SOUGHT_NANOS) {

@@ -7,6 +7,7 @@ import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.RaftItem;
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,8 +16,6 @@ import java.util.function.LongConsumer;
 
 /** Packs the items for each peer into envelopes, and unpacks those that arrive. */
 final class Envelopes {
-  private static final int LEVEL_OF_SHARED_ROUNDS = 3;
-
   private final GatewaySetup setup;
   private final Peers peers;
   private final Recipients recipients;
@@ -42,7 +41,7 @@ final class Envelopes {
 
   /** Sends the question with the next flush. */
   void ask(GatewayCommand.AskSupport question) {
-    if (setup.level().level() < LEVEL_OF_SHARED_ROUNDS) {
+    if (!setup.level().supports(Feature.SHARED_ROUNDS)) {
       question.onAnswers().accept(Map.of());
       return;
     }

@@ -6,6 +6,7 @@ import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Levels;
+import io.troupe.actors.spi.Feature;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorPath;
 
@@ -18,11 +19,9 @@ import org.apache.pekko.actor.ActorPath;
  * it was used before the other gateway started. That gateway's own hello then tells the uid.
  */
 final class Greeter {
-  /** From this level on, hellos and messages to system actors take direct connections. */
-  static final int LEVEL_WITHOUT_ARTERY = 5;
-
   /** A release that knows no refusals lacks this level, and so ignores the sender and logs that. */
-  static final Levels OF_REFUSALS = new Levels(5, 5);
+  static final Levels OF_REFUSALS =
+      new Levels(Feature.REFUSING_HELLOS.level(), Feature.REFUSING_HELLOS.level());
 
   private final GatewaySetup setup;
   private final ActorPath gateway;
@@ -59,12 +58,12 @@ final class Greeter {
 
   /** Returns the direct port of a hello's sender, if that port takes hellos. */
   static Optional<DirectAccess> directPortOf(Hello hello) {
-    return hello.direct().filter(port -> hello.levels().understood() >= LEVEL_WITHOUT_ARTERY);
+    return hello.direct().filter(port -> Feature.WITHOUT_ARTERY.isIn(hello.levels().understood()));
   }
 
   /** Greets the one incarnation of a node that has told this node of its direct port. */
   void greetDirectly(String address, DirectAccess there, boolean wantsReply) {
-    if (setup.level().level() >= LEVEL_WITHOUT_ARTERY) {
+    if (setup.level().supports(Feature.WITHOUT_ARTERY)) {
       setup.direct().ifPresent(port -> port.greet(port.hostOf(address), there, hello(wantsReply)));
     }
   }

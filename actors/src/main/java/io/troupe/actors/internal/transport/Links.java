@@ -6,6 +6,7 @@ import io.troupe.actors.internal.transport.direct.PeerHost;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.SharedRound;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.PeerLink;
 import java.util.List;
 import java.util.Objects;
@@ -69,7 +70,7 @@ final class Links implements PeerLink {
   boolean tellDirectly(String path, Object message) {
     int level = setup.level().level();
     return direct != null
-        && level >= Greeter.LEVEL_WITHOUT_ARTERY
+        && Feature.WITHOUT_ARTERY.isIn(level)
         && hello.levels().understood() >= level
         && direct.send(
             new Envelope(

@@ -1,13 +1,13 @@
 package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.transport.history.Exchange;
-import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.HistoryNews;
 import io.troupe.actors.internal.wire.Item;
 import io.troupe.actors.internal.wire.SharedRound;
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.Beat;
 import io.troupe.protocols.support.Reachability;
@@ -32,9 +32,6 @@ final class Peer {
 
   /** More beats than these between two checks of the peer mean that this node itself has paused. */
   private static final int STALL_BEATS = 3;
-
-  /** From this compatibility level on, no release without a lease file can run on a node's data. */
-  private static final int LEVEL_OF_LONG_LEASES = 3;
 
   private final GatewaySetup setup;
   private final Hello hello;
@@ -165,7 +162,7 @@ final class Peer {
    * @param level the compatibility level that the other node has stored
    */
   void onBeat(Beat beat, int level, long nowNanos) {
-    SupportTiming kept = level < LEVEL_OF_LONG_LEASES ? SupportTiming.DEFAULT : timing;
+    SupportTiming kept = Feature.LONG_LEASES.isIn(level) ? timing : SupportTiming.DEFAULT;
     heardNanos = nowNanos;
     support.onBeat(beat, kept.lease().toNanos(), nowNanos);
     if (beat.heard() > answeredBeat && beat.heard() <= sentBeat) {
@@ -288,7 +285,7 @@ final class Peer {
     if (understands(level)) {
       long incarnation = setup.identity().incarnation();
       Optional<HistoryNews> news =
-          level < Witness.LEVEL
+          !Feature.OLD_COPY_DETECTION.isIn(level)
               ? Optional.empty()
               : Optional.ofNullable(exchange).map(setup.witness()::newsFor);
       links.send(new Envelope(setup.self(), incarnation, node(), what, beat, level, round, news));

@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
@@ -12,7 +13,6 @@ import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadMendStatus;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.records.Mends;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Seed;
@@ -147,7 +147,7 @@ public final class MendSimulation extends OutageWorld {
           backup -> taken.put(number, backup));
     } else if (percent < 50) {
       shardOf(process, id)
-          .filter(shard -> shard.level() >= Mends.LEVEL)
+          .filter(shard -> shard.supports(Feature.MENDS))
           .ifPresent(
               shard ->
                   shard

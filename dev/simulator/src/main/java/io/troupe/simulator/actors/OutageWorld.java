@@ -1,12 +1,12 @@
 package io.troupe.simulator.actors;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
@@ -204,7 +204,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
         .shards()
         .placedNow()
         .map(shards -> shards.of(id))
-        .filter(Shard::storesRows)
+        .filter(shard -> shard.supports(Feature.ROWS))
         .ifPresent(
             shard ->
                 shard

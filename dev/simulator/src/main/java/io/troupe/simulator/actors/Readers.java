@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -7,7 +8,6 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.simulator.group.Registers;
 import java.util.HashMap;
 import java.util.List;
@@ -108,7 +108,7 @@ final class Readers {
   }
 
   static boolean knowsGuests(ActorSystem<?> system) {
-    return ReplicaHost.get(system).compatibility().level() >= Guests.LEVEL;
+    return ReplicaHost.get(system).compatibility().supports(Feature.NAMED_CLAIMANTS);
   }
 
   private Behavior<String> reader(int register, String kind, BooleanSupplier isOver) {

@@ -2,8 +2,8 @@ package io.troupe.simulator.downing;
 
 import static io.troupe.simulator.downing.DowningWorld.DOWN_AFTER;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.cluster.downing.Downing;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Seed;
@@ -50,7 +50,7 @@ public final class DowningSimulation {
             members,
             pick(members, random.nextInt(2)),
             Math.max(
-                2 + random.nextInt(4), ofPorts.nextBoolean() ? Downing.LEVEL_WITHOUT_ARTERY : 0),
+                2 + random.nextInt(4), ofPorts.nextBoolean() ? Feature.WITHOUT_ARTERY.level() : 0),
             random.nextBoolean());
     story.add(setup + ", ring " + voters + ", shards " + shards);
     this.world = new DowningWorld(Letters.placement(voters, shards, Map.of()), setup);

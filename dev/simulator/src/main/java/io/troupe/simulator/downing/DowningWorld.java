@@ -1,5 +1,6 @@
 package io.troupe.simulator.downing;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.Downing;
 import io.troupe.sharding.internal.cluster.downing.Ending;
@@ -316,7 +317,7 @@ final class DowningWorld {
 
   /** Returns whether reports can take Troupe's own port. */
   boolean hasOwnPort() {
-    return setup.hasDirectPort() && setup.level() >= Downing.LEVEL_WITHOUT_ARTERY;
+    return setup.hasDirectPort() && Feature.WITHOUT_ARTERY.isIn(setup.level());
   }
 
   /** Returns the nodes with replicas that a node hears, itself included. */

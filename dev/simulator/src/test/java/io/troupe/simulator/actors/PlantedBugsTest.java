@@ -159,7 +159,7 @@ class PlantedBugsTest {
   @Test
   @Tag("ci")
   void a_late_deletion_that_deletes_newer_data_is_found() throws ReflectiveOperationException {
-    OmittedCall bug = new OmittedCall("ShardWrites", "write", "isAtLevel2");
+    OmittedCall bug = new OmittedCall("ShardWrites", "write", "supports");
     requireFound(bug, "violationOfPlugins", 11, 30, "I3[23]");
   }
 

@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
@@ -48,7 +49,11 @@ class DownedNodeTest {
           "reports can take Troupe's own port",
           () ->
               cluster.systems().stream()
-                  .allMatch(system -> ReplicaHost.get(system).compatibility().level() >= 5));
+                  .allMatch(
+                      system ->
+                          ReplicaHost.get(system)
+                              .compatibility()
+                              .supports(Feature.WITHOUT_ARTERY)));
       assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(1);
 
       for (String node : ending) {

@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.contract.Streams.Live;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
@@ -135,7 +136,9 @@ class LiveQueriesTest {
   @ParameterizedTest
   @ValueSource(strings = {HOLDER, GUEST})
   void idle_queries_read_nothing_while_others_write(String node) {
-    shards(node).all().forEach(shard -> get(shard.awaitLevel2()));
+    shards(node)
+        .all()
+        .forEach(shard -> get(shard.await(Feature.ID_AND_STATE_QUERIES, "this test needs")));
     List<Live<Long>> idle =
         IntStream.range(0, QUERIES).mapToObj(i -> run(node, query(node, i, prefix + i))).toList();
     for (int sequenceNr = 1; sequenceNr <= 2; sequenceNr++) {

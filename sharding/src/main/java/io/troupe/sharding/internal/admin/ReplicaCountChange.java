@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.admin;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
@@ -27,7 +28,6 @@ import java.util.stream.IntStream;
  * that number. The moves do not depend on this job.
  */
 final class ReplicaCountChange {
-  private static final int LEVEL = 4;
   private static final Duration PAUSE = Duration.ofMillis(250);
 
   /** The job ends if no shard arrives for so long. One large shard may take many minutes. */
@@ -83,10 +83,8 @@ final class ReplicaCountChange {
     int from = RingRecords.replicas(before);
     if (from == replicas) {
       return CompletableFuture.completedStage(before);
-    } else if (host.compatibility().level() < LEVEL) {
-      throw new IllegalStateException(
-          "this needs compatibility level %d: upgrade all nodes, and see troupe.compatibility.max-level"
-              .formatted(LEVEL));
+    } else if (!host.compatibility().supports(Feature.REPLICA_COUNT_CHANGES)) {
+      throw new IllegalStateException(Feature.REPLICA_COUNT_CHANGES.refusal("this needs"));
     }
     return obstacles(RingRecords.placement(before, true))
         .thenCompose(

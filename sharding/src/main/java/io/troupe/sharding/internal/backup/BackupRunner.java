@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Job;
@@ -36,12 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 final class BackupRunner {
   private static final Logger LOG = LoggerFactory.getLogger(BackupRunner.class);
-
-  /**
-   * Encryption and overlapping chains wait for this compatibility level. A node of an earlier
-   * release would take an encrypted chain for a damaged one, and replace it with a clear chain.
-   */
-  private static final int LEVEL = 4;
 
   /** The old chain goes on during so many increments of the new chain at most. */
   private static final int MAX_CATCH_UPS = 8;
@@ -153,7 +148,7 @@ final class BackupRunner {
 
   private CompletionStage<Boolean> awaitEncryption() {
     return setup.settings().keyFile().isPresent()
-        ? setup.cuts().awaitLevel(LEVEL, "encrypted backups")
+        ? setup.cuts().await(Feature.ENCRYPTED_BACKUPS, "encrypted backups need")
         : CompletableFuture.completedStage(true);
   }
 
@@ -237,7 +232,7 @@ final class BackupRunner {
     BackupSettings settings = setup.settings();
     boolean isSameTarget = isOfSchedule(request.target());
     if (settings.target().isEmpty()
-        || setup.cuts().level() < LEVEL
+        || !setup.cuts().supports(Feature.OVERLAPPING_BACKUPS)
         || (isSameTarget && replaced.isEmpty())) {
       return Optional.empty();
     }

@@ -1,31 +1,19 @@
 package io.troupe.sharding.internal.common;
 
+import io.troupe.actors.spi.Feature;
 import java.time.Duration;
 
 /** The limits of keyed commands, sends and timers. With them, each row fits into a message. */
 public final class RowLimits {
-  /** The level of compatibility from which shards store rows. */
-  public static final int LEVEL = 3;
-
-  /** From this compatibility level on, a receipt has the digest of its command. */
-  public static final int LEVEL_OF_DIGESTS = 4;
-
-  /** The level from which the stuck sends and timers come in pages. */
-  public static final int LEVEL_OF_PAGES = 5;
-
-  /** The level from which a timer may be a call. */
-  public static final int LEVEL_OF_CALLS = 5;
-
   /** The most kinds of call that are paused by their names, or that a shard reports. */
   public static final int MAX_KINDS_OF_CALL = 100;
 
   /** The names of all classes in one digest. */
   public static final int MAX_CLASS_NAME_CHARS = 2_048;
 
-  /** The refusal of an operator who asks for sends or timers below that level. */
+  /** The refusal of an operator who asks for sends or timers below their level. */
   public static final String NO_DELIVERIES_BELOW_LEVEL =
-      "this store has no sends or timers, as they need compatibility level 3: upgrade all nodes,"
-          + " and do not set troupe.compatibility.max-level below 3";
+      Feature.ROWS.refusal("this store has no sends or timers, as they need");
 
   /** Nodes recognise a stashed send or timer by this text, in answers and in stored failures. */
   public static final String WHY_STASHED = "the entity has stashed it";

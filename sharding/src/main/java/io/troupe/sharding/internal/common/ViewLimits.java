@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.common;
 
 /** The limits of views. With them, each row fits into a message. */
 public final class ViewLimits {
-
   /** The longest name of a view, in characters. */
   public static final int MAX_NAME_CHARS = 100;
 
@@ -20,18 +19,6 @@ public final class ViewLimits {
 
   /** The most rows or ids of a page. */
   public static final int MAX_PAGE = 1_000;
-
-  /** From this compatibility level on, the shards say which types a view has. */
-  public static final int LEVEL_OF_TYPES = 4;
-
-  /** From this compatibility level on, no entity lacks its rows unless it is named as left out. */
-  public static final int LEVEL_OF_ALL_IDS = 5;
-
-  /** From this compatibility level on, one value may take all the bytes of its entity. */
-  public static final int LEVEL_OF_LARGE_VALUES = 5;
-
-  /** The compatibility level from which a shard is asked to count rows. */
-  public static final int LEVEL_OF_COUNTS = 5;
 
   /** The releases of lower levels refuse each write of an entity that has a larger value. */
   public static final int MAX_VALUE_BYTES_BELOW_LEVEL = 16 << 10;

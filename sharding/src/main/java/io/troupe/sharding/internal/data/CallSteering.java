@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.data;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DeliveryName;
@@ -40,11 +41,8 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
   private static final Logger LOG = LoggerFactory.getLogger(CallSteering.class);
 
   static void requireLevel(Shards shards) {
-    if (shards.all().get(0).level() < RowLimits.LEVEL_OF_CALLS) {
-      throw new Refusal(
-          ("this store has no calls, as they need compatibility level %1$d: upgrade all nodes, and"
-                  + " do not set troupe.compatibility.max-level below %1$d")
-              .formatted(RowLimits.LEVEL_OF_CALLS));
+    if (!shards.all().get(0).supports(Feature.CALLS)) {
+      throw new Refusal(Feature.CALLS.refusal("this store has no calls, as they need"));
     }
   }
 
@@ -57,7 +55,7 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
     Shard first = shards.all().get(0);
     // A new cluster knows its level once a shard has answered.
     CompletionStage<?> hasLevel =
-        first.level() < RowLimits.LEVEL_OF_CALLS ? first.loadStatus() : completedStage(true);
+        first.supports(Feature.CALLS) ? completedStage(true) : first.loadStatus();
     return hasLevel
         .thenRun(() -> requireLevel(shards))
         .thenCompose(any -> kind.map(this::requireKnown).orElse(completedStage(Done.getInstance())))

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DeliveryName;
@@ -118,7 +119,7 @@ record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
   private void begin() {
     if (!isDrop()) {
       CallSteering.requireLevel(shards);
-    } else if (!shards.all().get(0).storesRows()) {
+    } else if (!shards.all().get(0).supports(Feature.ROWS)) {
       throw new Refusal(RowLimits.NO_DELIVERIES_BELOW_LEVEL);
     }
     job.beginChanges();

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AdminResult;
@@ -41,11 +42,8 @@ record LeavingOut(String view, String type, String entityId) {
     }
     String persistenceId = Names.require("persistence id", type + "|" + entityId);
     Shard shard = shards.of(persistenceId);
-    if (shard.level() < ViewLimits.LEVEL_OF_ALL_IDS) {
-      throw new Refusal(
-          ("that needs compatibility level %1$d: upgrade all nodes, and do not set"
-                  + " troupe.compatibility.max-level below %1$d")
-              .formatted(ViewLimits.LEVEL_OF_ALL_IDS));
+    if (!shard.supports(Feature.VIEWS_OF_ALL_IDS)) {
+      throw new Refusal(Feature.VIEWS_OF_ALL_IDS.refusal("that needs"));
     }
     return marked(shard, entityId, 1)
         .thenCompose(

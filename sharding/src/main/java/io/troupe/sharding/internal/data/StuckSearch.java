@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.Steps;
@@ -70,7 +71,7 @@ public final class StuckSearch {
     this.filter = filter;
     this.limit = limit;
     this.dueBy = dueBy;
-    this.hasPages = shards.all().get(0).level() >= RowLimits.LEVEL_OF_PAGES;
+    this.hasPages = shards.all().get(0).supports(Feature.DELIVERY_PAGES);
     // What fails for the first time enters the last index, so that index is asked last.
     List<DueOrder> indexes =
         hasPages
@@ -100,7 +101,7 @@ public final class StuckSearch {
     Shards shards = store.shards().open().toCompletableFuture().getNow(null);
     if (shards == null) {
       return Optional.empty();
-    } else if (!shards.all().get(0).storesRows()) {
+    } else if (!shards.all().get(0).supports(Feature.ROWS)) {
       throw new IllegalStateException(RowLimits.NO_DELIVERIES_BELOW_LEVEL);
     }
     long overdueMillis = EntitySettings.read(system.settings().config()).overdueAfter().toMillis();
@@ -108,9 +109,7 @@ public final class StuckSearch {
     StuckSearch search = new StuckSearch(shards, filter, limit, dueBy);
     if (!search.hasPages && (from.isPresent() || !filter.equals(DeliveryFilter.ALL))) {
       throw new IllegalStateException(
-          ("filters and pages of sends and timers need compatibility level %1$d: upgrade all nodes,"
-                  + " and do not set troupe.compatibility.max-level below %1$d")
-              .formatted(RowLimits.LEVEL_OF_PAGES));
+          Feature.DELIVERY_PAGES.refusal("filters and pages of sends and timers need"));
     }
     CompletableFuture<?>[] reads =
         search.sources.stream()

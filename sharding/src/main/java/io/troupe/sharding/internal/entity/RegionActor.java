@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity;
 
 import io.troupe.actors.Leadership;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
@@ -280,7 +281,7 @@ final class RegionActor extends AbstractBehavior<Object> {
             setup.run().clock().getAsLong(),
             sender.equals(classic.system().deadLetters()) ? null : sender,
             addressed.isEnvelope() ? addressed.message() : null,
-            addressed.isUnderLease() && compatibility.level() >= 2,
+            addressed.isUnderLease() && compatibility.supports(Feature.ASKS_UNDER_LEASE),
             setup.interruptsAsks() || addressed.message() instanceof Keyed ? ask : null,
             trace));
     if (ask != null) {

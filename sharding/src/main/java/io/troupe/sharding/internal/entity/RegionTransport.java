@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
@@ -57,8 +58,6 @@ final class RegionTransport {
    */
   private record Region(ActorRef<Object> actor, boolean isLarge) {}
 
-  private static final int BATCHES_LEVEL = 2;
-  private static final int SUPPORT_LEVEL = 5;
   private static final String INSTRUMENTS = "pekko.remote.artery.advanced.instruments";
 
   private record Destination(String address, boolean isLarge) {}
@@ -120,19 +119,19 @@ final class RegionTransport {
 
   /** Reads the level again after the note, so that {@link #hasSentSingly} misses no message. */
   private boolean maySendBatch() {
-    if (compatibility.level() < BATCHES_LEVEL) {
+    if (!compatibility.supports(Feature.MESSAGE_BATCHES)) {
       hasSentBelowLevel = true;
     }
-    return compatibility.level() >= BATCHES_LEVEL;
+    return compatibility.supports(Feature.MESSAGE_BATCHES);
   }
 
   private boolean hasSentSingly() {
-    return compatibility.level() < BATCHES_LEVEL || hasSentBelowLevel;
+    return !compatibility.supports(Feature.MESSAGE_BATCHES) || hasSentBelowLevel;
   }
 
   /** The number is read as the message leaves, and so after its sender has sent it. */
   private RegionMessage withSupport(RegionMessage message, NodeId node) {
-    return message instanceof ToHost sent && compatibility.level() >= SUPPORT_LEVEL
+    return message instanceof ToHost sent && compatibility.supports(Feature.CARRIED_SUPPORT)
         ? sent.withSupport(host.supportFor(node))
         : message;
   }

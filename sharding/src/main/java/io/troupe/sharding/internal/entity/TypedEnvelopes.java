@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.Serializers;
 import java.util.function.IntSupplier;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
@@ -10,9 +11,6 @@ import org.apache.pekko.actor.ClassicActorSystemProvider;
  * programs written for it may have no serializer for one. Thread-safe.
  */
 final class TypedEnvelopes {
-  /** The level of compatibility from which nodes open envelopes. */
-  private static final int LEVEL = 2;
-
   private final Serializers serializers;
   private final IntSupplier level;
 
@@ -22,6 +20,7 @@ final class TypedEnvelopes {
   }
 
   boolean travels(Object envelope) {
-    return level.getAsInt() >= LEVEL && serializers.hasOneFor(envelope.getClass());
+    return Feature.TYPED_ENVELOPES.isIn(level.getAsInt())
+        && serializers.hasOneFor(envelope.getClass());
   }
 }

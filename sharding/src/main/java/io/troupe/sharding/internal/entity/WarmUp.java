@@ -1,10 +1,10 @@
 package io.troupe.sharding.internal.entity;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.common.EntitySettings;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.hosting.EntityType;
 import io.troupe.sharding.internal.entity.hosting.HostSettings;
@@ -71,7 +71,7 @@ final class WarmUp {
     this.key = EntityTypeKey.create((Class<ActorRef<Object>>) (Class<?>) ActorRef.class, TYPE);
     this.isPersistent = StoreContract.DURABLE_EFFECTS.fits(system.classicSystem());
     this.askKeys =
-        usesKeys && ReplicaHost.get(system).compatibility().level() >= RowLimits.LEVEL
+        usesKeys && ReplicaHost.get(system).compatibility().supports(Feature.ROWS)
             ? new AskKeys(system, store.run())
             : null;
     this.asks = new Asks(TYPE, false, store.run(), store.shards());

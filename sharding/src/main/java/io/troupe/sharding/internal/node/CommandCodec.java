@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.Codec;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.PrefacingCodec;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -29,7 +30,7 @@ record CommandCodec(LeaderPromises promises, Compatibility compatibility)
 
   @Override
   public Optional<Command> preface(long term, long firstIndex) {
-    return compatibility.level() >= LeaderPromises.LEVEL
+    return compatibility.supports(Feature.LEADER_PROMISES)
         ? promises.preface(term, firstIndex)
         : Optional.empty();
   }

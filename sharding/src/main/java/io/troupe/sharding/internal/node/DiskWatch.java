@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.node;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.DiskSpace;
@@ -27,9 +28,6 @@ final class DiskWatch {
   static final String TOPIC = "room-1";
   static final String SHORT = "short";
   static final String ENOUGH = "enough";
-
-  /** The level of compatibility from which nodes tell each other. */
-  private static final int LEVEL = 5;
 
   private static final long REPEAT_NANOS = Duration.ofSeconds(1).toNanos();
 
@@ -125,7 +123,7 @@ final class DiskWatch {
   private void tell(boolean isShort) {
     shortNodes.set(self, isShort);
     for (NodeId peer : host.reachablePeers().keySet()) {
-      if (host.compatibility().level() >= LEVEL) {
+      if (host.compatibility().supports(Feature.DISK_NOTES)) {
         notes.send(peer, TOPIC, isShort ? SHORT : ENOUGH);
       } else {
         shortNodes.set(peer, isShort);

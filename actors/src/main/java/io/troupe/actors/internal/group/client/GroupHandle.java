@@ -17,6 +17,7 @@ import io.troupe.actors.internal.common.SupervisorActor;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.Surroundings;
@@ -47,9 +48,6 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("deprecation") // three methods of HostedGroup are deprecated in Group
 public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
-  /** The compatibility level from which a change carries the members that it starts from. */
-  private static final int LEVEL_OF_FROM = 3;
-
   private final Compatibility compatibility;
   private final ReplicatedGroup<C, Q, R> group;
   private final Callers<ReplicaCommand, Outcome<R>> callers;
@@ -267,7 +265,7 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
     List<NodeId> before = Members.of(from).voters();
     List<NodeId> voters = Members.of(to).voters();
     boolean isNoChange = before.equals(voters);
-    if (!isNoChange && compatibility.level() >= LEVEL_OF_FROM) {
+    if (!isNoChange && compatibility.supports(Feature.CHECKED_MEMBER_CHANGES)) {
       return change(voters, Optional.empty(), before);
     }
     return membersOfLeader()

@@ -4,6 +4,7 @@ import io.troupe.actors.internal.transport.history.Disputes.Dispute;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.HistoryNews;
 import io.troupe.actors.internal.wire.RunHistory;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
@@ -27,9 +28,6 @@ import org.slf4j.LoggerFactory;
  * count of this node only when that count is durable. Thread-safe; only {@link #close} blocks.
  */
 public final class Witness implements OldCopies {
-  /** Below this compatibility level nothing is counted, told or stored. */
-  public static final int LEVEL = 5;
-
   private static final Logger LOG = LoggerFactory.getLogger(Witness.class);
 
   /** Counts are stored at most so often. News is stored at once. */
@@ -192,7 +190,7 @@ public final class Witness implements OldCopies {
   /** Has the changes stored if it is time for that. Call it with each beat. */
   public synchronized void storeIfDue() {
     boolean isChanged = isUrgent || isUncounted || histories.changes() > storedChanges;
-    if (isStoring || !isChanged || setup.level().getAsInt() < LEVEL) {
+    if (isStoring || !isChanged || !Feature.OLD_COPY_DETECTION.isIn(setup.level().getAsInt())) {
       return;
     }
     boolean isNews = isUrgent || histories.table().edition() > storedEdition;

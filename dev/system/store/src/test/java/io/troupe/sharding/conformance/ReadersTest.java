@@ -2,9 +2,9 @@ package io.troupe.sharding.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.rig.samples.EventScript;
-import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.Serializable;
 import java.util.ArrayList;
@@ -52,7 +52,7 @@ class ReadersTest extends Cases {
         Waiting.until(
             "the level has risen",
             () -> ReplicaHost.get(node).compatibility().level(),
-            level -> level >= Guests.LEVEL);
+            level -> Feature.NAMED_CLAIMANTS.isIn(level));
       }
     }
     return List.of(

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.cut;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.actors.spi.Surroundings;
@@ -76,29 +77,26 @@ public final class Cuts {
 
   /** Completes at compatibility level 2, and fails as {@link #take} does without it. */
   public CompletionStage<Boolean> awaitLevel() {
-    return awaitLevel(2, "backups and exports");
+    return await(Feature.BACKUPS, "backups and exports need");
   }
 
-  /** Completes at a compatibility level, and fails with the name of what needs that level. */
-  public CompletionStage<Boolean> awaitLevel(int level, String features) {
+  /** Completes when all nodes understand a feature, or fails with its {@link Feature#refusal}. */
+  public CompletionStage<Boolean> await(Feature feature, String whatNeeds) {
     int[] checks = {0};
     return steps.repeat(
         () -> {
-          if (level() >= level) {
+          if (supports(feature)) {
             return CompletableFuture.completedStage(false);
           } else if (++checks[0] > MAX_LEVEL_CHECKS) {
-            throw new JournalException.Unavailable(
-                ("%s need compatibility level %d: upgrade all nodes, and do not set"
-                        + " troupe.compatibility.max-level below %d")
-                    .formatted(features, level, level));
+            throw new JournalException.Unavailable(feature.refusal(whatNeeds));
           }
           return steps.pause(LEVEL_PAUSE);
         });
   }
 
-  /** Returns the compatibility level that all nodes understand. */
-  public int level() {
-    return shards.get(0).level();
+  /** Returns whether all nodes understand a feature. */
+  public boolean supports(Feature feature) {
+    return shards.get(0).supports(feature);
   }
 
   /** No shard is held before all have answered: one without a leader would break every hold. */

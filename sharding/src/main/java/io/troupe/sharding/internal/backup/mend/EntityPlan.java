@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.mend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Refusal;
@@ -12,7 +13,6 @@ import io.troupe.sharding.internal.proto.store.MendRecord;
 import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
-import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -342,7 +342,7 @@ final class EntityPlan {
     MendEntity.Builder change = MendEntity.newBuilder().setSnapshot(next.getState());
     if (next.getSequenceNr() == stored.newest()) {
       return change;
-    } else if (stored.shard().level() < Mends.LEVEL_OF_HOLDS) {
+    } else if (!stored.shard().supports(Feature.MEND_HOLDS)) {
       throw new Refusal(
           "it has written since its lost mend, and to keep those events needs compatibility level"
               + " 5: upgrade all nodes");

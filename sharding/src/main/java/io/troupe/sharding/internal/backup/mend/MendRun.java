@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.mend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.persistence.ScratchFile;
@@ -24,7 +25,6 @@ import io.troupe.sharding.internal.proto.store.MendEntity;
 import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.records.Mends;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -110,10 +110,8 @@ public final class MendRun {
             .flatMap(it -> it.effectsOf(type))
             .filter(it -> it.kind() != DeclaredEffects.Kind.NONE)
             .orElse(null);
-    if (shards.all().get(0).level() < Mends.LEVEL) {
-      throw new Refusal(
-          "a mend needs compatibility level 4: upgrade all nodes, and do not set"
-              + " troupe.compatibility.max-level below 4");
+    if (!shards.all().get(0).supports(Feature.MENDS)) {
+      throw new Refusal(Feature.MENDS.refusal("a mend needs"));
     } else if (behaviors == null && regions.filter(it -> it.typeNames().contains(type)).isEmpty()) {
       throw new Refusal(
           "node %s has not started the entity type %s: check the name, or ask a node that has"
@@ -214,7 +212,7 @@ public final class MendRun {
       Supplier<CompletionStage<Optional<Decision>>> again,
       Consumer<Decision> check) {
     StoredEntity stored = first.trials().stored();
-    if (stored.shard().level() < Mends.LEVEL_OF_HOLDS) {
+    if (!stored.shard().supports(Feature.MEND_HOLDS)) {
       return write(first);
     }
     Hold hold = new Hold(stored, store.run().newRequest() | 1, steps);

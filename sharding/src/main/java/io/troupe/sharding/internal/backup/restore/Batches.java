@@ -1,12 +1,12 @@
 package io.troupe.sharding.internal.backup.restore;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
-import io.troupe.sharding.internal.shard.machine.records.Guests;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -176,7 +176,7 @@ final class Batches implements ChainReader.Sink {
           Batch.newBuilder()
               .setAfter(loaded)
               .setIsOfFullBackup(isOfFullBackup)
-              .setKeepsCuts(destination.level() >= Guests.LEVEL);
+              .setKeepsCuts(Feature.NAMED_CLAIMANTS.isIn(destination.level()));
       long bytes = 0;
       do {
         bytes += unsent.getFirst().bytes();

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.restore;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Progress;
@@ -8,7 +9,6 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.node.RestoreGate;
 import io.troupe.sharding.internal.proto.backup.Manifest;
@@ -117,17 +117,15 @@ public final class Restore {
   }
 
   private void requireRows(Manifest backup) {
-    int level = backup.getHasDigests() ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL;
-    level = backup.getHasCalls() ? RowLimits.LEVEL_OF_CALLS : level;
-    if (destination.level() < level) {
+    Feature needed = backup.getHasDigests() ? Feature.COMMAND_DIGESTS : Feature.ROWS;
+    needed = backup.getHasCalls() ? Feature.CALLS : needed;
+    if (!needed.isIn(destination.level())) {
       throw new Refusal(
-          ("backup %s holds mends or has %s, which need compatibility level %d:"
-                  + " upgrade all nodes, and do not set troupe.compatibility.max-level below %d")
-              .formatted(
-                  Manifests.describe(backup).id(),
-                  backup.getHasCalls() ? "calls" : "keys, sends or timers",
-                  level,
-                  level));
+          needed.refusal(
+              "backup %s holds mends or has %s, which need"
+                  .formatted(
+                      Manifests.describe(backup).id(),
+                      backup.getHasCalls() ? "calls" : "keys, sends or timers")));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.downing;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -34,12 +35,6 @@ import java.util.stream.Stream;
 public final class Downing {
   /** The number of rounds for which a report counts. */
   public static final int REPORT_ROUNDS = 3;
-
-  /** From this level on, reports also take Troupe's own port, and say who was removed. */
-  public static final int LEVEL_WITHOUT_ARTERY = 5;
-
-  private static final int LEVEL_OF_REPORTS = 2;
-  private static final int LEVEL_OF_QUARANTINES = 3;
 
   /**
    * This member.
@@ -161,7 +156,8 @@ public final class Downing {
 
   private Decision decideWith(StoreView store, List<Member> members, long lowestMember) {
     observe(members, store);
-    boolean mayReport = self.level().getAsInt() >= LEVEL_OF_REPORTS && store.isQuorum(store::hears);
+    boolean mayReport =
+        Feature.DOWNING_REPORTS.isIn(self.level().getAsInt()) && store.isQuorum(store::hears);
     // The nodes that a node without replicas hears may not hear each other. A report says they do.
     // An older report may be from before a pause of this node.
     boolean lacksReport = !lastHeard.containsKey(store.self()) && !hasCurrentReport();
@@ -267,9 +263,9 @@ public final class Downing {
     Set<NodeId> silent = silentNodes(this::isLongAgoWithQuorum);
     Set<NodeId> quarantinedBy = nodes(quarantines.accusers(uids(members)));
     int level = self.level().getAsInt();
-    if (level < LEVEL_OF_QUARANTINES) {
+    if (!Feature.QUARANTINE_REPORTS.isIn(level)) {
       return new Report(silent, Set.of(), 0);
-    } else if (level < LEVEL_WITHOUT_ARTERY) {
+    } else if (!Feature.WITHOUT_ARTERY.isIn(level)) {
       return new Report(silent, quarantinedBy, lowestMember);
     }
     Set<String> addresses = members.stream().map(Member::address).collect(Collectors.toSet());

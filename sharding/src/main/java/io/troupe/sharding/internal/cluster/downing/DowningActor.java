@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.downing;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.common.RemoteActors;
@@ -154,7 +155,7 @@ public final class DowningActor extends AbstractActorWithTimers {
    */
   private void send(Report report, StoreView view, List<Downing.Member> members) {
     byte[] bytes = encode(view.self(), report);
-    if (store.level() >= Downing.LEVEL_WITHOUT_ARTERY) {
+    if (Feature.WITHOUT_ARTERY.isIn(store.level())) {
       Downing.beyondArtery(view, members).forEach(node -> store.tell(node, bytes));
     }
     if (report.lacksQuorum()) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.downing;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.Restores;
@@ -51,11 +52,6 @@ final class JoinActor extends AbstractActorWithTimers {
 
   /** The number of times Pekko's {@code seed-node-timeout} that a silent node is waited for. */
   private static final int TIMEOUTS = 3;
-
-  /** Below this level, the first seed node may form a cluster without regard to the leader. */
-  private static final int LEVEL_OF_LEADERS = 3;
-
-  private static final int LEVEL_OF_INTRODUCTIONS = 3;
 
   /** Ends a question that asks a member for the mark of a possible stranger. */
   private static final String FOR_MARK = " mark";
@@ -264,7 +260,7 @@ final class JoinActor extends AbstractActorWithTimers {
       return false;
     } else if (seeds.isEmpty()) {
       return store.leadsRing();
-    } else if (store.level() < LEVEL_OF_LEADERS) {
+    } else if (!Feature.FORMING_BY_LEADER.isIn(store.level())) {
       return isFirstSeed && store.level() > 0;
     }
     return store.leadsRing()
@@ -304,7 +300,7 @@ final class JoinActor extends AbstractActorWithTimers {
   /** Nodes that are no seed nodes do not know each other, and may need to for an election. */
   private void introduce(Forming.Nodes known) {
     List<String> heard = heardNodes(known);
-    if (seeds.contains(ownAddress) && store.level() >= LEVEL_OF_INTRODUCTIONS) {
+    if (seeds.contains(ownAddress) && Feature.INTRODUCTIONS.isIn(store.level())) {
       byte[] bytes = introduction(heard);
       heard.stream()
           .filter(address -> !seeds.contains(address))

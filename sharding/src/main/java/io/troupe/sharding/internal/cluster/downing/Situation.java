@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.downing;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.util.Map;
 import java.util.Set;
@@ -58,7 +59,7 @@ record Situation(
 
   /** Returns whether a quarantine stops all reports, so that waiting brings no more evidence. */
   private boolean getsNoReports() {
-    return self.level().getAsInt() < Downing.LEVEL_WITHOUT_ARTERY;
+    return !Feature.WITHOUT_ARTERY.isIn(self.level().getAsInt());
   }
 
   /**

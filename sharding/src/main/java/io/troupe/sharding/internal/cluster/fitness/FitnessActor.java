@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.fitness;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
@@ -94,7 +95,7 @@ public final class FitnessActor extends AbstractBehavior<Object> {
   }
 
   private Behavior<Object> onTick(Tick tick) {
-    if (host.compatibility().level() >= FitnessNote.LEVEL) {
+    if (host.compatibility().supports(Feature.FITNESS_NOTES)) {
       long now = now();
       List<NodeId> asked =
           watch.look(store.get(), reached(), Duration.ofNanos(now - tick.dueNanos()), now);

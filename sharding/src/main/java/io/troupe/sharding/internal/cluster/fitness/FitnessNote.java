@@ -22,9 +22,6 @@ record FitnessNote(
     Set<NodeId> reached) {
   static final String TOPIC = "fitness-1";
 
-  /** The level of compatibility from which all nodes answer. */
-  static final int LEVEL = 5;
-
   /** A note must fit into one message, so further nodes are left out. */
   private static final int MAX_NODES = 360;
 

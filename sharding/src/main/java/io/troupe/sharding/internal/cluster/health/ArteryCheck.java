@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.spi.Contact;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
@@ -13,7 +14,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * may take Troupe's own port. Thread-safe.
  */
 final class ArteryCheck {
-  private static final int LEVEL_WITHOUT_ARTERY = 5;
   private static final String QUESTION = "artery-question-1";
   private static final String ANSWER = "artery-answer-1";
 
@@ -35,7 +35,7 @@ final class ArteryCheck {
 
   /** Returns whether Artery has carried messages both ways in this run, if a node has reported. */
   boolean isProven(NodeId node) {
-    return host.compatibility().level() < LEVEL_WITHOUT_ARTERY
+    return !host.compatibility().supports(Feature.WITHOUT_ARTERY)
         || node.equals(host.self().orElseThrow())
         || answered.contains(node);
   }

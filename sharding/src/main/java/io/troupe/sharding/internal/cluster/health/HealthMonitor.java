@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.Group;
 import io.troupe.actors.spi.Contact;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
@@ -56,14 +57,6 @@ public final class HealthMonitor {
 
   /** Without a tick for so long, the node's dispatcher or scheduler is stuck. */
   private static final Duration STUCK = Duration.ofSeconds(60);
-
-  /**
-   * From this level on, a report has {@code wholeShards} and {@code lacksRing}, and may say {@code
-   * LEAVING}.
-   */
-  private static final int LEVEL_OF_FURTHER_FACTS = 3;
-
-  private static final int LEVEL_OF_QUOTAS = 5;
 
   private static final int MAX_PROBLEMS = 16;
   private static final int MAX_PROBLEM_CHARS = 1000;
@@ -315,8 +308,9 @@ public final class HealthMonitor {
             .map(line -> line.substring(0, Math.min(line.length(), MAX_PROBLEM_CHARS)))
             .toList(),
         survivors.shown(),
-        host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS && setup.lacksRing().getAsBoolean(),
-        host.compatibility().level() >= LEVEL_OF_QUOTAS
+        host.compatibility().supports(Feature.FURTHER_HEALTH_FACTS)
+            && setup.lacksRing().getAsBoolean(),
+        host.compatibility().supports(Feature.QUOTA_REPORTS)
             ? setup.quota().at(clock.getAsLong(), awaited.isEmpty())
             : OptionalInt.empty(),
         replicas);
@@ -335,7 +329,7 @@ public final class HealthMonitor {
 
   private List<Integer> wholeShards() {
     int shards = setup.placement().get().map(now -> now.table().keys().shards()).orElse(0);
-    return host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS
+    return host.compatibility().supports(Feature.FURTHER_HEALTH_FACTS)
         ? IntStream.range(0, shards).filter(setup.isWhole()).boxed().toList()
         : List.of();
   }
@@ -360,7 +354,7 @@ public final class HealthMonitor {
   private Phase phase() {
     if (isStopping()) {
       return Optional.ofNullable(shutdownPhase)
-          .filter(it -> host.compatibility().level() >= LEVEL_OF_FURTHER_FACTS)
+          .filter(it -> host.compatibility().supports(Feature.FURTHER_HEALTH_FACTS))
           .orElse(Phase.STOPPING);
     } else if (!awaited.isEmpty()) {
       return Phase.STARTING;

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.health;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
@@ -9,8 +10,6 @@ import java.util.function.BiConsumer;
 
 /** Carries the notes of {@link io.troupe.sharding.spi.NodeNotes}. Thread-safe. */
 public final class Notes {
-  private static final int LEVEL = 3;
-
   private final ReplicaHost host;
   private final BiConsumer<NodeId, HealthMessage> transport;
   private final Map<String, BiConsumer<NodeId, String>> listeners = new ConcurrentHashMap<>();
@@ -28,7 +27,8 @@ public final class Notes {
   public boolean send(NodeId node, String topic, String text) {
     NodeId self = host.self().orElseThrow();
     boolean canSend =
-        node.equals(self) || (host.compatibility().level() >= LEVEL && host.isReachable(node));
+        node.equals(self)
+            || (host.compatibility().supports(Feature.NODE_NOTES) && host.isReachable(node));
     if (canSend) {
       transport.accept(node, new Note(self, topic, text));
     }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.health;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
@@ -42,8 +43,6 @@ public final class Surveyor {
 
   /** The time for which other nodes are waited for. */
   public static final Duration TIMEOUT = Duration.ofSeconds(2);
-
-  private static final int LEVEL_OF_EDITIONS = 3;
 
   /** Bounds the surveys that this node makes at a time, and the questions that it works on. */
   private static final int MAX_OPEN = 256;
@@ -104,7 +103,7 @@ public final class Surveyor {
 
   /** Returns whether the other nodes understand questions. */
   boolean asksOthers() {
-    return host.compatibility().level() >= 2;
+    return host.compatibility().supports(Feature.HEALTH_SURVEYS);
   }
 
   Notes notes() {
@@ -138,7 +137,7 @@ public final class Surveyor {
    */
   CompletionStage<List<NodeReport>> askRoutinely(List<NodeId> nodes) {
     Origin origin = newQuestion();
-    if (host.compatibility().level() < LEVEL_OF_EDITIONS) {
+    if (!host.compatibility().supports(Feature.HEALTH_EDITIONS)) {
       return ask(addressees(nodes), new Question(origin, Optional.empty()), TIMEOUT);
     }
     Map<NodeId, ReportParts> answers = new TreeMap<>();

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.store.Checkpoint;
@@ -126,7 +127,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   /** Each replica reports its digest at the last checkpoint; the leader makes the next one. */
   private void compareDigests(Shard shard) {
     int number = shard.number();
-    if (!shard.isHere() || !shard.isAtLevel2() || isWriting[number]) {
+    if (!shard.isHere() || !shard.supports(Feature.MAINTENANCE) || isWriting[number]) {
       return;
     }
     NodeId self = setup.shared().self();

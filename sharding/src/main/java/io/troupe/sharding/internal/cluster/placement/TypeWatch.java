@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.placement;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.fitness.FitnessView;
@@ -121,6 +122,6 @@ public final class TypeWatch {
   }
 
   private boolean hasNotes() {
-    return host.compatibility().level() >= UseNote.LEVEL;
+    return host.compatibility().supports(Feature.TYPE_USE_NOTES);
   }
 }

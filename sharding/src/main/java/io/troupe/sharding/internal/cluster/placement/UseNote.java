@@ -17,9 +17,6 @@ import java.util.stream.Stream;
 final class UseNote {
   static final String TOPIC = "used-types-1";
 
-  /** The level of compatibility from which all nodes send it. */
-  static final int LEVEL = 4;
-
   /** A note must fit into one message, so further types are left out. */
   private static final int MAX_CHARS = 24 << 10;
 

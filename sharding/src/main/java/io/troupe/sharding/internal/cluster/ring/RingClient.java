@@ -4,6 +4,7 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.ReplicatedGroup;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
@@ -143,7 +144,7 @@ public final class RingClient {
     return Stream.concat(
             Founder.problems(self.node(), settings, newest, now).stream(),
             SecondNode.problem(newest, host::isReachable).stream()
-                .filter(line -> host.compatibility().level() >= SecondNode.LEVEL))
+                .filter(line -> host.compatibility().supports(Feature.SECOND_NODE_LEAVES)))
         .toList();
   }
 
@@ -220,7 +221,7 @@ public final class RingClient {
 
   /** Returns whether this node is a {@link SecondNode} that may {@link #giveBack} its shards. */
   public boolean mayGiveBack() {
-    return host.compatibility().level() >= SecondNode.LEVEL
+    return host.compatibility().supports(Feature.SECOND_NODE_LEAVES)
         && SecondNode.of(newest).equals(Optional.of(self.node()));
   }
 

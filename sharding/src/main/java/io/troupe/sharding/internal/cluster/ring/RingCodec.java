@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.Codec;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
@@ -30,9 +31,6 @@ final class RingCodec<M extends MessageLite> implements Codec<M> {
 
   private static final int PLAIN_REPLY_BYTES = 200 << 10;
 
-  /** The leader sends each new state to all nodes, so from this level on it compresses sooner. */
-  private static final int LEVEL_OF_SMALL_REPLIES = 3;
-
   private static final int SMALL_REPLY_BYTES = 8 << 10;
   private static final int MAX_BYTES = 32 << 20;
 
@@ -52,7 +50,10 @@ final class RingCodec<M extends MessageLite> implements Codec<M> {
   static Codec<RingState> ofStates(IntSupplier level) {
     return new RingCodec<>(
         new ProtobufCodec<>(RingState.parser()),
-        () -> level.getAsInt() < LEVEL_OF_SMALL_REPLIES ? PLAIN_REPLY_BYTES : SMALL_REPLY_BYTES);
+        () ->
+            !Feature.SMALL_RING_REPLIES.isIn(level.getAsInt())
+                ? PLAIN_REPLY_BYTES
+                : SMALL_REPLY_BYTES);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
@@ -42,8 +43,6 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   /** The pause between two polls of a node that knows no table yet. */
   private static final Duration FIRST_POLLS = Duration.ofMillis(200);
-
-  private static final int LEVEL_OF_RESTORED = 5;
 
   private static final String QUESTION = "troupe-which-store";
   private static final String ANSWER = "troupe-known-store";
@@ -339,7 +338,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     if (!isCurrent || state.getIsRestored()) {
       return;
     } else if (setup.strangers().wasRestored()) {
-      if (setup.host().compatibility().level() >= LEVEL_OF_RESTORED) {
+      if (setup.host().compatibility().supports(Feature.RESTORED_MARK)) {
         write(RingCommand.newBuilder().setRestored(true).build());
       }
     } else if (LocalNode.hasNetwork(getContext().getSystem())) {

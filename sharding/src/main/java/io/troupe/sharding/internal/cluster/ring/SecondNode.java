@@ -12,9 +12,6 @@ import java.util.function.Predicate;
  * although any other member stays one if its shards would lose a replica. Pure.
  */
 final class SecondNode {
-  /** The compatibility level from which the ring group lets the node go. */
-  static final int LEVEL = 5;
-
   private SecondNode() {}
 
   /** Returns the node; empty if the store has another shape. */

@@ -34,9 +34,6 @@ import scala.concurrent.Future$;
 
 /** Takes a send or a timer to its entity, as an ask with a key. Thread-safe. */
 final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
-  /** Below this compatibility level, all attempts are {@link Manner#PLAIN}. */
-  static final int LEVEL_OF_MANNERS = 4;
-
   /** The ways in which a host treats an attempt. */
   enum Manner {
     /** The host looks the key up, and says at once if the entity stashes the command. */

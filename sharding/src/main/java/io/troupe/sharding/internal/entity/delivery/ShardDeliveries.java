@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.delivery;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.maintenance.Rest;
@@ -310,7 +311,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   private long read() {
     if (isReading || ended.isFull()) {
       return Long.MAX_VALUE;
-    } else if (nowMillis < noReadBeforeMillis || !shard.storesRows()) {
+    } else if (nowMillis < noReadBeforeMillis || !shard.supports(Feature.ROWS)) {
       return nowMillis + PAUSES.first().toMillis();
     }
     long next = Long.MAX_VALUE;
@@ -388,7 +389,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   }
 
   private boolean hostsKnowManners() {
-    return shard.level() >= Attempts.LEVEL_OF_MANNERS;
+    return shard.supports(Feature.STASHED_DELIVERIES);
   }
 
   private boolean holdsOthersUp(ReceiverQueue queue, Turns.Turn turn) {

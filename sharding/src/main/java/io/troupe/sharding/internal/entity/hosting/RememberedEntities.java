@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.hosting;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Item;
@@ -73,7 +74,7 @@ final class RememberedEntities {
             .setRemember(
                 Remember.newBuilder()
                     .setType(type)
-                    .setTerm(shard.isAtLevel2() ? term : 0)
+                    .setTerm(shard.supports(Feature.FENCES) ? term : 0)
                     .addAllEntityIds(entityIds)
                     .setForget(isForgotten))
             .build();
@@ -86,7 +87,7 @@ final class RememberedEntities {
 
   /** Returns the first entities, once the shard lets no earlier leader forget any. */
   CompletionStage<Ids> readFirst() {
-    return shard.isAtLevel2()
+    return shard.supports(Feature.FENCES)
         ? change(List.of(), false).thenCompose(done -> readAfter(""))
         : readAfter("");
   }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.once;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.FieldsDigest;
@@ -104,7 +105,10 @@ public final class CommandDigests {
    * @param level of compatibility, on the node that asks
    */
   static CommandDigest ofFields(Object command, FirstValues.OfKey firstValues, int level) {
-    Rule rule = level == RowLimits.LEVEL_OF_DIGESTS ? OF_LEVEL_4 : PRESENT;
+    Rule rule =
+        Feature.COMMAND_DIGESTS.isIn(level) && !Feature.DIGESTS_OF_ALL_FIELDS.isIn(level)
+            ? OF_LEVEL_4
+            : PRESENT;
     return CommandDigest.newBuilder().setFields(rule.digestOf(command, firstValues)).build();
   }
 

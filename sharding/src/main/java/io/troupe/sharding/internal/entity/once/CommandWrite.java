@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.View;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.pekko.SequenceNumbers;
@@ -75,7 +75,7 @@ final class CommandWrite implements WithRows.Source {
 
   /** Completes the rows, with the state after the command. */
   void finish(@Nullable Object state) {
-    if (persists && host.shard().storesRows()) { // until then, no shard keeps a view
+    if (persists && host.shard().supports(Feature.VIEWS)) { // until then, no shard keeps a view
       TypeViews type = host.type().views();
       for (View<?> view : type.views()) {
         builder.addViews(type.rowsOf(view, entityId, deletes ? null : state));
@@ -88,7 +88,7 @@ final class CommandWrite implements WithRows.Source {
               .setFingerprint(keying.getFingerprint())
               .setHasPersisted(persists)
               .setExpires(builder.getTime() + host.type().retentionOf(keying.getKey()).toMillis());
-      if (keying.hasDigest() && host.shard().level() >= RowLimits.LEVEL_OF_DIGESTS) {
+      if (keying.hasDigest() && host.shard().supports(Feature.COMMAND_DIGESTS)) {
         receipt.setDigest(keying.getDigest());
       }
       makeReply(state).flatMap(host.type()::serializeReply).ifPresent(receipt::setReply);

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import io.troupe.actors.Leadership;
-import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.HostFound;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.Returned;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -80,7 +80,7 @@ public final class Routes {
     if (shards == null) {
       early.add(message);
     } else if (message.content() instanceof Keyed
-        && (!belowLevel.isEmpty() || level.getAsInt() < RowLimits.LEVEL)) {
+        && (!belowLevel.isEmpty() || !Feature.ROWS.isIn(level.getAsInt()))) {
       if (belowLevel.isEmpty()) {
         belowLevelSinceNanos = backlog.nowNanos();
       }
@@ -179,15 +179,12 @@ public final class Routes {
   }
 
   private void retryBelowLevel() {
-    if (level.getAsInt() >= RowLimits.LEVEL) {
+    if (Feature.ROWS.isIn(level.getAsInt())) {
       List<EntityMessage> waiting = new ArrayList<>();
       belowLevel.drainTo(Integer.MAX_VALUE, waiting::add);
       waiting.forEach(this::send);
     } else if (backlog.nowNanos() - belowLevelSinceNanos > LEVEL_TIMEOUT.toNanos()) {
-      String why =
-          ("keys need compatibility level %d: upgrade all nodes, and do not set"
-                  + " troupe.compatibility.max-level lower")
-              .formatted(RowLimits.LEVEL);
+      String why = Feature.ROWS.refusal("keys need");
       belowLevel.drainTo(Integer.MAX_VALUE, message -> backlog.refuse(message, why));
     }
   }

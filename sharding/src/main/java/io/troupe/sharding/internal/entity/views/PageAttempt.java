@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.ViewKeys;
-import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.ReadView;
@@ -22,7 +22,6 @@ import java.util.function.Function;
  * of the view that the reader does not know, all is read again with that type.
  */
 final class PageAttempt {
-
   private final Set<String> otherTypes = new ConcurrentSkipListSet<>();
   private volatile boolean lacksRows;
 
@@ -57,8 +56,7 @@ final class PageAttempt {
         view,
         types,
         new Reading<>(
-            shard ->
-                ReadView.newBuilder().setOnlyCounts(shard.level() >= ViewLimits.LEVEL_OF_COUNTS),
+            shard -> ReadView.newBuilder().setOnlyCounts(shard.supports(Feature.VIEW_COUNTS)),
             parts -> CountedRows.sum(parts, range, steps)));
   }
 
@@ -74,7 +72,7 @@ final class PageAttempt {
                 .apply(shard)
                 .setType(type)
                 .setView(view)
-                .setWantsOtherTypes(shard.namesTypesOfViews());
+                .setWantsOtherTypes(shard.supports(Feature.VIEW_TYPES));
         parts.add(attempt.partOf(shard, which.build()));
       }
     }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
@@ -97,14 +98,14 @@ public record TypeViews(
   /** Below the level of rows, a write waits for the level to rise, as in a new store. */
   private void requireFitsLevel(Serialized value) {
     if (value.getSerializedSize() > ViewLimits.MAX_VALUE_BYTES_BELOW_LEVEL
-        && level.getAsInt() >= RowLimits.LEVEL
-        && level.getAsInt() < ViewLimits.LEVEL_OF_LARGE_VALUES) {
+        && Feature.VIEWS.isIn(level.getAsInt())
+        && !Feature.LARGE_VIEW_VALUES.isIn(level.getAsInt())) {
       throw new IllegalArgumentException(
           "the value of a row takes %d bytes, and at most %d are stored below compatibility level %d: put less into it, or finish the upgrade"
               .formatted(
                   value.getSerializedSize(),
                   ViewLimits.MAX_VALUE_BYTES_BELOW_LEVEL,
-                  ViewLimits.LEVEL_OF_LARGE_VALUES));
+                  Feature.LARGE_VIEW_VALUES.level()));
     }
   }
 

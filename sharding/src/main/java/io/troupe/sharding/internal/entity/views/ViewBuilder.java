@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.Backoff;
@@ -40,7 +41,6 @@ import troupe.shaded.protobuf.ByteString;
  * while all views are ready.
  */
 final class ViewBuilder implements LeaderWork.Duty {
-
   private static final Logger LOG = LoggerFactory.getLogger(ViewBuilder.class);
 
   private static final int ENTITIES_IN_STEP = 64;
@@ -165,7 +165,7 @@ final class ViewBuilder implements LeaderWork.Duty {
   }
 
   private boolean isAtLevelOfAllIds() {
-    return shard.level() >= ViewLimits.LEVEL_OF_ALL_IDS;
+    return shard.supports(Feature.VIEWS_OF_ALL_IDS);
   }
 
   private static boolean hasOnlyLeftOut(KeptView view) {
@@ -277,7 +277,7 @@ final class ViewBuilder implements LeaderWork.Duty {
 
   /** Returns whether readers are told of a type, although this node has the view without it. */
   private boolean goesOnWithoutType(KeptView view) {
-    return shard.namesTypesOfViews()
+    return shard.supports(Feature.VIEW_TYPES)
         && !view.getIsDropped()
         && !view.getIsWithdrawn()
         && setup.types().values().stream()

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.Progress;
@@ -42,7 +43,6 @@ import troupe.shaded.protobuf.ByteString;
  * Thread-safe.
  */
 public final class ViewReads {
-
   /** A read waits for a view that lacks no more entities than these, and for so long. */
   private static final int FEW_ENTITIES = 1_000;
 
@@ -240,7 +240,7 @@ public final class ViewReads {
         .thenCompose(
             shards -> {
               Set<String> all = new TreeSet<>(types);
-              if (shards.get(0).namesTypesOfViews()) {
+              if (shards.get(0).supports(Feature.VIEW_TYPES)) {
                 all.addAll(ViewState.typesByView(kept).getOrDefault(view, Set.of()));
               }
               ViewState state = ViewState.of(kept, view, all);

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.copy;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -129,7 +130,7 @@ public final class Copies {
       throw new Refusal("name a journal to copy from, or a state store alone");
     }
     Shards shards = reader.shards();
-    Blocking.await(shards.all().get(0).awaitCopies());
+    Blocking.await(shards.all().get(0).await(Feature.COPIES, "a copy from other plugins needs"));
     Tables tables = new Tables(system, source);
     try (SourceIndex index = SourceIndex.of(system, source, tables)) {
       KnownJournal.requireAllIds(system, source);

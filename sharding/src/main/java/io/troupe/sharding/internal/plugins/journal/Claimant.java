@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.Guests;
@@ -33,12 +34,12 @@ public record Claimant(Optional<HostTerm> host, String entity, boolean isDescend
 
   /** Returns whether the shard may make it a guest of an id. */
   boolean mayBeGuest(String persistenceId, Shard shard) {
-    return shard.level() >= Guests.LEVEL && !entity.equals(persistenceId);
+    return shard.supports(Feature.NAMED_CLAIMANTS) && !entity.equals(persistenceId);
   }
 
   /** Returns {@code Claim.actor}. */
   long inClaim(String persistenceId, Shard shard) {
-    if (shard.level() < Guests.LEVEL) {
+    if (!shard.supports(Feature.NAMED_CLAIMANTS)) {
       return 0;
     } else if (entity.isEmpty()) {
       return Guests.NO_ENTITY;

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Pending;
 import io.troupe.sharding.internal.common.Measurements;
@@ -11,7 +12,6 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.client.WriteCallback;
-import io.troupe.sharding.internal.shard.machine.records.Events;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -115,7 +115,7 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
     }
     Append.Builder next = commands.get(sent++).setActor(actor.inChange(persistenceId(), shard));
     // Any later write of an erased actor is refused for its number.
-    next.setNeedsClaim(next.getAfter() == 0 && shard.level() >= Events.LEVEL_OF_FIRST_WRITES);
+    next.setNeedsClaim(next.getAfter() == 0 && shard.supports(Feature.CLAIMED_FIRST_WRITES));
     shard.write(Command.newBuilder().setAppend(next).build(), this);
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.Optional;
@@ -23,6 +24,8 @@ record Fence(long term, int termShard) {
     if (host.shard() == ofPersistenceId.number()) {
       return new Fence(host.term(), 0);
     }
-    return ofPersistenceId.isAtLevel2() ? new Fence(host.term(), host.shard() + 1) : NONE;
+    return ofPersistenceId.supports(Feature.FENCES)
+        ? new Fence(host.term(), host.shard() + 1)
+        : NONE;
   }
 }

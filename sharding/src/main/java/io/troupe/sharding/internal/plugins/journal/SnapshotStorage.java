@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.plugins.journal;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.internal.pekko.RecoveryMessages;
@@ -15,7 +16,6 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadSnapshot;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -180,7 +180,7 @@ public final class SnapshotStorage {
                                     .setDeleteSnapshots(
                                         delete
                                             .setActor(actor.inChange(id, shard))
-                                            .setKeepsMend(shard.level() >= Mends.LEVEL_OF_HOLDS))
+                                            .setKeepsMend(shard.supports(Feature.MEND_HOLDS)))
                                     .build()))
                     .thenApply(Results::done));
     return plugins.claims().noteDeletion(id, deleted);

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.journal;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.proto.store.ClaimType;
@@ -59,7 +60,7 @@ final class TypeClaims {
   boolean covers(Shard shard, String persistenceId, Optional<HostTerm> entity) {
     return entity.isPresent()
         && entity.get().shard() == shard.number()
-        && shard.isAtLevel2()
+        && shard.supports(Feature.FENCES)
         && access.hosted().termOf(persistenceId).equals(entity);
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.projection;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.Steps;
@@ -134,7 +135,7 @@ public record Positions(ProjectionStates states, Steps steps) {
     Optional<NodeId> self = Optional.of(states.run().self());
     return list(
             Optional.empty(),
-            shard -> shard.storesRows() && shard.leader().equals(self),
+            shard -> shard.supports(Feature.PROJECTIONS) && shard.leader().equals(self),
             /* mayBeStale= */ true)
         .thenApply(Positions::withoutRetired);
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.projection;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -87,7 +88,7 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
         .thenCompose(
             shard ->
                 shard
-                    .awaitProjections()
+                    .await(Feature.PROJECTIONS, "the offsets of projections need")
                     .thenCompose(level -> shard.write(command(id, revision + 1, change))))
         .thenApply(reply -> !reply.hasRefused());
   }

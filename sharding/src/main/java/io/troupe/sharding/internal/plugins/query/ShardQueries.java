@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.query.BatchSource.Batch;
@@ -122,7 +123,12 @@ final class ShardQueries {
               int first =
                   afterId.map(id -> shards.numberOf(Names.require("persistence id", id))).orElse(0);
               return BatchSource.after(
-                  () -> shards.all().get(first).awaitLevel2().thenApply(level -> shards.all()),
+                  () ->
+                      shards
+                          .all()
+                          .get(first)
+                          .await(Feature.ID_AND_STATE_QUERIES, "this query needs")
+                          .thenApply(level -> shards.all()),
                   all ->
                       Source.from(all.subList(first, all.size()))
                           .flatMapConcat(

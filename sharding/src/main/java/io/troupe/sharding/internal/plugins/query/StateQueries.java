@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Envelopes;
 import io.troupe.sharding.internal.plugins.journal.OwnStates;
@@ -79,7 +80,7 @@ public final class StateQueries {
   /** All steps complete the same future: a chain of them would overflow the stack. */
   private static void indexNext(Shard shard, CompletableFuture<Done> done) {
     shard
-        .awaitLevel2()
+        .await(Feature.ID_AND_STATE_QUERIES, "this query needs")
         .thenCompose(level -> shard.write(INDEX_STATES))
         .whenComplete(
             (reply, failure) -> {

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.client;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.RemoteActors;
@@ -83,7 +84,7 @@ public final class PromiseRounds {
               : Optional.empty());
     } else if (leader == null
         || !isPathTrusted
-        || !shard.knowsPromises()
+        || !shard.supports(Feature.LEADER_PROMISES)
         || !host.isReachable(leader)) {
       return CompletableFuture.completedStage(Optional.empty());
     }

@@ -4,12 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.StoreSettings;
-import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
@@ -23,7 +22,6 @@ import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.ReadChanges;
 import io.troupe.sharding.internal.proto.store.ReadNewest;
 import io.troupe.sharding.internal.proto.store.Reply;
-import io.troupe.sharding.internal.shard.machine.LeaderPromises;
 import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import java.time.Duration;
@@ -49,11 +47,6 @@ import scala.concurrent.ExecutionContextExecutor;
 public final class Shard {
   /** The longest persistence id or tag, in bytes of UTF-8: with it, a query fits into a message. */
   public static final int MAX_ID_BYTES = 120 << 10;
-
-  /** The level of compatibility from which commands are sent as numbered requests. */
-  static final int LEVEL_OF_REQUESTS = 2;
-
-  private static final int LEVEL_OF_MOVES = 4;
 
   /** Finds nothing, and so only says which offset the shard has passed. */
   private static final Query NO_EVENTS =
@@ -99,12 +92,8 @@ public final class Shard {
           executor);
     }
 
-    boolean isAtLevel2() {
-      return compatibility.level() >= LEVEL_OF_REQUESTS;
-    }
-
-    boolean knowsPromises() {
-      return compatibility.level() >= LeaderPromises.LEVEL;
+    boolean supports(Feature feature) {
+      return compatibility.supports(feature);
     }
 
     void schedule(Duration delay, Runnable task) {
@@ -198,75 +187,48 @@ public final class Shard {
     shared.schedule(delay, task);
   }
 
-  /** Completes at level 2, and fails as a request does if that is not reached in time. */
-  public CompletionStage<?> awaitLevel2() {
-    return awaitLevel(LEVEL_OF_REQUESTS, "this query needs");
+  /** Returns whether all nodes understand a feature. */
+  public boolean supports(Feature feature) {
+    return shared.supports(feature);
   }
 
   /** Completes when shards store rows, and fails as a request does if that takes too long. */
   public CompletionStage<?> awaitRows() {
-    return awaitLevel(RowLimits.LEVEL, "keys, sends and timers need");
+    return await(Feature.ROWS, "keys, sends and timers need");
   }
 
   /** Returns whether all nodes understand these rows. */
   public boolean stores(Rows rows) {
-    return level() >= RowLimits.LEVEL_OF_CALLS || (storesRows() && !hasCalls(rows));
+    return supports(Feature.CALLS) || (supports(Feature.ROWS) && !hasCalls(rows));
   }
 
   /** Completes when the shard {@link #stores} these rows, and fails as {@link #awaitRows} does. */
   public CompletionStage<?> awaitLevelOf(Rows rows) {
-    return hasCalls(rows) ? awaitLevel(RowLimits.LEVEL_OF_CALLS, "calls need") : awaitRows();
+    return hasCalls(rows) ? await(Feature.CALLS, "calls need") : awaitRows();
   }
 
   private static boolean hasCalls(Rows rows) {
     return rows.getTimersList().stream().anyMatch(it -> it.hasCall() || !it.getGivesUp().isEmpty());
   }
 
-  /** Completes when shards take copies from other plugins, and fails as {@link #awaitRows} does. */
-  public CompletionStage<?> awaitCopies() {
-    return awaitLevel(RowLimits.LEVEL, "a copy from other plugins needs");
-  }
-
-  /** Returns whether all nodes know the plans of copies, and read models that have moved in. */
-  public boolean storesMoves() {
-    return shared.compatibility().level() >= LEVEL_OF_MOVES;
-  }
-
-  /** Completes when the shard {@link #storesMoves}, and fails as {@link #awaitRows} does. */
-  public CompletionStage<?> awaitMoves() {
-    return awaitLevel(LEVEL_OF_MOVES, "moving a read model needs");
-  }
-
-  /** Completes when all nodes know leases, and fails as {@link #awaitRows} does. */
-  public CompletionStage<?> awaitLeases() {
-    return awaitLevel(RowLimits.LEVEL, "leases need");
-  }
-
-  /** Completes when all nodes know the offsets of projections, and fails as {@link #awaitRows}. */
-  public CompletionStage<?> awaitProjections() {
-    return awaitLevel(RowLimits.LEVEL, "the offsets of projections need");
-  }
-
   /** Completes when shards keep views, and fails as {@link #awaitRows} does. */
   public CompletionStage<?> awaitViews() {
-    return awaitLevel(RowLimits.LEVEL, "views and lists of entities need");
+    return await(Feature.VIEWS, "views and lists of entities need");
   }
 
-  private CompletionStage<?> awaitLevel(int level, String whatNeeds) {
+  /**
+   * Completes when all nodes understand a feature, and fails as a request does if that takes too
+   * long.
+   *
+   * @param whatNeeds see {@link Feature#refusal}
+   */
+  public CompletionStage<?> await(Feature feature, String whatNeeds) {
     return retries.untilAnswered(
         () ->
             CompletableFuture.completedStage(
-                shared.compatibility().level() >= level
+                supports(feature)
                     ? new Outcome.Committed<>(Reply.getDefaultInstance(), 0)
-                    : new Outcome.Unknown<>(
-                        ("%s compatibility level %d: upgrade all nodes, and do not set"
-                                + " troupe.compatibility.max-level below %d")
-                            .formatted(whatNeeds, level, level))));
-  }
-
-  /** Returns whether the shards say which types a view has. */
-  public boolean namesTypesOfViews() {
-    return shared.compatibility().level() >= ViewLimits.LEVEL_OF_TYPES;
+                    : new Outcome.Unknown<>(feature.refusal(whatNeeds))));
   }
 
   /** Returns the compatibility level that all nodes understand. */
@@ -274,14 +236,9 @@ public final class Shard {
     return shared.compatibility().level();
   }
 
-  /** Returns whether all nodes understand rows. */
-  public boolean storesRows() {
-    return shared.compatibility().level() >= RowLimits.LEVEL;
-  }
-
   /**
    * Answers a query about rows, which reflects every write that was acknowledged before this call.
-   * Call it only if the shard {@link #storesRows}.
+   * Call it only if the shard supports {@link Feature#ROWS}.
    */
   public CompletionStage<Reply> readRows(Query.Builder query) {
     Query built = query.build();
@@ -294,11 +251,6 @@ public final class Shard {
     Query built = query.build();
     reads.increment();
     return retries.untilAnswered(() -> group.readLocal(built));
-  }
-
-  /** Returns whether all nodes understand numbered requests, and what came with them. */
-  public boolean isAtLevel2() {
-    return shared.isAtLevel2();
   }
 
   /**
@@ -412,7 +364,7 @@ public final class Shard {
    * @param mayBeStale whether this node's replica may answer as it is
    */
   public CompletionStage<ChangedTopics> changesAfter(long offset, boolean mayBeStale) {
-    if (!isAtLevel2()) {
+    if (!supports(Feature.NUMBERED_REQUESTS)) {
       return (mayBeStale ? readHere(NO_EVENTS) : read(NO_EVENTS))
           .thenApply(Page::getCompleteTo)
           .thenApply(passed -> ChangedTopics.newBuilder().setAfter(passed).setTo(passed).build());
@@ -433,7 +385,7 @@ public final class Shard {
   /** Returns how far a restore of this shard is. */
   public CompletionStage<LoadStatus> loadStatus() {
     Query query = Query.newBuilder().setLoadStatus(ReadLoadStatus.getDefaultInstance()).build();
-    return awaitLevel2()
+    return await(Feature.NUMBERED_REQUESTS, "this query needs")
         .thenCompose(reached -> retries.untilAnswered(() -> group.read(query)))
         .thenApply(Reply::getLoadStatus);
   }
@@ -457,11 +409,9 @@ public final class Shard {
    */
   public CompletionStage<?> passAndReserve(long offset, long clock) {
     PassOffset.Builder pass = PassOffset.newBuilder().setOffset(offset).setReserveAt(clock);
-    return knowsPromises() ? write(Command.newBuilder().setPassOffset(pass).build()) : pass(offset);
-  }
-
-  boolean knowsPromises() {
-    return shared.knowsPromises();
+    return supports(Feature.LEADER_PROMISES)
+        ? write(Command.newBuilder().setPassOffset(pass).build())
+        : pass(offset);
   }
 
   private CompletionStage<Page> page(

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.client;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
@@ -85,7 +86,7 @@ final class ShardWrites {
                   + (maxBytes < settings.maxObjectBytes()
                       ? ", an eighth of the heap: raise -Xmx on all nodes"
                       : "")));
-    } else if (shared.isAtLevel2()) {
+    } else if (shared.supports(Feature.NUMBERED_REQUESTS)) {
       Request request = withClock(requests.begin(command));
       send(Command.newBuilder().setRequest(request).build(), request.getNumber(), callback);
     } else {
@@ -94,7 +95,10 @@ final class ShardWrites {
   }
 
   private Request withClock(Request request) {
-    long clock = shared.knowsPromises() ? shared.offsetClock().timeFor(request.getCommand()) : 0;
+    long clock =
+        shared.supports(Feature.LEADER_PROMISES)
+            ? shared.offsetClock().timeFor(request.getCommand())
+            : 0;
     return clock == 0 ? request : request.toBuilder().setClock(clock).build();
   }
 

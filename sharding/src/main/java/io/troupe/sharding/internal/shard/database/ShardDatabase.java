@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.shard.database;
 
 import io.troupe.actors.DiskStateMachine;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DirectoryAnchor;
@@ -51,9 +52,6 @@ public final class ShardDatabase implements AutoCloseable {
 
   /** Replicas that start within so long after a failed attempt to open do not try again. */
   private static final long RETRY_NANOS = Duration.ofMillis(250).toNanos();
-
-  /** Below this level a node may be rolled back to a release that has only LevelDB. */
-  private static final int LEVEL_OF_OTHER_ENGINES = 4;
 
   /** Code that uses the database. */
   @FunctionalInterface
@@ -168,7 +166,7 @@ public final class ShardDatabase implements AutoCloseable {
   /** Returns the options for new files. A state stays on LevelDB while a rollback is possible. */
   StateOptions allowedOptions() {
     StateOptions configured = settings.stateOptions();
-    return engine.equals(StateOptions.LEVELDB) && level.getAsInt() < LEVEL_OF_OTHER_ENGINES
+    return engine.equals(StateOptions.LEVELDB) && !Feature.OTHER_ENGINES.isIn(level.getAsInt())
         ? StateOptions.leveldb(configured.useNative(), configured.writeBufferBytes())
         : configured;
   }

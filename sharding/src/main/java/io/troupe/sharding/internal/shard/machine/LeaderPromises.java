@@ -16,9 +16,6 @@ import java.util.OptionalLong;
  * leads no more, and needs neither a clock nor a majority. Thread-safe.
  */
 public final class LeaderPromises {
-  /** The level of compatibility from which shards know prefaces and reservations. */
-  public static final int LEVEL = 3;
-
   private long proposedTerm;
   private long proposedIndex;
   private long promised;

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreModule;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -71,7 +72,8 @@ class UnderLeaseTest {
     store
         .shards()
         .open()
-        .thenCompose(shards -> shards.all().get(0).awaitLevel2())
+        .thenCompose(
+            shards -> shards.all().get(0).await(Feature.ASKS_UNDER_LEASE, "this test needs"))
         .toCompletableFuture()
         .join();
     entity.tell("start");

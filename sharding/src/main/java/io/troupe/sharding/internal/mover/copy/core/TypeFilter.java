@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.copy.core;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.mover.export.JsonLine;
@@ -14,9 +15,6 @@ import java.util.stream.Stream;
  * Picks the persistence ids of the chosen types, and notes which types it has met. Not thread-safe.
  */
 public final class TypeFilter {
-  /** The notes of a choice of types, and those of slices, are stored from this level on. */
-  public static final int LEVEL = 4;
-
   private final CopySource chosen;
   private final Set<String> notMet;
 
@@ -83,10 +81,8 @@ public final class TypeFilter {
 
   /** Throws a {@link Refusal} if types are chosen while some nodes would misread the notes. */
   public void requireLevel(int level) {
-    if (!isAll() && level < LEVEL) {
-      throw new Refusal(
-          "a copy of some types needs compatibility level %1$s: upgrade all nodes, and do not set troupe.compatibility.max-level below %1$s"
-              .formatted(LEVEL));
+    if (!isAll() && !Feature.COPIES_BY_TYPE.isIn(level)) {
+      throw new Refusal(Feature.COPIES_BY_TYPE.refusal("a copy of some types needs"));
     }
   }
 }

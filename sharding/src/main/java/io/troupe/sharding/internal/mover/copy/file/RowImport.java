@@ -1,8 +1,8 @@
 package io.troupe.sharding.internal.mover.copy.file;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.sort.DiskSorter;
 import io.troupe.sharding.internal.mover.copy.core.Copy;
 import io.troupe.sharding.internal.mover.copy.core.Counter;
@@ -131,9 +131,9 @@ public final class RowImport implements Closeable {
   /** Refuses rows that some nodes would not understand. */
   public void requireLevel() {
     if (hasCalls) {
-      store.requireLevel(RowLimits.LEVEL_OF_CALLS);
+      store.require(Feature.CALLS);
     } else if (needsLevel4 || hasDeliveries || keys.count() > 0) {
-      store.requireLevel(needsLevel4 ? RowLimits.LEVEL_OF_DIGESTS : RowLimits.LEVEL);
+      store.require(needsLevel4 ? Feature.COMMAND_DIGESTS : Feature.ROWS);
     }
   }
 

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
-import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.mover.export.JsonLine;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.copy.CopiedSlices;
@@ -21,9 +21,6 @@ import java.util.function.Predicate;
 final class SliceEnds {
   private static final int MAX_TYPES = 200;
   private static final int MAX_PROJECTIONS = 20;
-
-  /** Skipped events are noted from this level on. */
-  private static final int LEVEL_OF_SKIPS = 5;
 
   private static final BinaryOperator<SliceEnd> LATER =
       BinaryOperator.maxBy(
@@ -71,7 +68,7 @@ final class SliceEnds {
    */
   List<String> saveSkipped(CopiedJournal.Builder notes, Predicate<String> isCopied, int level) {
     for (String type : List.copyOf(notes.getSlicesMap().keySet())) {
-      if (level >= LEVEL_OF_SKIPS && isCopied.test(type)) {
+      if (Feature.SKIPPED_EVENT_NOTES.isIn(level) && isCopied.test(type)) {
         notes.putSlices(
             type,
             notes.getSlicesOrThrow(type).toBuilder()
@@ -98,11 +95,11 @@ final class SliceEnds {
    * offset here as it is, because entities may have written after it.
    */
   List<String> save(CopiedJournal.Builder notes, long here, boolean hasNewEvents, int level) {
-    if (level < TypeFilter.LEVEL && !isEmpty()) {
+    if (!Feature.COPIES_BY_TYPE.isIn(level) && !isEmpty()) {
       notes.clearCompleteTo(); // so that the first copy at that level scans all events
       return List.of(
           "projections by slices get no offsets below compatibility level %s: upgrade all nodes, and copy again"
-              .formatted(TypeFilter.LEVEL));
+              .formatted(Feature.COPIES_BY_TYPE.level()));
     }
     byType.forEach(
         (type, ends) -> {

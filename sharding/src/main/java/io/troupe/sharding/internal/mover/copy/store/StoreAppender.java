@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.mover.copy.core.Destination;
@@ -94,7 +95,8 @@ public final class StoreAppender implements Destination.Appender {
     this.tasks = tasks;
     this.refusals = refusals;
     this.written = written;
-    this.plan = new BatchPlan(store, run, !isImport && store.shards().all().get(0).storesMoves());
+    this.plan =
+        new BatchPlan(store, run, !isImport && store.shards().all().get(0).supports(Feature.MOVES));
   }
 
   @Override
@@ -204,9 +206,9 @@ public final class StoreAppender implements Destination.Appender {
     }
   }
 
-  /** The command that copies events came with the level of rows. */
+  /** Returns whether all nodes know the command that copies events. */
   public static boolean storesCopies(StoreRecords store) {
-    return store.shards().all().get(0).storesRows();
+    return store.shards().all().get(0).supports(Feature.COPIES);
   }
 
   private static Shard shardOf(StoreRecords store, CopiedEvents part) {

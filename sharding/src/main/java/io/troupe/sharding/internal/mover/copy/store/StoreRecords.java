@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -28,7 +29,6 @@ import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.sharding.internal.shard.machine.records.Mends;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -69,7 +69,7 @@ public record StoreRecords(Shards shards) {
   /** Returns whether a mend in this store has replaced snapshots of an id, and was not undone. */
   boolean hasMendedSnapshots(String id) {
     ReadMendStatus.Builder status = ReadMendStatus.newBuilder().setPersistenceId(id);
-    return shards.of(id).level() >= Mends.LEVEL
+    return shards.of(id).supports(Feature.MENDS)
         && first(id, Query.newBuilder().setMendStatus(status))
             .filter(item -> parse(item, MendStatus.parser()).getLast().hasDropFrom())
             .isPresent();

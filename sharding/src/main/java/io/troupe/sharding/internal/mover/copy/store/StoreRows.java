@@ -1,9 +1,9 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Deliveries;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.ImportRows;
@@ -18,17 +18,13 @@ import java.util.function.Consumer;
 
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
 public record StoreRows(NodeRun run, Shards shards) {
-
-  /** Throws a {@link Refusal} unless the shards are at a level that rows need. */
-  public void requireLevel(int level) {
-    if (shards.all().get(0).level() < level) {
+  /** Throws a {@link Refusal} unless all nodes understand a feature that rows need. */
+  public void require(Feature needed) {
+    if (!shards.all().get(0).supports(needed)) {
       throw new Refusal(
-          ("the file holds mends or has %s, which need compatibility level %d:"
-                  + " upgrade all nodes, and do not set troupe.compatibility.max-level below %d")
-              .formatted(
-                  level == RowLimits.LEVEL_OF_CALLS ? "calls" : "keys, sends or timers",
-                  level,
-                  level));
+          needed.refusal(
+              "the file holds mends or has %s, which need"
+                  .formatted(needed == Feature.CALLS ? "calls" : "keys, sends or timers")));
     }
   }
 
@@ -36,7 +32,7 @@ public record StoreRows(NodeRun run, Shards shards) {
   public void read(String id, Consumer<List<Delivery>> visitor) {
     Shard shard = shards.of(id);
     ReadDeliveries.Builder query = ReadDeliveries.newBuilder().setPersistenceId(id);
-    boolean hasMore = shard.storesRows();
+    boolean hasMore = shard.supports(Feature.ROWS);
     while (hasMore) {
       Deliveries page =
           Blocking.await(shard.readRows(Query.newBuilder().setDeliveries(query))).getDeliveries();

@@ -36,9 +36,6 @@ import java.util.Optional;
  * fence, by which it says that the writes of its earlier actors have ended.
  */
 public final class Events {
-  /** The compatibility level from which shards know {@code Append.needs_claim}. */
-  public static final int LEVEL_OF_FIRST_WRITES = 5;
-
   private static final String TAKEN_OVER =
       "an actor with this persistence id has taken over on another node";
 

@@ -11,9 +11,6 @@ import java.util.Optional;
  * read, so they take the id over with their first change, and not with their claim.
  */
 public final class Guests {
-  /** From this compatibility level on, claims and changes name their actors. */
-  public static final int LEVEL = 5;
-
   /** The actor of the entity whose key is the persistence id. */
   public static final long OWN_ENTITY = 1;
 

@@ -29,11 +29,6 @@ public record Mends(
     Snapshots snapshots,
     States states,
     EntityHolds holds) {
-  /** The compatibility level from which shards know mends. */
-  public static final int LEVEL = 4;
-
-  /** The level from which they hold entities, list the mended ones, and keep a mend's snapshot. */
-  public static final int LEVEL_OF_HOLDS = 5;
 
   /** The beginnings of the requests after which events no longer count. */
   private static final List<String> REWINDS = List.of("to event ", "from backup ");
