@@ -15,6 +15,7 @@
 
   <modules>
     <module>bank</module>
+    <module>counters</module>
     <module>shop</module>
     <module>parcels</module>
     <module>seats</module>

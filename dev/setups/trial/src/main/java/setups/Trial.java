@@ -17,14 +17,15 @@ public final class Trial {
   /** Runs the trial in the working directory, with a further step on each node before the kill. */
   public static void run(Consumer<Service> step) {
     List<Service> nodes = new ArrayList<>();
+    SwitchTrial switched = new SwitchTrial();
     try (TestCluster cluster =
         TestCluster.in(Path.of("data").toAbsolutePath())
-            .settings(
-                "pekko.cluster.downing-provider-class ="
-                    + " io.troupe.sharding.spi.TroupeDowningProvider")
+            .settings(SwitchTrial.SETTINGS)
+            .onStart(switched::start)
             .onStart(system -> nodes.add(new Service(system)))
             .start()) {
       nodes.get(0).check(1);
+      switched.check(cluster.system("node-1"));
       nodes.forEach(step);
       cluster.kill("node-1");
       nodes.get(1).check(2);

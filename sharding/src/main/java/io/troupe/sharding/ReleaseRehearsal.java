@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.backup.rehearsal.Expectations;
 import io.troupe.sharding.internal.backup.rehearsal.Release;
 import io.troupe.sharding.internal.backup.rehearsal.ReleaseRun;
 import io.troupe.sharding.internal.backup.rehearsal.Report;
+import io.troupe.sharding.internal.entity.ShardingForScala;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -184,14 +185,14 @@ public final class ReleaseRehearsal {
   /** Does the same as {@link #withEntity(Entity)}, for Pekko's Scala API. */
   public <M, E> ReleaseRehearsal withEntity(
       org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity) {
-    return withEntity(ScalaReplicatedSharding.asJava(entity));
+    return withEntity(ShardingForScala.asJava(entity));
   }
 
   /** Does the same as {@link #withEntity(Entity, DurableEffects)}, for Pekko's Scala API. */
   public <M, E> ReleaseRehearsal withEntity(
       org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity,
       DurableEffects<M, ?, ?> effects) {
-    return withEntity(ScalaReplicatedSharding.asJava(entity), effects);
+    return withEntity(ShardingForScala.asJava(entity), effects);
   }
 
   /** Adds the persistence ids that begin with a text, as {@link Rehearsal#withPrefix} does. */

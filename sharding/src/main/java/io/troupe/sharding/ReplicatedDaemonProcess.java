@@ -1,6 +1,7 @@
 package io.troupe.sharding;
 
 import io.troupe.sharding.internal.entity.daemon.DaemonProcess;
+import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -116,10 +117,10 @@ public final class ReplicatedDaemonProcess extends ShardedDaemonProcess {
    * ReplicatedDaemonProcess.get(system).asScala}.
    */
   public org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess asScala() {
-    return new ScalaReplicatedDaemonProcess(this);
+    return new DaemonsForScala(system, this);
   }
 
-  ShardedDaemonProcessSettings defaults() {
+  private ShardedDaemonProcessSettings defaults() {
     return ShardedDaemonProcessSettings.create(system);
   }
 }

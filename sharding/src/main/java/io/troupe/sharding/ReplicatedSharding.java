@@ -2,6 +2,7 @@ package io.troupe.sharding;
 
 import io.troupe.sharding.internal.entity.CallAsks;
 import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.entity.ShardingForScala;
 import io.troupe.sharding.internal.entity.delivery.ServedCall;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import java.util.Objects;
@@ -31,6 +32,9 @@ import scala.jdk.javaapi.FutureConverters;
  * <pre>{@code
  * ClusterSharding sharding = ReplicatedSharding.get(system);
  * }</pre>
+ *
+ * <p>With {@code include required("troupe-switch")} in the configuration, Pekko's own {@code
+ * ClusterSharding.get} leads here too, and no line changes.
  *
  * <p>An entity whose {@code PersistenceId} is {@code PersistenceId.of(typeKey.name(), entityId)}
  * reads and writes on its own node; with any other id it works as well, over the network.
@@ -93,7 +97,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
   public <M, E> ActorRef<E> init(
       org.apache.pekko.cluster.sharding.typed.scaladsl.Entity<M, E> entity,
       DurableEffects<M, ?, ?> effects) {
-    return init(ScalaReplicatedSharding.asJava(entity), effects);
+    return init(ShardingForScala.asJava(entity), effects);
   }
 
   /**
@@ -331,7 +335,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    * Returns this sharding with Pekko's Scala API: {@code ReplicatedSharding.get(system).asScala}.
    */
   public org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding asScala() {
-    return new ScalaReplicatedSharding(this);
+    return new ShardingForScala(this);
   }
 
   /** The extension's id. */

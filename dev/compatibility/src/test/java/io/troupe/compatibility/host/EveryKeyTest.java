@@ -43,6 +43,8 @@ class EveryKeyTest {
           "troupe.sharding.scratch-dir",
           "troupe.sharding.founding-nodes",
           "troupe.sharding.backup.target",
+          "troupe.sharding.switch.on-pekko",
+          "troupe.sharding.switch.on-troupe",
           "troupe.sharding.entities.under-lease",
           "troupe.sharding.entities.quick-takeover");
 

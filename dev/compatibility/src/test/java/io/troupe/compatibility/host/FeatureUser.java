@@ -38,9 +38,11 @@ public final class FeatureUser implements Function<String, String> {
                 pekko.version = "%s"
                 pekko.cluster.downing-provider-class = "%s"
                 pekko.actor.typed.library-extensions = []
+                pekko.library-extensions = []
                 troupe.sharding.shards = 2
+                troupe.sharding.switch.enabled = %s
                 """
-                    .formatted(Version.current(), downing))
+                    .formatted(Version.current(), downing, feature.equals("switch")))
             .withFallback(ConfigFactory.defaultReference());
     ActorSystem<Void> system =
         Adapter.toTyped(org.apache.pekko.actor.ActorSystem.create("service", config));
@@ -64,7 +66,7 @@ public final class FeatureUser implements Function<String, String> {
 
   private static void use(String feature, ActorSystem<Void> system) {
     switch (feature) {
-      case "start", "downing" -> {}
+      case "start", "downing", "switch" -> {}
       case "durable state" ->
           DurableStateStoreRegistry.get(system)
               .getDurableStateStoreFor(ReplicatedStateStore.class, ReplicatedStateStore.IDENTIFIER);

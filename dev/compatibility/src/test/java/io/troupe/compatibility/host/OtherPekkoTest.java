@@ -13,6 +13,7 @@ class OtherPekkoTest {
   private static final ChangedPekko RENAMED =
       new ChangedPekko()
           .withVersion("1.99.0")
+          .with("actor/ActorSystemImpl", "extensions", "registry")
           .with("actor/CoordinatedShutdown", "tasks", "allTasks")
           .with("persistence/typed/state", "internalGet", "beginGet")
           .with("persistence/typed/internal/Running", "visibleState", "shownState")
@@ -51,6 +52,7 @@ class OtherPekkoTest {
   @ParameterizedTest
   @CsvSource({
     "start, accepted",
+    "switch, refuses the switch",
     "downing, refuses TroupeDowningProvider",
     "durable state, refuses troupe.sharding.durable-state",
     "running state, refuses to show the states",

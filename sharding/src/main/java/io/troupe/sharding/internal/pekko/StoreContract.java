@@ -31,6 +31,11 @@ public enum StoreContract {
       }),
   DOWNING(
       "TroupeDowningProvider", Artifact.SHARDING, "Singletons", system -> Singletons.check(system)),
+  SWITCH(
+      "the switch (troupe.sharding.switch.enabled)",
+      Artifact.SHARDING,
+      "ExtensionMaps",
+      system -> ExtensionMaps.check(system)),
   COPIES(
       "copies from and into other plugins",
       Artifact.SHARDING,

@@ -104,9 +104,13 @@ final class Contender implements AutoCloseable {
         .forEach(cluster::cutOff);
   }
 
-  /** The line that an application changes. */
+  /** Returns whether a case has turned the switch off, and so must ask for Troupe by name. */
+  boolean needsTheLine(ActorSystem<?> system) {
+    return isTroupe && !system.settings().config().getBoolean("troupe.sharding.switch.enabled");
+  }
+
   ClusterSharding sharding(ActorSystem<?> system) {
-    return isTroupe ? ReplicatedSharding.get(system) : ClusterSharding.get(system);
+    return needsTheLine(system) ? ReplicatedSharding.get(system) : ClusterSharding.get(system);
   }
 
   @Override

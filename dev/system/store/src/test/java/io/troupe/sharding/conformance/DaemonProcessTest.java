@@ -3,7 +3,6 @@ package io.troupe.sharding.conformance;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.ReplicatedDaemonProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -101,10 +100,7 @@ class DaemonProcessTest extends Cases {
   Object scala_starts_workers_as_well(Run run) {
     TestProbe<Event> events = run.probe();
     for (ActorSystem<?> system : run.systems()) {
-      ShardedDaemonProcess daemons =
-          run.isTroupe()
-              ? ReplicatedDaemonProcess.get(system).asScala()
-              : (ShardedDaemonProcess) ShardedDaemonProcess.apply(system);
+      ShardedDaemonProcess daemons = (ShardedDaemonProcess) ShardedDaemonProcess.apply(system);
       daemons.<String>init(
           run.typeName(),
           2,

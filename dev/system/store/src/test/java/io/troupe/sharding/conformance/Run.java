@@ -109,13 +109,15 @@ final class Run implements AutoCloseable {
   }
 
   org.apache.pekko.cluster.sharding.ClusterSharding classic(ActorSystem<?> system) {
-    return isTroupe()
+    return cluster.needsTheLine(system)
         ? ClassicReplicatedSharding.get(system)
         : org.apache.pekko.cluster.sharding.ClusterSharding.get(system);
   }
 
   ShardedDaemonProcess daemons(ActorSystem<?> system) {
-    return isTroupe() ? ReplicatedDaemonProcess.get(system) : ShardedDaemonProcess.get(system);
+    return cluster.needsTheLine(system)
+        ? ReplicatedDaemonProcess.get(system)
+        : ShardedDaemonProcess.get(system);
   }
 
   ActorSystem<?> system() {
@@ -126,7 +128,7 @@ final class Run implements AutoCloseable {
     return cluster.systems();
   }
 
-  /** For the line that an application changes, and for what a declared difference asserts. */
+  /** For what a declared difference asserts. */
   boolean isTroupe() {
     return cluster.isTroupe;
   }
@@ -144,7 +146,12 @@ final class Run implements AutoCloseable {
     return on(new Contender(cluster.isTroupe, nodes, false, settings), rest);
   }
 
-  /** Does the same with three nodes that can be {@link #cutOff}. No node can be added to them. */
+  /** Continues on nodes without the switch, where Pekko's own extension exists beside Troupe's. */
+  <T> T withoutSwitch(Function<Run, T> rest) {
+    return isTroupe() ? onOwnNodes("troupe.sharding.switch.enabled = off", rest) : rest.apply(this);
+  }
+
+  /** Continues on three new nodes that can be {@link #cutOff}. No node can be added to them. */
   <T> T onThreeNodesWithProxies(String settings, Function<Run, T> rest) {
     return on(new Contender(cluster.isTroupe, 3, true, node -> settings), rest);
   }

@@ -52,6 +52,10 @@ class StartTest extends Cases {
 
   @Case
   Object a_type_that_pekko_has_started_gets_no_second_region(Run run) {
+    return run.withoutSwitch(StartTest::startTwice);
+  }
+
+  private static Object startTwice(Run run) {
     String type = run.typeName();
     ActorRef first =
         ClusterSharding.get(run.system()).start(type, counters(run), Counter.EXTRACTOR);

@@ -233,7 +233,11 @@ class TypedShardingTest extends Cases {
   }
 
   @Case(differs = "entityRefFor")
-  Object the_references_of_pekkos_own_extension_are_others(Run run) {
+  Object without_the_switch_the_references_of_pekkos_own_extension_are_others(Run run) {
+    return run.withoutSwitch(TypedShardingTest::areReferencesEqual);
+  }
+
+  private static Object areReferencesEqual(Run run) {
     EntityTypeKey<Fill> type = run.typeKey(Fill.class);
     run.init(Entity.of(type, entity -> filler()));
     run.systems().forEach(system -> askSix(ClusterSharding.get(system), type));

@@ -16,6 +16,8 @@ import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.rig.samples.Sheet;
 import io.troupe.sharding.LoggedWarnings;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -228,7 +230,7 @@ class RefusalsTest extends OnJournal {
   }
 
   @Test
-  void a_second_plugin_id_finds_the_data_of_the_first_and_warns_unless_it_is_meant_to() {
+  void a_second_plugin_id_finds_the_data_of_the_first_and_is_reported_unless_it_is_meant_to() {
     var load = new SnapshotProtocol.LoadSnapshot(id, SnapshotSelectionCriteria.latest(), 1);
     journal.write(id, WRITER, 1, 1);
 
@@ -245,6 +247,14 @@ class RefusalsTest extends OnJournal {
               "second.states.shares-data = on")
           .doesNotContain("sharing.journal");
     }
+    ShardingAdmin admin = ShardingAdmin.get(Adapter.toTyped(journal.system()));
+    Waiting.untilAsserted(
+        () ->
+            assertThat(String.join("\n", Waiting.untilPresent("health", admin::health).problems()))
+                .contains(
+                    "troupe.sharding.journal and second.journal",
+                    "troupe.sharding.snapshot-store and second.snapshots",
+                    "troupe.sharding.durable-state and second.states"));
   }
 
   @Test

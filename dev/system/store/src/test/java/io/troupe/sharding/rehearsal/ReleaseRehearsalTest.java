@@ -52,6 +52,7 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -254,6 +255,9 @@ class ReleaseRehearsalTest {
                       systems.add(context.getSystem());
                       ReplicatedSharding sharding = ReplicatedSharding.get(context.getSystem());
                       sharding.entityRefFor(Diary.TYPE, "carl").tell(new Invite("now"));
+                      ClusterSharding.get(context.getSystem())
+                          .entityRefFor(Diary.TYPE, "carl")
+                          .tell(new Invite("now"));
                       sharding
                           .entityRefOnce(Diary.TYPE, "carl")
                           .ask(to -> new Invite("now"), TIMEOUT);
@@ -263,6 +267,7 @@ class ReleaseRehearsalTest {
       seed.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
       String settings =
           """
+          include required("troupe-switch")
           pekko.actor.provider = cluster
           pekko.remote.artery.canonical { hostname = "127.0.0.1", port = %1$s }
           pekko.cluster.seed-nodes = ["pekko://troupe-rehearsal@127.0.0.1:%1$s"]

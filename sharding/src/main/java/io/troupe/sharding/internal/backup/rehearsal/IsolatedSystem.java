@@ -30,7 +30,12 @@ final class IsolatedSystem implements AutoCloseable {
 
   /** Of the application's settings for Troupe only these are kept, so a new key is left out. */
   private static final List<String> KEPT =
-      List.of("troupe.sharding.journal", "troupe.sharding.snapshot-store", ScratchSpace.KEY);
+      List.of(
+          "troupe.sharding.journal",
+          "troupe.sharding.snapshot-store",
+          "troupe.sharding.switch.enabled",
+          "troupe.sharding.switch.singletons",
+          ScratchSpace.KEY);
 
   private static final Config CUT_OFF =
       ConfigFactory.parseString(
@@ -41,7 +46,7 @@ final class IsolatedSystem implements AutoCloseable {
             actor.serialize-creators = off
             cluster.seed-nodes = []
             extensions = []
-            library-extensions = []
+            library-extensions = ["io.troupe.sharding.internal.switching.Switch"]
             actor.typed { extensions = [], library-extensions = [] }
             persistence.journal.auto-start-journals = []
             persistence.snapshot-store.auto-start-snapshot-stores = []

@@ -33,6 +33,11 @@ public record DaemonProcess<T>(
     Optional<T> stopMessage,
     Optional<ShardAllocationStrategy> strategy) {
 
+  /** Returns the entity type of a process, which is the same as in Pekko. */
+  public static String typeOf(String name) {
+    return "sharded-daemon-process-" + name;
+  }
+
   /** Starts the entity type, and the actor that keeps the workers of this node running. */
   public void start(ActorSystem<?> system) {
     start(system, EntitySettings.read(system.settings().config()).quickTakeover().contains(name));
@@ -66,7 +71,7 @@ public record DaemonProcess<T>(
   private Entity<T, ShardingEnvelope<T>> entity(
       ActorSystem<?> system, Turns turns, boolean isQuick) {
     EntitySettings entities = EntitySettings.read(system.settings().config());
-    String type = "sharded-daemon-process-" + name;
+    String type = typeOf(name);
     Entity<T, ShardingEnvelope<T>> entity =
         Entity.of(
                 EntityTypeKey.create(messageClass, type),

@@ -37,7 +37,9 @@ public final class Plugins implements Extension {
         @Override
         public Plugins createExtension(ActorSystem<?> system) {
           StoreNode store = StoreNode.get(system);
-          return new Plugins(system, store.run(), store.shards());
+          Plugins plugins = new Plugins(system, store.run(), store.shards());
+          store.health().problems().add("the plugin ids", plugins.ids::problems);
+          return plugins;
         }
       };
 

@@ -40,7 +40,7 @@ public final class StateStorage {
   /** Makes the storage of the state store with this section and id. */
   public StateStorage(ActorSystem system, Config config, String id) {
     this.plugins = Plugins.get(system);
-    plugins.ids().starts(config, id, "pekko.persistence.state.plugin");
+    plugins.ids().starts(config, id, PluginIds.Kind.STATES);
     this.payloads = new PayloadCodec(system);
     this.owners = new StateOwners(plugins.shards().hosted());
     this.pending = new Pending(plugins.executor());

@@ -1,4 +1,4 @@
-package io.troupe.sharding;
+package io.troupe.sharding.internal.entity;
 
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -6,16 +6,17 @@ import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrateg
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery;
 import org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.EntityTypeKey;
 
-/** {@link ReplicatedSharding} as Scala uses it. */
-final class ScalaReplicatedSharding extends JavaAndScala.ScalaSharding {
-  private final ReplicatedSharding sharding;
+/** A sharding with the Java API, as Scala uses it. */
+public final class ShardingForScala extends JavaAndScala.ScalaSharding {
+  private final ClusterSharding sharding;
 
-  ScalaReplicatedSharding(ReplicatedSharding sharding) {
+  public ShardingForScala(ClusterSharding sharding) {
     super(sharding);
     this.sharding = sharding;
   }
@@ -26,7 +27,7 @@ final class ScalaReplicatedSharding extends JavaAndScala.ScalaSharding {
   }
 
   @SuppressWarnings("unchecked") // without an extractor, messages come in Pekko's envelope
-  static <M, E> org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, E> asJava(
+  public static <M, E> org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, E> asJava(
       Entity<M, E> entity) {
     org.apache.pekko.cluster.sharding.typed.javadsl.Entity<M, ShardingEnvelope<M>> converted =
         org.apache.pekko.cluster.sharding.typed.javadsl.Entity.of(

@@ -1,27 +1,37 @@
-package io.troupe.sharding;
+package io.troupe.sharding.internal.entity.daemon;
 
 import io.troupe.sharding.internal.pekko.JavaAndScala;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.cluster.sharding.ShardCoordinator.ShardAllocationStrategy;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
 import scala.Function1;
 import scala.Option;
 import scala.jdk.javaapi.OptionConverters;
 import scala.reflect.ClassTag;
 
-/** {@link ReplicatedDaemonProcess} as Scala uses it. */
-final class ScalaReplicatedDaemonProcess extends JavaAndScala.ScalaDaemonProcess {
-  private final ReplicatedDaemonProcess daemons;
+/** Daemon processes with the Java API, as Scala uses them. */
+public final class DaemonsForScala extends JavaAndScala.ScalaDaemonProcess {
+  private final ActorSystem<?> system;
+  private final ShardedDaemonProcess daemons;
 
-  ScalaReplicatedDaemonProcess(ReplicatedDaemonProcess daemons) {
+  public DaemonsForScala(ActorSystem<?> system, ShardedDaemonProcess daemons) {
     super(daemons);
+    this.system = system;
     this.daemons = daemons;
   }
 
   @Override
   public <T> void init(
       String name, int instances, Function1<Object, Behavior<T>> behavior, ClassTag<T> messages) {
-    init(name, instances, behavior, daemons.defaults(), Option.empty(), messages);
+    init(
+        name,
+        instances,
+        behavior,
+        ShardedDaemonProcessSettings.create(system),
+        Option.empty(),
+        messages);
   }
 
   @Override
@@ -31,7 +41,13 @@ final class ScalaReplicatedDaemonProcess extends JavaAndScala.ScalaDaemonProcess
       Function1<Object, Behavior<T>> behavior,
       T stopMessage,
       ClassTag<T> messages) {
-    init(name, instances, behavior, daemons.defaults(), Option.apply(stopMessage), messages);
+    init(
+        name,
+        instances,
+        behavior,
+        ShardedDaemonProcessSettings.create(system),
+        Option.apply(stopMessage),
+        messages);
   }
 
   @Override

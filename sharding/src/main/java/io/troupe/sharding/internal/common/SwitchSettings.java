@@ -1,0 +1,58 @@
+package io.troupe.sharding.internal.common;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.Printable;
+import io.troupe.persistence.internal.settings.Section;
+import java.util.List;
+
+/**
+ * The settings of {@code troupe.sharding.switch}.
+ *
+ * @param isEnabled whether Pekko's entry points for sharding and daemon processes lead to Troupe
+ * @param switchesSingletons whether Pekko's typed singletons do so, too
+ * @param onPekko the entity types that stay with Cluster Sharding
+ * @param onTroupe the other types; needed only beside {@code onPekko}
+ */
+public record SwitchSettings(
+    boolean isEnabled, boolean switchesSingletons, List<String> onPekko, List<String> onTroupe) {
+  public static final String KEY = "troupe.sharding.switch";
+
+  public SwitchSettings {
+    onPekko = List.copyOf(onPekko);
+    onTroupe = List.copyOf(onTroupe);
+  }
+
+  /**
+   * Reads and checks the settings.
+   *
+   * @throws TroupeConfigurationException naming the key and the fix
+   */
+  public static SwitchSettings read(Config system) {
+    Section store = StoreSettings.section(system);
+    List<String> onPekko = store.list("switch.on-pekko");
+    List<String> onTroupe = store.list("switch.on-troupe");
+    List<String> inBoth = onPekko.stream().filter(onTroupe::contains).toList();
+    store.require(
+        inBoth.isEmpty(),
+        "switch.on-pekko",
+        "%s.on-troupe names %s too; keep each type in one list".formatted(KEY, inBoth));
+    return new SwitchSettings(
+        store.flag("switch.enabled"), store.flag("switch.singletons"), onPekko, onTroupe);
+  }
+
+  /**
+   * Refuses a type that the lists leave out, unless both are empty. A node cannot know which types
+   * the application will start, so only complete lists show a misspelt name in time.
+   */
+  public void requireListed(String type) {
+    boolean hasLists = !onPekko.isEmpty() || !onTroupe.isEmpty();
+    if (hasLists && !onPekko.contains(type) && !onTroupe.contains(type)) {
+      throw new TroupeConfigurationException(
+          ("the entity type %s is neither in %s.on-pekko = %s nor in %s.on-troupe = %s. Correct its"
+                  + " spelling there, or add it to one list. To run all types on Troupe, leave both"
+                  + " lists empty")
+              .formatted(Printable.of(type), KEY, onPekko, KEY, onTroupe));
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.troupe.sharding.internal.switching;
+
+import io.troupe.sharding.internal.common.RemoteActors;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.SwitchSettings;
+import io.troupe.sharding.internal.node.StoreNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.StreamSupport;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.AbstractActorWithTimers;
+import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Identify;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
+import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.Cluster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds members on which Pekko runs what this node has switched to Troupe. It asks for Pekko's
+ * actors by their paths, which a member without Troupe answers too. Comparing configurations would
+ * not do: a member without the switch may call {@code ReplicatedSharding}.
+ *
+ * <p>All members are asked when a type starts, or else when this node has joined. If Pekko runs the
+ * type by then, this node is the newcomer, and ends. After that, one member is asked in each round,
+ * and a finding is only reported, so that a wrong newcomer cannot end the nodes that serve.
+ */
+final class MixedClusterActor extends AbstractActorWithTimers {
+  private static final Logger LOG = LoggerFactory.getLogger(MixedClusterActor.class);
+  private static final Duration ROUND = Duration.ofSeconds(1);
+  private static final String FIX =
+      ("A rolling update cannot switch a type: stop the nodes that have it on Pekko first, and give"
+              + " all nodes the include and the same %s. See docs/start/switch.md")
+          .formatted(SwitchSettings.KEY);
+
+  /** The actor that Pekko would have for something that this node runs on Troupe. */
+  record Counterpart(String what, String path, boolean isProxy)
+      implements NoSerializationVerificationNeeded {}
+
+  private record Round() implements NoSerializationVerificationNeeded {}
+
+  private record Finding(String member, Counterpart counterpart) {
+    String text() {
+      return "only some nodes are switched: %s is on Troupe here, and on Pekko at %s, %s. %s"
+          .formatted(
+              counterpart.what(),
+              member,
+              counterpart.isProxy() ? "whose messages do not reach it" : "so it may run twice",
+              FIX);
+    }
+  }
+
+  private final Cluster cluster = Cluster.get(getContext().getSystem());
+  private final List<Counterpart> counterparts = new ArrayList<>();
+
+  /** One for each member, by its address. Health reads it. */
+  private final Map<String, Finding> findings;
+
+  /** The number of counterparts for which all members have been asked. */
+  private int askedOfAll;
+
+  private int round;
+  private boolean isEnding;
+
+  private MixedClusterActor(Map<String, Finding> findings) {
+    this.findings = findings;
+  }
+
+  /** Starts the actor, and the store if need be. */
+  static ActorRef start(ExtendedActorSystem system) {
+    Map<String, Finding> findings = new ConcurrentHashMap<>();
+    StoreNode.get(Adapter.toTyped(system))
+        .health()
+        .problems()
+        .add("the switch", () -> findings.values().stream().map(Finding::text).sorted().toList());
+    return system.systemActorOf(
+        Props.create(MixedClusterActor.class, () -> new MixedClusterActor(findings))
+            .withDispatcher(ShardingDispatcher.ID),
+        "troupe-switch");
+  }
+
+  /**
+   * Members with another downing provider refuse this node, and Pekko advises to force the join.
+   */
+  static void explainRefusedJoin(ExtendedActorSystem system) {
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+    shutdown.addTask(
+        CoordinatedShutdown.PhaseBeforeServiceUnbind(),
+        "troupe-switch",
+        () -> {
+          if (shutdown
+              .getShutdownReason()
+              .filter(CoordinatedShutdown.incompatibleConfigurationDetectedReason()::equals)
+              .isPresent()) {
+            LOG.error(
+                "The cluster has refused the configuration of this node, which is switched to"
+                    + " Troupe. If its members are not switched, do not force the join. {}",
+                FIX);
+          }
+          return CompletableFuture.completedStage(Done.getInstance());
+        });
+  }
+
+  @Override
+  public void preStart() {
+    getTimers().startTimerWithFixedDelay("round", new Round(), ROUND);
+  }
+
+  @Override
+  public Receive createReceive() {
+    return receiveBuilder()
+        .match(Counterpart.class, this::onCounterpart)
+        .match(Round.class, next -> onRound())
+        .match(ActorIdentity.class, this::onAnswer)
+        .build();
+  }
+
+  private void onCounterpart(Counterpart counterpart) {
+    if (!counterparts.contains(counterpart)) {
+      counterparts.add(counterpart);
+      askAllForNewCounterparts();
+    }
+  }
+
+  private void onRound() {
+    List<String> others = others();
+    findings.keySet().retainAll(others);
+    if (!others.isEmpty()) {
+      String member = others.get(Math.floorMod(round++, others.size()));
+      for (int counterpart = 0; counterpart < askedOfAll; counterpart++) {
+        ask(member, counterpart, /* isFirst= */ false);
+      }
+    }
+    askAllForNewCounterparts();
+  }
+
+  private void askAllForNewCounterparts() {
+    // The members of a cluster that this node joins appear one by one, and its leader after them.
+    boolean hasJoined = cluster.state().leader().isDefined();
+    for (; hasJoined && askedOfAll < counterparts.size(); askedOfAll++) {
+      others().forEach(member -> ask(member, askedOfAll, /* isFirst= */ true));
+    }
+  }
+
+  /** The question is a text, which every member can deserialize. */
+  private void ask(String member, int counterpart, boolean isFirst) {
+    RemoteActors.tell(
+        getContext().getSystem(),
+        member + counterparts.get(counterpart).path(),
+        new Identify(member + " " + counterpart + " " + isFirst),
+        getSelf());
+  }
+
+  private void onAnswer(ActorIdentity answer) {
+    String[] question = answer.correlationId().toString().split(" ", -1);
+    Finding finding = new Finding(question[0], counterparts.get(Integer.parseInt(question[1])));
+    if (answer.getActorRef().isEmpty()) {
+      findings.remove(finding.member(), finding);
+      return;
+    }
+    boolean isNew = findings.putIfAbsent(finding.member(), finding) == null;
+    if (isEnding) {
+      return;
+    }
+    if (Boolean.parseBoolean(question[2]) && !finding.counterpart().isProxy()) {
+      isEnding = true;
+      LOG.error("This node ends, as {}", finding.text());
+      CoordinatedShutdown.get(getContext().getSystem())
+          .runAll(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
+    } else if (isNew) {
+      LOG.error("In this cluster, {}", finding.text());
+    }
+  }
+
+  private List<String> others() {
+    return StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+        .filter(member -> !member.address().equals(cluster.selfAddress()))
+        .map(member -> member.address().toString())
+        .toList();
+  }
+}

@@ -1,0 +1,120 @@
+package io.troupe.sharding.internal.switching;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.NodeModule;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.internal.common.SwitchSettings;
+import io.troupe.sharding.internal.entity.ShardingForScala;
+import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
+import io.troupe.sharding.internal.pekko.ExtensionMaps;
+import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.internal.plugins.DerivedPlugins;
+import io.troupe.sharding.internal.plugins.journal.PluginIds;
+import java.util.List;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+import org.apache.pekko.actor.ExtensionIdProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.ExtensionId;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding$;
+import org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess$;
+import org.apache.pekko.cluster.typed.ClusterSingleton$;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Enters Troupe's extensions under Pekko's ids, if the configuration asks for it. That starts no
+ * store. {@code reference.conf} names this class as an early library extension, and as a module,
+ * which still switches an application that has replaced the list of library extensions.
+ */
+public final class Switch implements ExtensionIdProvider, NodeModule {
+  private static final String JOURNAL = "pekko.persistence.journal.plugin";
+
+  private static final AbstractExtensionId<Extension> ONCE =
+      new AbstractExtensionId<>() {
+        @Override
+        public Extension createExtension(ExtendedActorSystem system) {
+          SwitchSettings settings = SwitchSettings.read(system.settings().config());
+          if (settings.isEnabled()) {
+            StoreContract.SWITCH.require(system);
+            enterAll(system, settings);
+          }
+          return new Extension() {};
+        }
+      };
+
+  @Override
+  public AbstractExtensionId<Extension> lookup() {
+    return ONCE;
+  }
+
+  @Override
+  public List<String> check(Config config) {
+    if (!SwitchSettings.read(config).isEnabled()) {
+      return List.of();
+    }
+    PluginIds.checkSections(config);
+    String journal = config.getString(JOURNAL);
+    boolean isForTests =
+        journal.startsWith("pekko.persistence.testkit.") || journal.endsWith(".inmem");
+    return isForTests || DerivedPlugins.isReplicated(config, journal)
+        ? List.of()
+        : List.of(
+            ("Troupe runs the entities, but does not store their events, as %s = \"%s\" (%s). To"
+                    + " store them in Troupe, include \"troupe-switch\" after that line")
+                .formatted(JOURNAL, journal, config.getValue(JOURNAL).origin().description()));
+  }
+
+  @Override
+  public void attach(ActorSystem<?> system, ReplicaHost host) {
+    ONCE.get(system);
+  }
+
+  private static void enterAll(ExtendedActorSystem system, SwitchSettings settings) {
+    ActorSystem<?> typed = Adapter.toTyped(system);
+    SwitchedTypes types = new SwitchedTypes(system, settings);
+    enter(
+        system, ClusterSharding$.MODULE$, new ShardingForScala(new SwitchedSharding(typed, types)));
+    enter(
+        system,
+        ShardedDaemonProcess$.MODULE$,
+        new DaemonsForScala(typed, new SwitchedDaemons(typed, types)));
+    if (settings.switchesSingletons()) {
+      enter(system, ClusterSingleton$.MODULE$, new SwitchedSingletons(typed, types));
+    }
+    // Pekko's classic class cannot be made without a cluster, and says so to its caller.
+    if (system.settings().HasCluster()) {
+      var classic = org.apache.pekko.cluster.sharding.ClusterSharding$.MODULE$;
+      if (!ExtensionMaps.enter(system, classic, new SwitchedClassicSharding(system, types))) {
+        throw startedBefore(classic);
+      }
+      MixedClusterActor.explainRefusedJoin(system);
+    }
+    LoggerFactory.getLogger(Switch.class)
+        .info(
+            "Troupe stands in for Pekko's sharding{}{}",
+            settings.switchesSingletons()
+                ? ", daemon processes and typed singletons"
+                : " and daemon processes",
+            settings.onPekko().isEmpty() ? "" : ", except for " + settings.onPekko());
+  }
+
+  /** A test's stub, such as that of a {@code ClusterShardingSetup}, stays in force. */
+  private static <T extends org.apache.pekko.actor.typed.Extension> void enter(
+      ExtendedActorSystem system, ExtensionId<T> id, T extension) {
+    if (!ExtensionMaps.hasSetup(system, id) && !ExtensionMaps.enter(system, id, extension)) {
+      throw startedBefore(id);
+    }
+  }
+
+  private static TroupeConfigurationException startedBefore(Object id) {
+    return new TroupeConfigurationException(
+        ("%s cannot be switched to Troupe, as it was started before the switch. Move the extension"
+                + " that starts it from pekko.library-extensions to pekko.extensions, or put %s"
+                + " first in pekko.library-extensions. A serializer must not ask for it in its"
+                + " constructor")
+            .formatted(id.getClass().getName().replace("$", ""), Switch.class.getName()));
+  }
+}

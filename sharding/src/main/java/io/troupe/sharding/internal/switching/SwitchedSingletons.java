@@ -1,0 +1,24 @@
+package io.troupe.sharding.internal.switching;
+
+import io.troupe.sharding.ReplicatedSingleton;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.typed.ClusterSingleton;
+import org.apache.pekko.cluster.typed.SingletonActor;
+
+/** The typed singletons of a node that has switched them. */
+final class SwitchedSingletons extends ClusterSingleton {
+  private final ActorSystem<?> system;
+  private final SwitchedTypes types;
+
+  SwitchedSingletons(ActorSystem<?> system, SwitchedTypes types) {
+    this.system = system;
+    this.types = types;
+  }
+
+  @Override
+  public <M> ActorRef<M> init(SingletonActor<M> singleton) {
+    types.startsSingleton(singleton.name());
+    return ReplicatedSingleton.get(system).init(singleton);
+  }
+}
