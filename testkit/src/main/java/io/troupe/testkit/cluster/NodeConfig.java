@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The settings that a {@link TestCluster} puts in the place of the application's. */
 final class NodeConfig {
@@ -41,6 +42,8 @@ final class NodeConfig {
   /** Each shard costs time at the start. Three give each of three nodes one to lead. */
   private static final int SHARDS = 3;
 
+  private static final String AUTO_START = "troupe.sharding.auto-start";
+
   private NodeConfig() {}
 
   /** Returns the settings that are the same on all nodes. */
@@ -54,6 +57,28 @@ final class NodeConfig {
     return ConfigFactory.parseMap(
             Map.of("troupe.sharding.founding-nodes", founders, "troupe.sharding.shards", SHARDS))
         .withFallback(config);
+  }
+
+  /**
+   * Has the store start with the node if it is a default plugin, or if the test says so. The
+   * founding nodes of {@link #shared} alone would start a store in a test of groups, too.
+   *
+   * @param node all settings of a node, without the defaults
+   */
+  static Config load(Config node) {
+    Config loaded = ConfigFactory.load(node);
+    boolean isStoreUsed =
+        Stream.of("journal", "snapshot-store", "state")
+            .map(kind -> textOf(loaded, "pekko.persistence." + kind + ".plugin"))
+            .filter(id -> id.matches("[\\w-]+([.][\\w-]+)*"))
+            .anyMatch(id -> textOf(loaded, id + ".class").startsWith("io.troupe.sharding."));
+    return isStoreUsed || !loaded.hasPath(AUTO_START)
+        ? loaded
+        : ConfigFactory.load(node.withFallback(ConfigFactory.parseMap(Map.of(AUTO_START, false))));
+  }
+
+  private static String textOf(Config config, String key) {
+    return config.hasPath(key) ? config.getString(key) : "";
   }
 
   /** Returns the settings in which a node differs from the others. */

@@ -241,7 +241,7 @@ public final class TestCluster implements AutoCloseable {
       throw new IllegalStateException(node + " is running: stop or kill it first");
     }
     Config config =
-        ConfigFactory.load(ConfigFactory.parseString(ownSettings).withFallback(configOf(node)));
+        NodeConfig.load(ConfigFactory.parseString(ownSettings).withFallback(configOf(node)));
     // A wrong setting can end Pekko Cluster first, and then the start fails without naming it.
     Troupe.check(systemName, config);
     try {

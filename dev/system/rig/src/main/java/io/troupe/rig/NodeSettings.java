@@ -3,6 +3,8 @@ package io.troupe.rig;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.nio.file.Path;
+import java.util.List;
+import org.apache.pekko.actor.Address;
 
 /** Settings that many tests give to their nodes. Each text is whole lines of HOCON. */
 public final class NodeSettings {
@@ -50,5 +52,11 @@ public final class NodeSettings {
             troupe { node-id = node-1, data-dir = "%s", sharding.shards = 3 }
             """
                 .formatted(directory.resolve("node-1")));
+  }
+
+  /** Returns the settings of a node that has contact points, and no seed nodes. */
+  public static String joiningByCode(List<Address> contactPoints) {
+    return "pekko.cluster.seed-nodes = []\ntroupe.gateway.contact-points = %s\n"
+        .formatted(contactPoints.stream().map(it -> "\"" + it + '"').toList());
   }
 }

@@ -126,14 +126,14 @@ public final class Rig implements AutoCloseable {
 
   /** Does the same with settings for this one start, such as {@link NodeSettings#GUEST}. */
   public ActorSystem<?> start(String node, String ownSettings) {
-    ActorSystem<?> system = startUnready(node, ownSettings);
+    ActorSystem<?> system = cluster.start(node, ownSettings);
     awaitReady();
     return system;
   }
 
   /** Starts all nodes that do not run, and returns when the cluster is ready. */
   public void startAll() {
-    startAllUnready();
+    stopped().forEach(cluster::start);
     awaitReady();
   }
 
@@ -144,11 +144,15 @@ public final class Rig implements AutoCloseable {
 
   /** Does the same with settings for this one start. */
   public ActorSystem<?> startUnready(String node, String ownSettings) {
-    return cluster.start(node, ownSettings);
+    return cluster.start(node, "troupe.sharding.auto-start = off\n" + ownSettings);
   }
 
   private void startAllUnready() {
-    nodes().stream().filter(node -> !running().contains(node)).forEach(this::startUnready);
+    stopped().forEach(this::startUnready);
+  }
+
+  private List<String> stopped() {
+    return nodes().stream().filter(node -> !running().contains(node)).toList();
   }
 
   /**

@@ -69,6 +69,7 @@ public final class StoreModule implements NodeModule {
     StoreSettings.downAfter(config);
     LeaveSettings.read(config).warning().ifPresent(warnings::add);
     RestoreGate.isEnabledIn(config);
+    AutoStart.isEnabledIn(config);
     EntitySettings entities = EntitySettings.read(config);
     Section store = StoreSettings.section(config);
     store.text("query.write-plugin");
@@ -107,6 +108,15 @@ public final class StoreModule implements NodeModule {
     Restores.attach(system.classicSystem(), host);
     StoreContract.check(system.classicSystem());
     LocalStore.get(Adapter.toClassic(system)).setHost(host, () -> StoreNode.get(system));
+  }
+
+  /** Returns whether one of Pekko's default plugins is the store's, under whatever id. */
+  static boolean isDefaultPlugin(Config config) {
+    return PLUGINS.keySet().stream()
+        .filter(config::hasPath)
+        .map(config::getString)
+        .filter(id -> hasPlugin(config, id))
+        .anyMatch(id -> config.getString(id + ".class").startsWith("io.troupe.sharding.plugin."));
   }
 
   /** Pekko would notice a wrong plugin id only when the first persistent actor starts. */

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.node;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
@@ -49,8 +51,8 @@ import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * The Pekko extension that starts the parts of the store on this node, and connects them. It starts
- * with the first plugin or entity type that needs it. Other classes keep only the parts that they
+ * The Pekko extension that starts the parts of the store on this node, and connects them. {@link AutoStart}
+ * asks for it, or else the first plugin or entity type. {@link #start} has the steps. Other classes keep only the parts that they
  * need. Thread-safe.
  */
 public final class StoreNode implements Extension {
@@ -58,7 +60,9 @@ public final class StoreNode implements Extension {
       new ExtensionId<>() {
         @Override
         public StoreNode createExtension(ActorSystem<?> system) {
-          return new StoreNode(system);
+          StoreNode node = new StoreNode(system);
+ node.start();
+ return node;
         }
       };
 
@@ -70,6 +74,8 @@ public final class StoreNode implements Extension {
   private final ShardAccess shards;
   private final RingView ring = new RingView();
   private final ShardDatabase database;
+  private final RestoreGate restoreGate;
+  private final EngineChange engineChange;
   private final Maintenance maintenance;
   private final HealthMonitor health;
   private final FitnessView fitness;
@@ -77,11 +83,12 @@ public final class StoreNode implements Extension {
   /** Exists once there is a placement. Used on the thread of the ring's coordinator. */
   private @Nullable ActorRef<PlacementActor.Event> placementActor;
 
+  /** Gives this node its name and role, and makes the parts. */
   private StoreNode(ActorSystem<?> system) {
     this.system = system;
     this.host = ReplicaHost.get(system);
     StoreSettings settings = StoreSettings.read(system.settings().config());
-    RestoreGate restoreGate = new RestoreGate(system.settings().config());
+    this.restoreGate = new RestoreGate(system.settings().config());
     this.self = LocalNode.join(system);
     if (self.holds()) {
       settings.requireHeapForShards();
@@ -113,7 +120,7 @@ public final class StoreNode implements Extension {
             settings,
             host.compatibility()::level,
             new RingFile(host).isReplicated());
-    EngineChange engineChange = new EngineChange(database, settings.stateOptions().engine());
+    this.engineChange = new EngineChange(database, settings.stateOptions().engine());
     this.maintenance = new Maintenance(shared, database, shards.largeItems(), ring::placement);
     Adapter.toClassic(system).registerOnTermination(database::close);
     this.health =
@@ -129,33 +136,28 @@ public final class StoreNode implements Extension {
                 engineChange::progress,
                 restoreGate::problems,
                 new LeaderQuota(isCold())));
-    health.problems().add("the restore", restoreGate::problems);
-    health.problems().add("other stores", Restores.strangers(system.classicSystem())::problems);
-    health.problems().add("the database", database::problems);
-    health.problems().add("the engine", engineChange::problems);
-    health.problems().add("erasure", maintenance::problems);
-    health.problems().add("the entities", () -> run.measurements().failing().problems(run.self()));
-    Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
-    health
-        .problems()
-        .add("the sends and timers", () -> shards.overdue(run.currentMillis(), overdueAfter));
-    health.problems().add("the calls", () -> PausedKinds.problems(shards.ledCalls()));
     LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
     this.fitness =
         FitnessActor.start(system, () -> ring.placement().map(nodesOf).orElse(List.of()), health);
+  }
+
+  /**
+   * Runs the steps of the store's start. None waits for another node. The last steps run on the
+   * caller's thread, unless the engine changes or the node of a test has yet to join.
+   */
+  private void start() {
+    listProblems();
     StoreParts.start(system, this);
     health.start(system);
     watchDisk();
-    new Departure(system, run.id(), health, ring::placement, ring::client).register();
-    if (system.settings().classicSettings().HasCluster()) {
-      followCluster();
-    }
-    ring.watch(this::onPlacement);
-    engineChange
-        .start(
-            system.dispatchers().lookup(ShardingDispatcher.IO),
-            () -> LocalNode.whenFoundersAreKnown(system, self, this::startRing))
-        .whenComplete((done, failed) -> endIfFailed(failed));
+    prepareDeparture();
+    followPekkoCluster();
+    ring.watch(this::startOrMoveShards);
+    CompletableFuture<Void> ringStarted =
+        changeEngine()
+            .thenCompose(changed -> LocalNode.withFounders(system, self))
+            .thenAccept(this::startRing);
+    reportFailureOf(ringStarted);
   }
 
   /**
@@ -209,7 +211,38 @@ public final class StoreNode implements Extension {
         && !LocalNode.isAboutToFound(system, self);
   }
 
-  /** No caller waits for the part of the start that follows a change of the engine. */
+  private void listProblems() {
+    health.problems().add("the restore", restoreGate::problems);
+    health.problems().add("other stores", Restores.strangers(system.classicSystem())::problems);
+    health.problems().add("the database", database::problems);
+    health.problems().add("the engine", engineChange::problems);
+    health.problems().add("erasure", maintenance::problems);
+    health.problems().add("the entities", () -> run.measurements().failing().problems(run.self()));
+    Duration overdueAfter = EntitySettings.read(system.settings().config()).overdueAfter();
+    health
+        .problems()
+        .add("the sends and timers", () -> shards.overdue(run.currentMillis(), overdueAfter));
+    health.problems().add("the calls", () -> PausedKinds.problems(shards.ledCalls()));
+  }
+
+  private void prepareDeparture() {
+    new Departure(system, run.id(), health, ring::placement, ring::client).register();
+  }
+
+  private CompletableFuture<Void> changeEngine() {
+    return engineChange.start(system.dispatchers().lookup(ShardingDispatcher.IO));
+  }
+
+  /** Throws a failure that is known already. No caller hears a later one, so that ends the node. */
+  private void reportFailureOf(CompletableFuture<Void> steps) {
+    try {
+      steps.getNow(null);
+    } catch (CompletionException failed) {
+      throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
+    }
+    var unused = steps.whenComplete((done, failure) -> endIfFailed(failure));
+  }
+
   private void endIfFailed(@Nullable Throwable failure) {
     if (failure != null) {
       LoggerFactory.getLogger(StoreNode.class)
@@ -225,7 +258,10 @@ public final class StoreNode implements Extension {
     watch.start(self.holds());
   }
 
-  private void followCluster() {
+  private void followPekkoCluster() {
+ if (!system.settings().classicSettings().HasCluster()) {
+ return;
+ }
     LocalStore.get(Adapter.toClassic(system)).setStore(ring::placement, health);
     health
         .problems()
@@ -237,6 +273,9 @@ public final class StoreNode implements Extension {
   }
 
   private void startRing(LocalNode.Joined joined) {
+    if (database.isClosed()) {
+      return; // the node has ended during an earlier step
+    }
     RingClient client =
         new RingClient(
             system,
@@ -250,7 +289,7 @@ public final class StoreNode implements Extension {
     ring.follow(client);
   }
 
-  private void onPlacement(Placement now) {
+  private void startOrMoveShards(Placement now) {
     database.setReplicated(now.isReplicated());
     if (placementActor == null) {
       placementActor = startShards(now);

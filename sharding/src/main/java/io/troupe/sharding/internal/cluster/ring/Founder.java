@@ -27,6 +27,12 @@ final class Founder {
   /** The number of attempts after which the log says what is missing. */
   private static final int QUIET_ATTEMPTS = 10;
 
+  /**
+   * The number of attempts, about one a second, for which a founder waits to join a Pekko Cluster.
+   * Nodes of an existing store that it does not list greet it in that time.
+   */
+  static final int ATTEMPTS_BEFORE_JOIN = 6;
+
   private final ActorSystem<?> system;
   private final NodeId self;
   private final Instant mayFoundUntil;
@@ -51,7 +57,7 @@ final class Founder {
     if (now.isBefore(mayFoundUntil)) {
       // A sole founder is its own majority, so no other founder remembers the store for it.
       boolean needsAllSeeds = wanted.getMembersCount() == 1 && mayFoundUntil.equals(Instant.MAX);
-      return OtherStores.objection(system, RingRecords.nodes(wanted), needsAllSeeds);
+      return OtherStores.objection(system, RingRecords.nodes(wanted), needsAllSeeds, attempts >= ATTEMPTS_BEFORE_JOIN);
     }
     boolean isOff = mayFoundUntil.equals(Instant.MIN);
     return CompletableFuture.completedStage(

@@ -14,7 +14,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -76,23 +77,49 @@ public final class LocalNode {
   }
 
   /**
-   * Calls {@code action} once the founding nodes are known: at once, or for a test node when it has
+   * Gives this node once the founding nodes are known: at once, or for a test node when it has
    * joined a Pekko Cluster. Then the oldest member holds the store, and the others are its guests.
    */
-  public static void whenFoundersAreKnown(
-      ActorSystem<?> system, Joined self, Consumer<Joined> action) {
+  public static CompletionStage<Joined> withFounders(ActorSystem<?> system, Joined self) {
     if (self.temporaryFounder().isEmpty() || !hasNetwork(system)) {
-      action.accept(self);
-      return;
+      return CompletableFuture.completedStage(self);
     }
+    CompletableFuture<Joined> joined = new CompletableFuture<>();
     TestNode.whenUp(
         system,
         oldest -> {
           NodeId founder = RingSettings.nameOf(oldest);
           Role role = founder.equals(self.node()) ? Role.HOLDER : Role.GUEST;
           LOG.info("Node {} uses the temporary store of node {}", self.node(), founder);
-          action.accept(new Joined(self.node(), role, Optional.of(founder)));
+          joined.complete(new Joined(self.node(), role, Optional.of(founder)));
         });
+    return joined;
+  }
+
+  /**
+   * Returns whether other nodes may count on this node's replicas: its directory has a store, the
+   * configuration names it as a founder, or it takes shards of a store that is in use. Starts
+   * nothing.
+   *
+   * @param isStoreUsed whether the application is certain to use the store
+   */
+  public static boolean holdsForOthers(ActorSystem<?> system, boolean isStoreUsed) {
+    if (!hasNetwork(system)) {
+      return false;
+    }
+    Config config = system.settings().config();
+    try {
+      NodeId self = name(config, system.address());
+      RingSettings settings = RingSettings.read(config, new Joined(self, Role.GUEST), true);
+      boolean hasId = !config.getString("troupe.node-id").isEmpty();
+      return (hasId || role(config, settings, self) != Role.GUEST)
+          && (isStoreUsed
+              || namedFounders(config).contains(self)
+              || RingFile.in(directory(config, system.address())).exists());
+    } catch (TroupeConfigurationException | IllegalArgumentException noFoundersOrNoName) {
+      // A test or a tool. If it uses the store after all, that start says what is missing.
+      return false;
+    }
   }
 
   /** Returns whether this node is a founding node that knows no store. */

@@ -69,9 +69,13 @@ public final class OtherStores {
    * Returns why this node must not found a store now, or empty if it may. Never fails.
    *
    * @param needsAllSeeds whether each seed node and contact point must have answered
+   * @param hasWaitedForJoin whether an application that joins at its start would have done so
    */
   static CompletionStage<Optional<String>> objection(
-      ActorSystem<?> system, List<NodeId> founders, boolean needsAllSeeds) {
+      ActorSystem<?> system,
+      List<NodeId> founders,
+      boolean needsAllSeeds,
+      boolean hasWaitedForJoin) {
     CompletionStage<Optional<String>> found = CompletableFuture.completedStage(Optional.empty());
     boolean hasCluster = system.settings().classicSettings().HasCluster();
     if (!LocalNode.hasNetwork(system) || (!hasCluster && founders.size() > 1)) {
@@ -89,8 +93,14 @@ public final class OtherStores {
     List<Address> seeds = configured(system, RingSettings.SEED_NODES);
     List<Address> members = hasCluster ? members(system) : List.of();
     if (hasCluster && members.isEmpty() && (seeds.isEmpty() || seeds.stream().anyMatch(isOther))) {
-      return CompletableFuture.completedStage(
-          Optional.of("this node has not joined a Pekko Cluster. See pekko.cluster.seed-nodes"));
+      Optional<String> why =
+          seeds.isEmpty() && hasWaitedForJoin
+              ? whyJoinFirst(system, founders, needsAllSeeds)
+              : Optional.of("See " + RingSettings.SEED_NODES);
+      if (why.isPresent()) {
+        return CompletableFuture.completedStage(
+            Optional.of("this node has not joined a Pekko Cluster. " + why.get()));
+      }
     }
     // A peer may be about to join.
     Stream<Address> peers =
@@ -107,6 +117,33 @@ public final class OtherStores {
     return needsAllSeeds && !unheard.isEmpty()
         ? found.thenApply(first -> first.or(() -> Optional.of(waitingFor(unheard))))
         : found;
+  }
+
+  /**
+   * An application without seed nodes may join only after its first write. Its contact points then
+   * stand for the members: all of them must be peers, which are asked for their store. A sole
+   * founder needs the operator's word, as no other founder can tell that it has lost its disk.
+   */
+  private static Optional<String> whyJoinFirst(
+      ActorSystem<?> system, List<NodeId> founders, boolean isUnconfirmedSoleFounder) {
+    ReplicaHost host = ReplicaHost.get(system);
+    List<Address> contacts = configured(system, CONTACT_POINTS);
+    List<String> unheard =
+        Stream.concat(
+                founders.stream().filter(node -> !host.isReachable(node)).map(NodeId::value),
+                contacts.stream()
+                    .filter(contact -> !contact.equals(system.address()))
+                    .map(Address::toString)
+                    .filter(contact -> !host.reachablePeers().containsValue(contact)))
+            .toList();
+    String fix = "To found the store before the node joins, ";
+    if (contacts.isEmpty()) {
+      return Optional.of(
+          "See %s. %slist all nodes in %s".formatted(RingSettings.SEED_NODES, fix, CONTACT_POINTS));
+    } else if (isUnconfirmedSoleFounder) {
+      return Optional.of(fix + "set troupe.sharding.may-found-until to a time in the near future");
+    }
+    return unheard.isEmpty() ? Optional.empty() : Optional.of(fix + "start Troupe on " + unheard);
   }
 
   private static String waitingFor(List<Address> seeds) {

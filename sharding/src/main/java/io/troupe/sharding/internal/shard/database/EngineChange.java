@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,10 +37,9 @@ public final class EngineChange {
   /**
    * Changes the engine if that is due. Call it once, before any replica starts.
    *
-   * @param next runs afterwards unless the node ends; on this thread if there is nothing to copy
-   * @return fails if {@code next} throws on another thread
+   * @return completes when the database may be opened; at once if there is nothing to copy
    */
-  public CompletionStage<Void> start(Executor blocking, Runnable next) {
+  public CompletableFuture<Void> start(Executor blocking) {
     StateOptions allowed = database.allowedOptions();
     if (!allowed.engine().equals(configured)) {
       obstacle =
@@ -49,7 +47,6 @@ public final class EngineChange {
               + " troupe.compatibility.max-level, and then restart this node";
     }
     if (database.inUse().isEmpty() || database.engine().equals(allowed.engine())) {
-      next.run();
       return CompletableFuture.allOf();
     }
     isRunning = true;
@@ -57,9 +54,6 @@ public final class EngineChange {
         () -> {
           database.whileClosed(() -> copy(allowed));
           isRunning = false;
-          if (!database.isClosed()) {
-            next.run();
-          }
         },
         blocking);
   }

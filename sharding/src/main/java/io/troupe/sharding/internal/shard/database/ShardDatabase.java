@@ -181,7 +181,7 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   /** Returns whether the node has ended, or waits in {@link #close} for work on the files. */
-  boolean isClosed() {
+  public boolean isClosed() {
     return isClosed;
   }
 

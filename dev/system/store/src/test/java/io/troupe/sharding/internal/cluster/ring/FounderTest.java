@@ -6,6 +6,7 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.nio.file.Path;
@@ -105,6 +106,53 @@ class FounderTest {
 
       untilAsserted(() -> assertObjects(founder, "has a store already"));
     }
+  }
+
+  @Test
+  void founders_that_have_not_joined_need_each_contact_point_to_have_no_store() {
+    try (Rig cluster = Rig.of(3, directory).build()) {
+      String settings =
+          joiningByCode(cluster) + "troupe.sharding.founding-nodes = [node-1, node-2]";
+      Founder founder = afterItsWait(founder(cluster.startUnready("node-1", settings)));
+      assertObjects(founder, "start Troupe on [node-2, ");
+      cluster.startUnready("node-2", settings);
+      untilAsserted(() -> assertObjects(founder, "start Troupe on [" + cluster.address("node-3")));
+
+      cluster.startUnready("node-3", settings);
+      until("all have answered", () -> get(founder.objection()).isEmpty());
+      assertObjects(founder(cluster.system("node-1")), "has not joined");
+
+      OtherStores.mark(cluster.system("node-3"));
+      assertObjects(founder, "has a store already");
+    }
+  }
+
+  @Test
+  void a_sole_founder_that_has_not_joined_needs_contact_points_and_a_time() {
+    try (Rig cluster = Rig.of(1, directory).build()) {
+      String time = "troupe.sharding.may-found-until = \"3000-01-01T00:00:00Z\"\n";
+      cluster.startUnready("node-1", joiningByCode(cluster));
+      assertObjects(afterItsWait(founder(cluster.system())), "set troupe.sharding.may-found-until");
+      cluster.kill("node-1");
+
+      cluster.startUnready("node-1", time + "pekko.cluster.seed-nodes = []");
+      assertObjects(afterItsWait(founder(cluster.system())), "troupe.gateway.contact-points");
+      cluster.kill("node-1");
+
+      cluster.startUnready("node-1", time + joiningByCode(cluster));
+      assertThat(get(afterItsWait(founder(cluster.system())).objection())).isEmpty();
+    }
+  }
+
+  private static String joiningByCode(Rig cluster) {
+    return NodeSettings.joiningByCode(cluster.nodes().stream().map(cluster::address).toList());
+  }
+
+  private static Founder afterItsWait(Founder founder) {
+    for (int i = 0; i < Founder.ATTEMPTS_BEFORE_JOIN; i++) {
+      assertObjects(founder, "has not joined");
+    }
+    return founder;
   }
 
   private static Founder founder(ActorSystem<?> system) {
