@@ -1,4 +1,4 @@
-/** The one name of the wire format that a released signature mentions. */
+/** The names of the wire format that a released signature or configuration mentions. */
 @InternalApi
 @NullMarked
 package io.troupe.actors.wire;

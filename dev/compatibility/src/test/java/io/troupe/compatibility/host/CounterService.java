@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
+import java.io.Serializable;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -20,7 +21,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 /** A service of one node, whose data is in the working directory. It counts its own starts. */
 public final class CounterService implements Callable<Long> {
   private static final EntityTypeKey<Add> TYPE = EntityTypeKey.create(Add.class, "INDEX");
-  private static final String SETTINGS =
+  static final String SETTINGS =
       """
       pekko.logger-startup-timeout = 60s
       pekko.persistence.journal.plugin = troupe.sharding.journal
@@ -28,7 +29,7 @@ public final class CounterService implements Callable<Long> {
       troupe { node-id = node-1, data-dir = data, sharding.shards = 2 }
       """;
 
-  private record Add(ActorRef<Long> replyTo) {}
+  private record Add(ActorRef<Long> replyTo) implements Serializable {}
 
   public static void main(String[] arguments) {
     System.out.println("the count is " + new CounterService().call());
@@ -37,7 +38,10 @@ public final class CounterService implements Callable<Long> {
   /** Starts, adds one, stops, and returns the count. */
   @Override
   public Long call() {
-    Config config = ConfigFactory.load(ConfigFactory.parseString(SETTINGS));
+    return count(ConfigFactory.load(ConfigFactory.parseString(SETTINGS)));
+  }
+
+  static long count(Config config) {
     Troupe.check("service", config);
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "service", config);
     try {

@@ -17,7 +17,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * Checks the settings of backups when an ActorSystem starts, and starts {@link NodeBackups} with
  * the store. Every node needs them, because another node may read a cut from its replicas.
  */
-public final class BackupModule implements NodeModule {
+public class BackupModule implements NodeModule {
   /** Returns a node's part in backups, and starts the store if need be. */
   public static NodeBackups backupsOf(ActorSystem<?> system) {
     return StoreParts.get(system, NodeBackups.class);
