@@ -47,7 +47,7 @@ record BudgetSettings(
     return new BudgetSettings(
         Heap.of(system),
         budget.budget("log-bytes", 1),
-        budget.budget("request-bytes", 1),
+        budget.queue("request-bytes"),
         budget.budget("snapshot-bytes", 1),
         journal.budget("max-queued-bytes", 1),
         journal.heapFor("max-queued-events").budget(journal.count("max-queued-events")));

@@ -167,7 +167,7 @@ final class GroupSettingsReader {
         raftSettings(troupe),
         new Callers.Bounds(
             troupe.count("client.max-pending-commands"),
-            troupe.budget("client.max-pending-bytes", 1),
+            troupe.queue("client.max-pending-bytes"),
             options.maxCommandBytes().orElseGet(() -> MessageSize.read(troupe, maxCommandKey)),
             troupe.pathOf(maxCommandKey),
             troupe.nanos("client.request-timeout")),
@@ -205,7 +205,7 @@ final class GroupSettingsReader {
         troupe.count("raft.max-inflight-frames"),
         troupe.budget("raft.max-inflight-bytes", 1),
         MessageSize.read(troupe, "raft.max-message-bytes"),
-        troupe.budget("raft.max-uncommitted-bytes", 1),
+        troupe.queue("raft.max-uncommitted-bytes"),
         troupe.count("raft.max-pending-reads"),
         snapshotAfter,
         retained,

@@ -45,7 +45,7 @@ public record PaxosSettings(
             paxos.count("max-keys"),
             paxos.bytes("max-total-bytes", 1)),
         maxPending,
-        paxos.budget("max-pending-bytes", 1),
+        paxos.queue("max-pending-bytes"),
         paxos.count("compact-after-events"));
   }
 

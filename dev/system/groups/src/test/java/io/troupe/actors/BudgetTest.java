@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -59,13 +60,42 @@ class BudgetTest {
     }
   }
 
+  @Test
+  void a_heap_of_256_mib_takes_a_burst_of_30_mib() {
+    try (TestNode node = new TestNode(directory, PATIENT + "troupe-simulation.heap = 256 MiB")) {
+      CompletableFuture<Void> sent = new CompletableFuture<>();
+      Group<String, String, String> group =
+          Troupe.get(node.kit.system())
+              .start(
+                  ReplicatedGroup.of(
+                      "held",
+                      () -> new Counter(sent::join),
+                      Codec.utf8(),
+                      Codec.utf8(),
+                      Codec.utf8()),
+                  ConfigFactory.parseString("voters = [node-1]"));
+      String command = "x".repeat(10 << 10);
+
+      List<CompletionStage<Outcome<String>>> writes =
+          IntStream.range(0, 3_000).mapToObj(i -> group.write(command)).toList();
+      sent.complete(null);
+
+      assertThat(writes.stream().map(Waiting::get).filter(Committed.class::isInstance).count())
+          .isEqualTo(3_000);
+    }
+  }
+
   private static List<Group<String, String, String>> start(TestNode node, int count) {
     List<Group<String, String, String>> groups =
         IntStream.range(0, count)
             .mapToObj(
                 i ->
                     ReplicatedGroup.of(
-                        "counter-" + i, Counter::new, Codec.utf8(), Codec.utf8(), Codec.utf8()))
+                        "counter-" + i,
+                        () -> new Counter(() -> {}),
+                        Codec.utf8(),
+                        Codec.utf8(),
+                        Codec.utf8()))
             .map(
                 group ->
                     Troupe.get(node.kit.system())
@@ -94,10 +124,16 @@ class BudgetTest {
 
   /** Counts its commands, so that its state stays small. */
   private static final class Counter implements StateMachine<String, String, String> {
+    private final Runnable beforeEach;
     private int count;
+
+    Counter(Runnable beforeEach) {
+      this.beforeEach = beforeEach;
+    }
 
     @Override
     public String apply(String command, long index) {
+      beforeEach.run();
       count++;
       return "";
     }

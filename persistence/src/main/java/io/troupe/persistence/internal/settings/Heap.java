@@ -46,6 +46,11 @@ public record Heap(long bytes) {
     return (int) shrunk(usual, FULL_QUEUES_BYTES);
   }
 
+  /** Returns the same for a size of any length. */
+  public long queue(long usual) {
+    return shrunk(usual, FULL_QUEUES_BYTES);
+  }
+
   /**
    * Refuses a heap that is too small.
    *

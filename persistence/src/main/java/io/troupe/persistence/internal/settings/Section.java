@@ -156,6 +156,11 @@ public final class Section {
     return Math.max(least, heapFor(key).budget(bytes(key, least, most)));
   }
 
+  /** Returns a size beyond which requests are refused. See {@link Heap#queue} for its default. */
+  public long queue(String key) {
+    return heapFor(key).queue(bytes(key, 1));
+  }
+
   /**
    * Returns the heap that the value of a key follows. A value that the application has set is kept,
    * even if it equals the default: it gets a heap in which nothing shrinks.
