@@ -5,7 +5,7 @@ import java.nio.file.Path;
 import org.apache.pekko.annotation.InternalApi;
 
 /**
- * The free and the total bytes of a volume, and all limits that follow from its size. From the
+ * The free and the total bytes of a volume, and all limits that follow from its reserve. From the
  * largest amount of free space to the least:
  *
  * <ol>
@@ -20,8 +20,24 @@ import org.apache.pekko.annotation.InternalApi;
  * <p>If the size is not known, it is 0, and so are all these limits.
  */
 @InternalApi
-public record DiskSpace(long freeBytes, long totalBytes) {
+public record DiskSpace(long freeBytes, long totalBytes, long reserveBytes) {
   private static final long MIB = 1 << 20;
+
+  /**
+   * The reserve of an empty store: twice the largest floor, which so is the same for all stores.
+   */
+  private static final long LEAST_NEED = 512 * MIB;
+
+  /**
+   * Has the reserve that suffices for any store: a tenth of the volume. Merges of LevelDB need more
+   * of a small volume. No merge grows with a large volume, which others may have nearly filled.
+   */
+  public DiskSpace(long freeBytes, long totalBytes) {
+    this(
+        freeBytes,
+        totalBytes,
+        Math.min(2048 * MIB, Math.max(Math.min(64 * MIB, totalBytes / 4), totalBytes / 10)));
+  }
 
   /** Measures the volume of a file or directory that exists. Asks the file system. */
   public static DiskSpace of(Path path) {
@@ -38,13 +54,13 @@ public record DiskSpace(long freeBytes, long totalBytes) {
     return reserveBytes() * 3 / 2;
   }
 
-  /**
-   * Returns a tenth of the volume. Merges of LevelDB need more of a small volume. No merge grows
-   * with a large volume, which others may have nearly filled.
-   */
-  public long reserveBytes() {
-    long least = Math.min(64 * MIB, totalBytes / 4);
-    return Math.min(2048 * MIB, Math.max(least, totalBytes / 10));
+  /** Lowers the reserve to what a store needs: no merge writes more than the store has. */
+  public DiskSpace forStoreOf(long storedBytes) {
+    return withReserve(Math.min(reserveBytes, LEAST_NEED + storedBytes));
+  }
+
+  public DiskSpace withReserve(long bytes) {
+    return totalBytes == 0 ? this : new DiskSpace(freeBytes, totalBytes, bytes);
   }
 
   public long spareBytes() {

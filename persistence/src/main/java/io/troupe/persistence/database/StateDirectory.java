@@ -115,7 +115,7 @@ final class StateDirectory {
   private static void requireSpace(Path path, long copyBytes) throws IOException {
     DiskSpace disk = DiskSpace.of(path);
     long free = disk.freeBytes();
-    long bytes = copyBytes + disk.reserveBytes();
+    long bytes = copyBytes + disk.forStoreOf(copyBytes).reserveBytes();
     if (free < bytes && disk.totalBytes() > 0) {
       throw new IOException(
           "the copy needs "

@@ -87,6 +87,14 @@ public final class Section {
         : Optional.of(read(key, "use auto, on or off", config::getBoolean));
   }
 
+  /** Returns a size, or empty for auto. */
+  public Optional<Long> bytesOrAuto(String key, long least, long most) {
+    String fix = "use auto, or a size from " + size(least) + " to " + size(most);
+    return text(key).equals("auto")
+        ? Optional.empty()
+        : Optional.of(within(key, fix, config::getBytes, least, most));
+  }
+
   /** Reads a list, or one text with commas, as an environment variable gives it. */
   public List<String> list(String key) {
     return read(

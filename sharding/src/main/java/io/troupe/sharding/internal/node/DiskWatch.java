@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.node;
 
+import com.typesafe.config.Config;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DirectoryAnchor;
@@ -37,12 +38,14 @@ final class DiskWatch {
   private final ShortNodes shortNodes;
   private final Notes notes;
   private final ExecutionContextExecutor blocking;
+  private final DiskReserve reserve;
   private final OwnRoom room = new OwnRoom();
   private boolean wasShort;
   private long toldNanos;
   private volatile List<String> problems = List.of();
 
   DiskWatch(
+      Config config,
       ReplicaHost host,
       ShardDatabase database,
       ShortNodes shortNodes,
@@ -54,6 +57,8 @@ final class DiskWatch {
     this.shortNodes = shortNodes;
     this.notes = notes;
     this.blocking = blocking;
+    this.reserve =
+        new DiskReserve(config, List.of(host.directory("shards"), host.directory("journal")));
   }
 
   /** Begins to hear other nodes, and to look at the disk if this node may hold shards. */
@@ -90,7 +95,9 @@ final class DiskWatch {
     long now = host.surroundings().nanoTime();
     boolean isShort =
         room.look(
-                tighter(DiskSpace.of(shards), DiskSpace.of(journal)),
+                tighter(
+                    reserve.applyTo(DiskSpace.of(shards), now),
+                    reserve.applyTo(DiskSpace.of(journal), now)),
                 database.isWaitingForRoom(),
                 now)
             != Level.ENOUGH;

@@ -70,8 +70,9 @@ final class OwnRoom {
         ? Optional.empty()
         : Optional.of(
             ("this node has reached the reserve of its disk. A shard refuses writes unless most of"
-                    + " its nodes have room. Enlarge the volume, or delete data, until %s are free"
-                    + " and the engine can merge its tables")
+                 + " its nodes have room. Enlarge the volume, or delete data, until %s are free and"
+                 + " the engine can merge its tables. troupe.sharding.disk-reserve sets the"
+                 + " reserve")
                 .formatted(inMib(disk.resumeBytes())));
   }
 

@@ -69,6 +69,7 @@ public final class StoreModule implements NodeModule {
     StoreSettings.downAfter(config);
     LeaveSettings.read(config).warning().ifPresent(warnings::add);
     RestoreGate.isEnabledIn(config);
+    DiskReserve.configuredIn(config);
     AutoStart.isEnabledIn(config);
     EntitySettings entities = EntitySettings.read(config);
     Section store = StoreSettings.section(config);

@@ -1,7 +1,5 @@
 package io.troupe.sharding.internal.node;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
@@ -40,6 +38,8 @@ import io.troupe.sharding.internal.shard.machine.OffsetClock;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -51,9 +51,9 @@ import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * The Pekko extension that starts the parts of the store on this node, and connects them. {@link AutoStart}
- * asks for it, or else the first plugin or entity type. {@link #start} has the steps. Other classes keep only the parts that they
- * need. Thread-safe.
+ * The Pekko extension that starts the parts of the store on this node, and connects them. {@link
+ * AutoStart} asks for it, or else the first plugin or entity type. {@link #start} has the steps.
+ * Other classes keep only the parts that they need. Thread-safe.
  */
 public final class StoreNode implements Extension {
   private static final ExtensionId<StoreNode> ID =
@@ -61,8 +61,8 @@ public final class StoreNode implements Extension {
         @Override
         public StoreNode createExtension(ActorSystem<?> system) {
           StoreNode node = new StoreNode(system);
- node.start();
- return node;
+          node.start();
+          return node;
         }
       };
 
@@ -253,15 +253,22 @@ public final class StoreNode implements Extension {
 
   private void watchDisk() {
     ExecutionContextExecutor blocking = system.dispatchers().lookup(ShardingDispatcher.IO);
-    DiskWatch watch = new DiskWatch(host, database, shared.shortNodes(), health.notes(), blocking);
+    DiskWatch watch =
+        new DiskWatch(
+            system.settings().config(),
+            host,
+            database,
+            shared.shortNodes(),
+            health.notes(),
+            blocking);
     health.problems().add("the disk", watch::problems);
     watch.start(self.holds());
   }
 
   private void followPekkoCluster() {
- if (!system.settings().classicSettings().HasCluster()) {
- return;
- }
+    if (!system.settings().classicSettings().HasCluster()) {
+      return;
+    }
     LocalStore.get(Adapter.toClassic(system)).setStore(ring::placement, health);
     health
         .problems()
