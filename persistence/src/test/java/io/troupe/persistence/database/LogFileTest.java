@@ -2,8 +2,10 @@ package io.troupe.persistence.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.troupe.persistence.engine.Leveldb;
+import io.troupe.testing.LeveldbJni;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -114,6 +116,7 @@ class LogFileTest {
   @ParameterizedTest
   @EnumSource
   void leveldb_reads_a_log_that_was_written_here(Engine engine) throws Exception {
+    assumeTrue(engine == Engine.JAVA || LeveldbJni.loads());
     DatabaseOptions options = DatabaseOptions.of(engine == Engine.NATIVE, 64 << 10);
     engine.open(directory, options).close();
     Path log = Manifest.logsIn(directory).values().iterator().next();

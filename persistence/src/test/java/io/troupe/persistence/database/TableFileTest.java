@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.engine.Leveldb;
+import io.troupe.testing.LeveldbJni;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 class TableFileTest {
@@ -18,7 +20,8 @@ class TableFileTest {
   private Path table(boolean isCompressed) throws IOException {
     DatabaseOptions options = new DatabaseOptions(true, 64 << 10, true, isCompressed);
     for (int open = 1; open <= 2; open++) {
-      try (Leveldb db = Engine.NATIVE.open(directory, options)) {
+      try (Leveldb db =
+          (LeveldbJni.loads() ? Engine.NATIVE : Engine.JAVA).open(directory, options)) {
         for (int i = 0; open == 1 && i < ENTRIES; i++) {
           byte[] key = ("key " + i).getBytes(UTF_8);
           db.write(batch -> batch.put(key, new byte[100]));
@@ -44,6 +47,7 @@ class TableFileTest {
   }
 
   @Test
+  @EnabledIf(LeveldbJni.LOADS)
   void a_compressed_table_is_told_from_a_damaged_one() throws IOException {
     Path table = table(true);
 

@@ -18,7 +18,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.journal.Tagged;
-import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +33,7 @@ class MigrationRefusalTest {
 
   @BeforeEach
   void place() {
+    StockJournal.syncWholeLogs();
     stock = new StockJournal(directory);
   }
 
@@ -54,7 +54,7 @@ class MigrationRefusalTest {
     Files.createDirectories(stock.old());
     refused("no LevelDB in " + stock.old());
 
-    try (DB db = JniDBFactory.factory.open(stock.old().toFile(), new Options())) {
+    try (DB db = StockJournal.factory().open(stock.old().toFile(), new Options())) {
       db.put(new byte[20], new byte[0]);
     }
     refused("not a journal of Pekko's LevelDB plugin");

@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.persistence.contract.JournalDriver;
 import io.troupe.persistence.leveldb.Plugins;
 import io.troupe.persistence.migration.Migration.Migrated;
+import io.troupe.testing.LeveldbJni;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +17,9 @@ import org.apache.pekko.persistence.journal.Tagged;
 import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.CompressionType;
 import org.iq80.leveldb.DB;
+import org.iq80.leveldb.DBFactory;
 import org.iq80.leveldb.Options;
+import org.iq80.leveldb.impl.Iq80DBFactory;
 
 /** A journal of Pekko's own LevelDB plugin in {@code old}, to be migrated to {@code journal}. */
 public record StockJournal(Path directory) {
@@ -27,12 +30,17 @@ public record StockJournal(Path directory) {
     System.setProperty("leveldb.mmap", "false");
   }
 
+  /** Returns the plugin's native engine, or its Java engine where that does not load. */
+  public static DBFactory factory() {
+    return LeveldbJni.loads() ? JniDBFactory.factory : Iq80DBFactory.factory;
+  }
+
   static Config config(Path journal, boolean useNative) {
     return ConfigFactory.parseString(
             String.format(
                 "pekko.persistence.journal { plugin = pekko.persistence.journal.leveldb%n"
                     + " leveldb { dir = \"%s\", native = %s } }",
-                journal, useNative))
+                journal, useNative && LeveldbJni.loads()))
         .withFallback(Plugins.config(journal.resolveSibling("unused"), useNative));
   }
 
@@ -80,7 +88,7 @@ public record StockJournal(Path directory) {
   void alter(Change change) throws IOException {
     // The Java engine could not migrate a compressed table.
     Options options = new Options().compressionType(CompressionType.NONE);
-    try (DB db = JniDBFactory.factory.open(old().toFile(), options)) {
+    try (DB db = factory().open(old().toFile(), options)) {
       change.to(db);
     }
   }

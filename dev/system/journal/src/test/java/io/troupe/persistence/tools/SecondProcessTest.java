@@ -29,7 +29,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
-import org.fusesource.leveldbjni.JniDBFactory;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 import org.iq80.leveldb.impl.Iq80DBFactory;
@@ -91,7 +90,7 @@ class SecondProcessTest {
       EventStore store = EventStore.open(JournalSettings.of(directory.resolve("journal")));
       Path old = Files.createDirectories(directory.resolve("stock-NATIVE/old"));
       Path oldJava = Files.createDirectories(directory.resolve("stock-JAVA/old"));
-      try (DB stock = JniDBFactory.factory.open(old.toFile(), new Options());
+      try (DB stock = StockJournal.factory().open(old.toFile(), new Options());
           DB stockJava = Iq80DBFactory.factory.open(oldJava.toFile(), new Options())) {
         System.out.println("open");
         // The input ends with the parent, which may itself be killed.

@@ -7,6 +7,7 @@ import io.troupe.app.cli.TroupeCommand;
 import io.troupe.cli.console.ExitCode;
 import io.troupe.persistence.DataDirectory;
 import io.troupe.rig.samples.ClassicNotebook;
+import io.troupe.testing.LeveldbJni;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import org.apache.pekko.persistence.journal.Tagged;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -217,6 +219,7 @@ class JournalCommandTest {
   }
 
   @Test
+  @EnabledIf(LeveldbJni.LOADS)
   void a_journal_of_pekkos_plugin_is_migrated() {
     Path old = directory.resolve("old");
     Path made = directory.resolve("made");

@@ -4,6 +4,7 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.rig.samples.EventScript;
+import io.troupe.testing.LeveldbJni;
 import java.io.Serializable;
 import java.util.List;
 import java.util.Set;
@@ -22,11 +23,13 @@ import org.apache.pekko.persistence.query.javadsl.CurrentEventsByTagQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * Queries on a journal with an id of its own, whose adapter splits each event. Pekko's in-memory
  * journal has no queries, so Troupe is compared with Pekko's LevelDB journal.
  */
+@EnabledIf(LeveldbJni.LOADS)
 class QueryTest extends Cases {
   private static final String QUERY = "bank.query";
 
