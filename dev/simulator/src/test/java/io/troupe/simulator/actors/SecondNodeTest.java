@@ -1,19 +1,22 @@
 package io.troupe.simulator.actors;
 
+import static io.troupe.simulator.actors.StoreSteps.admin;
 import static io.troupe.simulator.actors.StoreSteps.awaitEnd;
 import static io.troupe.simulator.actors.StoreSteps.placement;
 import static io.troupe.simulator.actors.StoreSteps.requireWrites;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-/** A second node has joined a sole founder, and goes away again. */
+/** One or two nodes have joined a sole founder, and go away again. */
 class SecondNodeTest {
   @Test
   void the_founder_goes_on_after_an_orderly_leave_and_the_node_can_join_again() {
@@ -86,6 +89,55 @@ class SecondNodeTest {
     }
   }
 
+  @Test
+  void after_two_nodes_have_joined_health_names_the_way_back_to_one_node() {
+    run(
+        3,
+        "",
+        world -> {
+          restartAlone(world);
+          assertThat(world.problemsAt(0).toString())
+              .contains("[n2, n3] have joined", "`troupe replicas 1 --yes`, and drain them");
+
+          world.all().subList(1, 3).forEach(ActorNode::restart);
+          world.pass(Duration.ofSeconds(10));
+          assertThat(world.problemsAt(0).toString()).doesNotContain("have joined");
+          requireDone(world, admin(world, 0).setReplicas(1, progress -> {}));
+          world.nodes().subList(1, 3).forEach(it -> requireDone(world, admin(world, 0).drain(it)));
+          awaitHolders(world, 1);
+
+          restartAlone(world);
+          requireWrites(world);
+        });
+  }
+
+  @Test
+  void after_two_nodes_are_gone_for_good_health_names_the_recovery() {
+    run(
+        3,
+        "",
+        world -> {
+          restartAlone(world);
+          assertThat(world.problemsAt(0).toString()).contains("are gone, run `troupe recover`");
+
+          requireDone(world, admin(world, 0).recover(world.nodes().subList(0, 1)));
+
+          restartAlone(world);
+          requireWrites(world);
+          assertThat(world.problemsAt(0).toString()).doesNotContain("have joined");
+        });
+  }
+
+  private static void restartAlone(StoreWorld world) {
+    StoreSteps.running(world).forEach(node -> world.all().get(node).crash(Loss.NOTHING));
+    world.all().get(0).restart();
+    world.pass(Duration.ofSeconds(12));
+  }
+
+  private static <T> void requireDone(StoreWorld world, CompletionStage<AdminResult<T>> job) {
+    assertThat(Stores.get(world, job)).isInstanceOf(AdminResult.Done.class);
+  }
+
   private static void leave(StoreWorld world, int node) {
     world.shutDown(node);
     awaitEnd(world, node);
@@ -104,13 +156,17 @@ class SecondNodeTest {
   }
 
   private static void run(String settings, Consumer<StoreWorld> test) {
+    run(2, settings, test);
+  }
+
+  private static void run(int nodes, String settings, Consumer<StoreWorld> test) {
     new StoreWorld(
-            2,
+            nodes,
             "ring",
             "troupe.sharding.founding-nodes = [n1]\n" + settings,
             entity -> Behaviors.empty(),
             world -> {
-              awaitHolders(world, 2);
+              awaitHolders(world, nodes);
               test.accept(world);
             })
         .run();

@@ -41,6 +41,7 @@ final class Founder {
   private final Founding wanted;
 
   private int attempts;
+  private long ticksAlone;
   private boolean hasCompared;
   private String reported = "";
 
@@ -57,7 +58,8 @@ final class Founder {
     if (now.isBefore(mayFoundUntil)) {
       // A sole founder is its own majority, so no other founder remembers the store for it.
       boolean needsAllSeeds = wanted.getMembersCount() == 1 && mayFoundUntil.equals(Instant.MAX);
-      return OtherStores.objection(system, RingRecords.nodes(wanted), needsAllSeeds, attempts >= ATTEMPTS_BEFORE_JOIN);
+      return OtherStores.objection(
+          system, RingRecords.nodes(wanted), needsAllSeeds, attempts >= ATTEMPTS_BEFORE_JOIN);
     }
     boolean isOff = mayFoundUntil.equals(Instant.MIN);
     return CompletableFuture.completedStage(
@@ -107,6 +109,16 @@ final class Founder {
           self,
           RingRecords.nodes(wanted),
           RingSettings.KEY);
+    }
+  }
+
+  /** Called each second once the store is founded. A developer's node may have only its log. */
+  void warnIfLeftAlone(RingState state, boolean hasLeader) {
+    Optional<String> problem =
+        LoneFounder.problem(self, state, hasLeader, ReplicaHost.get(system)::isReachable);
+    ticksAlone = problem.isPresent() ? ticksAlone + 1 : 0;
+    if (ticksAlone == QUIET_ATTEMPTS) {
+      LOG.warn("This node cannot serve: {}", problem.orElseThrow());
     }
   }
 

@@ -54,6 +54,7 @@ public final class RingClient {
   /** The state machine may report a state before the coordinator, which needs the group, exists. */
   private final DeferredConsumer<RingCoordinatorActor.Event> coordinator = new DeferredConsumer<>();
 
+  private volatile boolean hasLeader;
   private volatile RingState newest = RingState.getDefaultInstance();
 
   /**
@@ -135,16 +136,24 @@ public final class RingClient {
             "troupe-ring",
             ShardingDispatcher.SELECTOR);
     coordinator.to(actor::tell);
-    replica.group().watchLeader(now -> actor.tell(new RingCoordinatorActor.LeaderChanged(now)));
+    replica
+        .group()
+        .watchLeader(
+            now -> {
+              hasLeader = now.leader().isPresent();
+              actor.tell(new RingCoordinatorActor.LeaderChanged(now));
+            });
   }
 
   /** Returns the problems, for health, of a store that has a sole founder. */
   public List<String> problems() {
     Instant now = Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
-    return Stream.concat(
+    return Stream.of(
             Founder.problems(self.node(), settings, newest, now).stream(),
+            LoneFounder.problem(self.node(), newest, hasLeader, host::isReachable).stream(),
             SecondNode.problem(newest, host::isReachable).stream()
                 .filter(line -> host.compatibility().supports(Feature.SECOND_NODE_LEAVES)))
+        .flatMap(lines -> lines)
         .toList();
   }
 

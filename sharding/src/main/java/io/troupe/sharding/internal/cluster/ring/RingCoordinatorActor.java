@@ -317,6 +317,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     if (state.hasTable()) {
       join();
       absentNodes.tick(state, leadership).forEach(this::write);
+      founder.warnIfLeftAlone(state, leadership.leader().isPresent());
       askForStores();
       recordOrigin();
     }
