@@ -5,6 +5,7 @@ import io.troupe.testkit.multijvm.TrialFailure;
 import io.troupe.testkit.multijvm.Waiting;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,10 +17,15 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Customers, one connection each, that make one transfer after another between random accounts. A
- * customer that gets no answer asks the next node for the same transfer, until a node answers.
+ * customer that gets no answer asks the next node that is ready for the same transfer, until a node
+ * answers.
  */
 final class Customers implements AutoCloseable {
   private static final Duration ASK_AGAIN = Duration.ofMillis(20);
+
+  /** Leaves the CPU to a node that starts. */
+  private static final Duration NOT_READY_PAUSE = Duration.ofMillis(250);
+
   private static final Duration OUTAGE_MAX = Duration.ofMinutes(2);
   private static final int AMOUNT_MAX = 10;
 
@@ -85,7 +91,8 @@ final class Customers implements AutoCloseable {
   private int make(MoneyTransfer transfer, int first) {
     long beganNanos = System.nanoTime();
     for (int turn = first; !isAbandoned; turn++) {
-      boolean isAnswered = request(transfer, cluster.node(turn));
+      NodeProcess node = cluster.node(turn);
+      boolean isAnswered = (turn == first || isReady(node)) && request(transfer, node);
       long waitedNanos = System.nanoTime() - beganNanos;
       longestWaitNanos.accumulateAndGet(waitedNanos, Math::max);
       if (isAnswered) {
@@ -97,6 +104,19 @@ final class Customers implements AutoCloseable {
       Waiting.pause(ASK_AGAIN.toNanos());
     }
     return first;
+  }
+
+  /** Asks as a load balancer does: a node listens long before a majority has started. */
+  private boolean isReady(NodeProcess node) {
+    Optional<Integer> status =
+        cluster
+            .api()
+            .get(node.url().resolve("troupe/ready"), patience, 200, 503)
+            .map(HttpResponse::statusCode);
+    if (status.equals(Optional.of(503))) {
+      Waiting.pause(NOT_READY_PAUSE.toNanos());
+    }
+    return status.equals(Optional.of(200));
   }
 
   /** Makes one request. Returns whether the node has acknowledged or refused the transfer. */
