@@ -6,7 +6,9 @@ package io.troupe.actors.spi;
 public enum BackgroundWork {
   /** A page of a query or a projection that has not reached the end. */
   QUERIES(1),
-  /** The recovery of one entity for the build of a view. */
+  /**
+   * The recovery of one entity for the build of a view, or a command that builds or drops a view.
+   */
   VIEWS(4),
   /** The start of a few remembered entities. */
   REMEMBERED_ENTITIES(1),
@@ -16,9 +18,9 @@ public enum BackgroundWork {
   BACKUPS(1),
   /** One id or one command of an import, or of a copy from or to other plugins. */
   COPIES(8),
-  /** The recovery of one entity for a search, a mend or a rehearsal. */
+  /** The recovery of one entity for a search or a rehearsal, or a page that counts a backlog. */
   SEARCHES(4),
-  /** The removal of some erased or deleted events, or of some rows of a dropped view. */
+  /** The removal of some erased or deleted events, or of some rows of an erased entity. */
   PURGES(1),
   /** A page of receipts that expire. */
   EXPIRY(1),

@@ -136,8 +136,10 @@ public enum Feature {
   /** The ring group knows that its store was restored. */
   RESTORED_MARK(5),
 
-// Level 6
-;
+  // Level 6
+  /** A query by offset limits what its page examines. */
+  SHORT_PAGES(6),
+  ;
 
   private final int level;
 

@@ -43,6 +43,9 @@ public final class StoredProjections {
   /** The lags that are not read within this time stay unknown. */
   private static final Duration MAX_TIME_FOR_LAGS = Duration.ofSeconds(5);
 
+  /** After so long, only the first few items of a backlog are counted. */
+  private static final Duration MAX_TIME_FOR_COUNTS = Duration.ofSeconds(2);
+
   private final ActorSystem<?> system;
   private final StoreNode node;
   private final Positions positions;
@@ -204,6 +207,7 @@ public final class StoredProjections {
     Steps steps = positions.steps();
     long deadlineNanos = steps.nowNanos() + MAX_TIME_FOR_LAGS.toNanos();
     List<ProjectionStatus> found = new ArrayList<>();
+    long countsUntilNanos = steps.nowNanos() + MAX_TIME_FOR_COUNTS.toNanos();
     Iterator<Positions.Read> left = all.iterator();
     return steps
         .repeat(
@@ -212,20 +216,24 @@ public final class StoredProjections {
                 return CompletableFuture.completedStage(false);
               }
               Positions.Read read = left.next();
-              return backlog(read.position(), Duration.ofNanos(deadlineNanos - steps.nowNanos()))
+              return backlog(
+                      read.position(),
+                      Duration.ofNanos(deadlineNanos - steps.nowNanos()),
+                      () -> steps.nowNanos() - countsUntilNanos < 0)
                   .thenApply(backlog -> found.add(status(read, backlog)));
             })
         .thenApply(end -> List.copyOf(found));
   }
 
-  private CompletionStage<Optional<Backlog>> backlog(Position position, Duration limit) {
+  private CompletionStage<Optional<Backlog>> backlog(
+      Position position, Duration limit, BooleanSupplier countsOn) {
     if (!position.hasFeed() || limit.isNegative()) {
       return CompletableFuture.completedStage(Optional.empty());
     }
     CompletableFuture<Optional<Backlog>> backlog =
         node.shards()
             .open()
-            .thenCompose(shards -> Backlog.read(shards, position))
+            .thenCompose(shards -> Backlog.read(shards, position, countsOn))
             .handle((read, failure) -> Optional.ofNullable(read))
             .toCompletableFuture();
     return positions

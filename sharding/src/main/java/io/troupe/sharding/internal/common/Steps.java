@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.common;
 
+import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.JournalException;
 import java.time.Duration;
@@ -30,6 +31,7 @@ public record Steps(
     Scheduler scheduler,
     ExecutionContextExecutor executor,
     Executor io,
+    Pace pace,
     BooleanSupplier isStopped) {
   /** Returns the steps of a node, which run until its ActorSystem has ended. */
   public static Steps of(ActorSystem<?> system) {
@@ -39,6 +41,7 @@ public record Steps(
         host.scheduler(),
         system.dispatchers().lookup(ShardingDispatcher.SELECTOR),
         system.dispatchers().lookup(ShardingDispatcher.IO),
+        host.pace(),
         () -> system.classicSystem().whenTerminated().isCompleted());
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
@@ -168,7 +169,10 @@ final class Erasure {
   /** Each command removes some rows. All complete one future: a chain would overflow the stack. */
   private void erase(String id, CompletableFuture<Boolean> wasKnown) {
     Erase erase = Erase.newBuilder().setPersistenceId(id).build();
-    write(shards.of(id), Command.newBuilder().setErase(erase))
+    steps
+        .pace()
+        .run(
+            BackgroundWork.PURGES, () -> write(shards.of(id), Command.newBuilder().setErase(erase)))
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {

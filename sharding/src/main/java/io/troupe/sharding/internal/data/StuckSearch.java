@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.data;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.RowLimits;
@@ -13,6 +14,7 @@ import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
@@ -135,23 +137,31 @@ public final class StuckSearch {
   }
 
   private CompletionStage<Boolean> read(Source source, DuePlace from, int count) {
-    long lastTime = source.index() == DueOrder.FAILING ? Long.MAX_VALUE : dueBy;
-    ReadDue.Builder query = ReadDue.newBuilder().setNow(lastTime).setLimit(count);
+    return page(source, from, count).thenCompose(first -> goOn(source, first));
+  }
+
+  private long lastTime(Source source) {
+    return source.index() == DueOrder.FAILING ? Long.MAX_VALUE : dueBy;
+  }
+
+  private CompletionStage<DueDeliveries> page(Source source, DuePlace from, int count) {
+    ReadDue.Builder query = ReadDue.newBuilder().setNow(lastTime(source)).setLimit(count);
     query.getRangeBuilder().setIndex(source.index()).setTime(from.time()).setNumber(from.number());
-    return source
-        .shard()
-        .readRows(Query.newBuilder().setDue(query))
-        .thenCompose(
-            reply -> {
-              DueDeliveries page = reply.getDue();
-              DuePlace next =
-                  page.hasNextDue() && page.getNextDue() <= lastTime
-                      ? after(source, page)
-                      : DuePlace.AFTER_ALL;
-              return add(source, page.getDeliveriesList(), next)
-                  ? read(source, next, PageBuilder.MAX_ITEMS)
-                  : CompletableFuture.completedStage(true);
-            });
+    return source.shard().readRows(Query.newBuilder().setDue(query)).thenApply(Reply::getDue);
+  }
+
+  private CompletionStage<Boolean> goOn(Source source, DueDeliveries page) {
+    DuePlace next =
+        page.hasNextDue() && page.getNextDue() <= lastTime(source)
+            ? after(source, page)
+            : DuePlace.AFTER_ALL;
+    return add(source, page.getDeliveriesList(), next)
+        ? source
+            .shard()
+            .pace()
+            .run(BackgroundWork.SEARCHES, () -> page(source, next, PageBuilder.MAX_ITEMS))
+            .thenCompose(more -> goOn(source, more))
+        : CompletableFuture.completedStage(true);
   }
 
   private static DuePlace after(Source source, DueDeliveries page) {

@@ -244,6 +244,9 @@ final class RegionActor extends AbstractBehavior<Object> {
   /** Routes, batches and rounds serve many messages, so they work outside the trace of this one. */
   private Behavior<Object> accept(Addressed addressed) {
     boolean isStored = addressed.message() instanceof Keyed keyed && keyed.isDelivery();
+    if (!isStored) {
+      setup.shards().pace().noteCall();
+    }
     Trace trace = isStored ? Trace.NONE : Trace.current();
     Trace.Scope shared = Trace.NONE.enter();
     try {

@@ -1,10 +1,13 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.Pace;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.UsedTypes;
+import io.troupe.sharding.internal.pekko.RecoveryPermits;
 import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -36,6 +39,7 @@ public final class ShardAccess {
   private final LargeItems largeItems;
   private final PromiseRounds promises;
   private final LeaderWork leaderWork;
+  private final BackgroundRecoveries recoveries;
   private final HostedEntities hosted = new HostedEntities();
   private final UsedTypes usedTypes = new UsedTypes();
   private final CompletableFuture<Shards> placed = new CompletableFuture<>();
@@ -50,6 +54,9 @@ public final class ShardAccess {
             Math.max(shared.settings().uploadBytesInHeap(), shared.settings().maxObjectBytes()));
     this.promises = new PromiseRounds(system, shared, this::placedNow);
     this.leaderWork = new LeaderWork(system, shared);
+    this.recoveries =
+        new BackgroundRecoveries(
+            shared.pace(), new RecoveryPermits(system.classicSystem()), Steps.of(system));
     open().thenAccept(shards -> leaderWork.follow(shards.all()));
   }
 
@@ -59,6 +66,7 @@ public final class ShardAccess {
     this.largeItems = real.largeItems;
     this.promises = real.promises;
     this.leaderWork = real.leaderWork;
+    this.recoveries = real.recoveries;
     placed.complete(shards);
     open.complete(shards);
   }
@@ -126,6 +134,14 @@ public final class ShardAccess {
         .flatMap(shards -> shards.all().stream())
         .filter(shard -> shard.leader().equals(Optional.of(shared.self())))
         .map(Shard::link);
+  }
+
+  public Pace pace() {
+    return shared.pace();
+  }
+
+  public BackgroundRecoveries recoveries() {
+    return recoveries;
   }
 
   public LeaderWork leaderWork() {

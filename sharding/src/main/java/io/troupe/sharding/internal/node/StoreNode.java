@@ -106,6 +106,7 @@ public final class StoreNode implements Extension {
             new Semaphore(settings.maxUploadBytes()),
             new ConcurrencyLimit(StoreSettings.MAX_LARGE_WRITES, executor),
             new Activity(),
+            host.pace(),
             new ShortNodes(run.clock(), host::isReachable),
             host.compatibility(),
             run.clock(),

@@ -74,6 +74,8 @@ public final class GatedMailbox {
     }
     if (isGated(child)) {
       install(((LocalActorRef) child).underlying(), gate, recoveries);
+    } else {
+      recoveries.unwatched();
     }
     cell.initChild(child);
     child.start();
@@ -126,6 +128,7 @@ public final class GatedMailbox {
     /** Asks the gate only when a message is there, so an idle actor never waits for it. */
     @Override
     public @Nullable Envelope dequeue() {
+      watch.polls();
       if (!hasMessages()) {
         return null;
       } else if (gate.isOpen()) {
@@ -157,6 +160,7 @@ public final class GatedMailbox {
 
     @Override
     public void enqueue(ActorRef receiver, Envelope message) {
+      watch.gets(message.message());
       queue.enqueue(receiver, message);
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the recoveries of one entity by the messages that it takes from its mailbox. Each
- * recovery begins with a permit; until the next one, a message costs two comparisons. A typed
+ * recovery begins with a permit; until the next one, a message costs a few comparisons. A typed
  * entity is left to {@link TypedRecovery}. A classic entity catches its exceptions itself, and
  * stops; {@link LoggedRecoveries} finds the exception. Used on the entity's thread.
  */
@@ -27,10 +27,26 @@ final class RecoveryWatch {
   private @Nullable Object last;
   private String persistenceId = "";
   private boolean hasFailedToComplete;
+  private boolean isCreated;
 
   RecoveryWatch(ActorCell cell, RecoveryListener listener) {
     this.cell = cell;
     this.listener = listener;
+  }
+
+  /** The actor looks for a message. */
+  void polls() {
+    if (!isCreated) {
+      isCreated = true;
+      listener.created();
+    }
+  }
+
+  /** A message is put into the mailbox, on its sender's thread. */
+  void gets(Object message) {
+    if (message instanceof RecoveryPermitter.RecoveryPermitGranted$) {
+      listener.gotPermit();
+    }
   }
 
   /** The actor is about to handle a message. */
@@ -79,6 +95,7 @@ final class RecoveryWatch {
 
   /** The actor has ended. */
   void ended() {
+    listener.unwatched();
     if (classic != null && last != null && classic.recoveryRunning()) {
       failureAt(last).ifPresent(listener::endedDuring);
     }

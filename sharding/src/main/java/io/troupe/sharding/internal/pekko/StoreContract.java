@@ -22,7 +22,8 @@ public enum StoreContract {
       "AskReplies ClassicSettings EntityLimit ForwardingRef GatedMailbox JavaAndScala LargeMessages"
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
           + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers"
-          + " AskNames FailedRecovery LoggedRecoveries PekkoAsks RecoveryListener RecoveryWatch",
+          + " AskNames FailedRecovery LoggedRecoveries PekkoAsks RecoveryListener RecoveryWatch"
+          + " RecoveryPermits",
       system -> {
         AskNames.check(system);
         PekkoRegions.check();

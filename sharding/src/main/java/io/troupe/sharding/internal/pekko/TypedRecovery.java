@@ -61,6 +61,8 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
     try {
       if (field != null) {
         field.set(actor, watched(actor.currentBehavior().unsafeCast(), listener));
+      } else {
+        listener.unwatched();
       }
     } catch (IllegalAccessException e) {
       throw new AssertionError(
@@ -71,6 +73,7 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
   @SuppressWarnings("unchecked") // each message is passed on as it is
   private static Behavior<Object> watched(Behavior<Object> behavior, RecoveryListener listener) {
     if (!(behavior instanceof InterceptorImpl)) {
+      listener.unwatched();
       return behavior;
     }
     InterceptorImpl<Object, Object> layer = (InterceptorImpl<Object, Object>) behavior;
@@ -121,7 +124,7 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
               it ->
                   new FailedRecovery(
                       persistenceId(), it, FailedRecovery.describe(unwrapped(thrown))))
-          .ifPresent(listener::failed);
+          .ifPresentOrElse(listener::failed, listener::unwatched);
     }
   }
 

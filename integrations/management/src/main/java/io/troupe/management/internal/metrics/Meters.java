@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -52,12 +53,17 @@ final class Meters {
   /** Returns the count of a new counter. The caller must keep it: the registry does not. */
   LongAdder counter(Metric metric, Tags tags) {
     LongAdder count = new LongAdder();
+    counter(metric, tags, count, LongAdder::doubleValue);
+    return count;
+  }
+
+  /** Registers a counter that another object keeps. The registry does not keep that object. */
+  <T> void counter(Metric metric, Tags tags, T owner, ToDoubleFunction<T> count) {
     keep(
-        FunctionCounter.builder(metric.id(), count, LongAdder::doubleValue)
+        FunctionCounter.builder(metric.id(), owner, count)
             .description(metric.description())
             .tags(tagsOf(metric, Metric.Kind.COUNTER, tags))
             .register(registry));
-    return count;
   }
 
   Timer timer(Metric metric, Tags tags) {

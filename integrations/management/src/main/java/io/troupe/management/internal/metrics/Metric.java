@@ -140,6 +140,16 @@ public enum Metric {
       Kind.GAUGE,
       "About how much the engine must write to catch up with the shards' writes. If it never"
           + " returns to 0, writers are slowed down"),
+  BACKGROUND_WAITING(
+      "background.waiting",
+      Kind.GAUGE,
+      "Steps of background work that wait for their turn on this node",
+      "work"),
+  BACKGROUND_STEPS(
+      "background.steps",
+      Kind.COUNTER,
+      "Steps of background work that have got a turn on this node",
+      "work"),
   PROBLEMS("health.problems", Kind.GAUGE, "Problems that this node's health names"),
   READY("ready", Kind.GAUGE, "1 if this node is ready, else 0"),
   BACKUP_AGE(

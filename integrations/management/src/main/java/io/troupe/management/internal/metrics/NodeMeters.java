@@ -1,7 +1,11 @@
 package io.troupe.management.internal.metrics;
 
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.RealTime;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StorePresence;
@@ -9,6 +13,7 @@ import io.troupe.sharding.spi.StoredProjections;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -91,10 +96,19 @@ public final class NodeMeters {
     }
   }
 
+  private static void register(Meters meters, Pace pace) {
+    for (BackgroundWork kind : BackgroundWork.values()) {
+      Tags tags = Tags.of("work", kind.name().toLowerCase(Locale.ROOT));
+      meters.gauge(Metric.BACKGROUND_WAITING, tags, () -> pace.waiting(kind));
+      meters.counter(Metric.BACKGROUND_STEPS, tags, pace, it -> (double) it.begun(kind));
+    }
+  }
+
   private void update(StoreMetrics store, ShardingAdmin admin) {
     Sample now = new Sample(admin.self(), store.read(), admin.health(), admin.readiness());
     if (meters == null) {
       meters = new Meters(registry, admin.self());
+      register(meters, ReplicaHost.get(system).pace());
       every(DISK_INTERVAL, new DiskMeters(meters, store)::update);
       every(
           READS_INTERVAL,

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.backup.cut;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
@@ -132,7 +133,13 @@ public final class Cut implements AutoCloseable {
       CutCursor from = Objects.requireNonNull(next, "the last page has been read");
       return throttle
           .awaitTurn()
-          .thenCompose(turn -> read(request.toBuilder().setFrom(from).build()))
+          .thenCompose(
+              allowed ->
+                  steps
+                      .pace()
+                      .run(
+                          BackgroundWork.BACKUPS,
+                          () -> read(request.toBuilder().setFrom(from).build())))
           .thenApply(
               page -> {
                 throttle.add(page.getSerializedSize());

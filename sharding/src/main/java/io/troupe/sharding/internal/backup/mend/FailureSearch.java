@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.mend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.Printable;
@@ -122,7 +123,12 @@ public final class FailureSearch {
 
   private CompletionStage<Boolean> tryAll(EntityPage page) {
     next = page.next().orElse(null);
-    return Stages.all(page.ids().stream().map(id -> limit.take(() -> tryTwice(id))))
+    return Stages.all(
+            page.ids().stream()
+                .map(
+                    id ->
+                        limit.take(
+                            () -> steps.pace().run(BackgroundWork.SEARCHES, () -> tryTwice(id)))))
         .thenCompose(
             all -> job.reportAsync(new Progress("trying entities", tried.addAndGet(all.size()), 0)))
         .thenApply(reported -> page.next().isPresent() && failing.size() < MAX_FOUND);

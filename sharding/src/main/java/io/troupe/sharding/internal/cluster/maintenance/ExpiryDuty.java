@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.List;
@@ -24,8 +25,11 @@ final class ExpiryDuty implements LeaderWork.Duty {
                 run::currentMillis,
                 shard.link()::receipts,
                 run.hasTestClock() ? trusted : measured,
-                (number, query) -> shards.get(number).readRows(query),
-                shard::write,
+                (number, query) ->
+                    query.hasExpiring()
+                        ? shard.pace().run(BackgroundWork.EXPIRY, () -> shard.readRows(query))
+                        : shards.get(number).readRows(query),
+                command -> shard.pace().run(BackgroundWork.EXPIRY, () -> shard.write(command)),
                 lead));
   }
 

@@ -104,7 +104,7 @@ public final class Maintenance {
     if (shared.settings().scanBytesPerSecond() > 0) {
       SystemActors.start(
           system,
-          ScanActor.create(database, shared.settings()),
+          ScanActor.create(database, shared.settings(), shared.pace()),
           "troupe-scan",
           ShardingDispatcher.IO);
     }

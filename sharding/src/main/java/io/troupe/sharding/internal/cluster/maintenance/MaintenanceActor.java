@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.maintenance;
 
 import io.troupe.actors.Outcome;
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -12,7 +13,6 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
-import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import java.time.Duration;
@@ -34,11 +34,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
-
-  /**
-   * Between two rounds of {@link DeletedEventsPurge} steps, the writers have the disk and the CPU.
-   */
-  private static final Duration PURGE_PAUSE = Duration.ofMillis(10);
 
   private static final Query FREE_SPACE =
       Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()).build();
@@ -68,7 +63,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
       NodeRun run) {}
 
   private final Setup setup;
-  private final TimerScheduler<Event> timers;
+
   private final long[] reportedIndex;
   private final boolean[] isWriting;
   private final List<AgedOffsets> ages;
@@ -80,7 +75,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private MaintenanceActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
     super(context);
     this.setup = setup;
-    this.timers = timers;
+
     this.reportedIndex = new long[setup.shards().size()];
     this.isWriting = new boolean[setup.shards().size()];
     this.ticksPerCheckpoint = setup.shared().settings().compareInterval().dividedBy(INTERVAL);
@@ -173,7 +168,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
         isPurging = true;
         getContext()
             .pipeToSelf(
-                shard.group().readLocal(FREE_SPACE),
+                shard.pace().run(BackgroundWork.PURGES, () -> shard.group().readLocal(FREE_SPACE)),
                 (outcome, failure) ->
                     new PurgeRound(shard.number() + 1, round.hasMore() || hasMore(outcome)));
         return this;
@@ -181,7 +176,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     }
     isPurging = round.hasMore();
     if (isPurging) {
-      timers.startSingleTimer(PurgeRound.class, new PurgeRound(0, false), PURGE_PAUSE);
+      getContext().getSelf().tell(new PurgeRound(0, false));
     }
     return this;
   }

@@ -120,7 +120,11 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
         new Setup(
             run,
             access,
-            new Turns(run.clock(), work::schedule),
+            new Turns(
+                run.clock(),
+                run::currentMillis,
+                work::schedule,
+                step -> access.recoveries().turnOfDeliveries().thenAcceptAsync(step, work)),
             new Attempts(regions, run, access),
             calls,
             new DeliveryLog(run.clock(), work));
@@ -225,7 +229,12 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     List<Delivery> attempts = new ArrayList<>();
     List<Delivery> stashed = new ArrayList<>();
     underWay.values().forEach(item -> (item.isStashed ? stashed : attempts).add(item.delivery));
-    boolean isBusy = isReading || !ended.isWritten() || !attempts.isEmpty() || until <= nowMillis;
+    boolean isBusy =
+        isReading
+            || setup.turns().awaitsTurn()
+            || !ended.isWritten()
+            || !attempts.isEmpty()
+            || until <= nowMillis;
     return new Rest(isBusy, attempts, stashed, begun, until).plus(calls.rest());
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Decides which attempt of a node begins next. Receivers take turns, and so do the shards that have
  * something for one receiver. A node has only a few hundred attempts under way, so that a flood of
  * timers leaves room for other commands. If receivers must wait in line, the first {@link Arrival}
- * passes them. Belongs to the {@link LeaderWork}.
+ * passes them.
+ *
+ * <p>Overdue timers, and deliveries that keep failing, are background work. They wait in lines of
+ * their own, and begin in batches as the node's pace allows. Belongs to the {@link LeaderWork}.
  */
 final class Turns {
   /** The attempts that a node has under way for one receiver and one {@link DueKind}. */
@@ -35,6 +40,17 @@ final class Turns {
 
   /** The same bound for one of few deliveries. The remaining room is for brand-new arrivals. */
   private static final int PASSING_OF_FEW = 80;
+
+  /** A timer that is later than this is overdue. */
+  private static final long OVERDUE_MILLIS = 1_000;
+
+  private static final int ATTEMPTS_IN_BATCH = 24;
+
+  /** The node's pace. */
+  interface Background {
+    /** Runs a step later, where this class runs. The step gets what ends its turn. */
+    void inTurn(Consumer<Runnable> step);
+  }
 
   /** The shard of a queue. */
   interface Sender {
@@ -85,6 +101,7 @@ final class Turns {
     private final Receiver receiver;
     private final Window window;
     private final long beganNanos = clock.getAsLong();
+    private Runnable onEnd = () -> {};
 
     private Turn(Receiver receiver, Window window) {
       this.receiver = receiver;
@@ -102,6 +119,7 @@ final class Turns {
       receiver.underWay--;
       receiver.hasHandledLast = isHandled;
       lineUp(receiver);
+      onEnd.run();
     }
   }
 
@@ -111,21 +129,42 @@ final class Turns {
   private final Window stashing = new Window(512);
   private final Window stashingForLong = new Window(512);
   private final Window failing = new Window(128);
-  private final List<Window> windows = List.of(idle, busy, stashing, stashingForLong, failing);
+  private final Window overdue = new Window(96);
+  private final List<Window> windows = List.of(idle, busy, stashing, stashingForLong);
+  private final List<Window> backgroundWindows = List.of(overdue, failing);
 
   /** Room for receivers that wait in line without any attempt, in the order of their arrivals. */
   private final Window passing = new Window(128);
 
   private final NavigableMap<Arrival, Receiver> arrivals = new TreeMap<>();
+  private final NavigableMap<Arrival, Receiver> backgroundArrivals = new TreeMap<>();
 
   private final Map<ReceiverQueue.Name, Receiver> receivers = new HashMap<>();
   private final LongSupplier clock;
   private final BiConsumer<Duration, Runnable> scheduler;
+  private final LongSupplier timeOfDay;
+  private final Background background;
   private boolean hasAlarm;
+  private boolean awaitsTurn;
 
-  Turns(LongSupplier clock, BiConsumer<Duration, Runnable> scheduler) {
+  /**
+   * @param clock monotonic, in nanoseconds
+   * @param timeOfDay in milliseconds since 1970
+   */
+  Turns(
+      LongSupplier clock,
+      LongSupplier timeOfDay,
+      BiConsumer<Duration, Runnable> scheduler,
+      Background background) {
+    this.timeOfDay = timeOfDay;
+    this.background = background;
     this.clock = clock;
     this.scheduler = scheduler;
+  }
+
+  /** Returns whether attempts wait only for the node's pace. */
+  boolean awaitsTurn() {
+    return awaitsTurn;
   }
 
   /** Call it after each change of a queue. */
@@ -159,15 +198,16 @@ final class Turns {
   private void noteArrival(Receiver receiver) {
     if (receiver.arrival != null) {
       arrivals.remove(receiver.arrival, receiver);
+      backgroundArrivals.remove(receiver.arrival, receiver);
       receiver.arrival = null;
     }
-    boolean isIdle = idle.equals(receiver.waitsFor);
+    boolean isIdle = idle.equals(receiver.waitsFor) || overdue.equals(receiver.waitsFor);
     if (isIdle || (failing.equals(receiver.waitsFor) && receiver.underWay == 0)) {
       Arrival arrival =
           receiver.ready.keySet().iterator().next().arrival().among(receiver.ready.size());
       if (isIdle || arrival.isOfFew()) { // a failover also fails the attempts of sound receivers
         receiver.arrival = arrival;
-        arrivals.put(arrival, receiver);
+        (idle.equals(receiver.waitsFor) ? arrivals : backgroundArrivals).put(arrival, receiver);
       }
     }
   }
@@ -178,8 +218,13 @@ final class Turns {
       return next.isStashed ? stashingForLong : failing;
     } else if (next.isStashed) {
       return stashing;
+    } else if (receiver.underWay > 0) {
+      return busy;
     }
-    return receiver.underWay == 0 ? idle : busy;
+    boolean isOverdue =
+        receiver.name.kind() == DueKind.TIMERS
+            && next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS;
+    return isOverdue ? overdue : idle;
   }
 
   /** Begins all attempts for which there is room. */
@@ -188,31 +233,83 @@ final class Turns {
     do {
       hasBegun = false;
       for (Window window : windows) {
-        if (!window.line.isEmpty() && window.hasRoom(clock.getAsLong())) {
-          beginIn(window, window.line.iterator().next());
+        if (mayBeginIn(window)) {
+          beginUnlessOverdue(window, window.line.iterator().next());
           hasBegun = true;
-        } else if (!window.line.isEmpty() && !hasAlarm) {
-          hasAlarm = true;
-          scheduler.accept(SLOW.dividedBy(4), this::onAlarm);
         }
       }
-    } while (hasBegun || letFirstPass());
+      if (!hasBegun && mayFirstPass(arrivals)) {
+        beginUnlessOverdue(passing, arrivals.firstEntry().getValue());
+        hasBegun = true;
+      }
+    } while (hasBegun);
+    if (!awaitsTurn && hasBackgroundWork()) {
+      awaitsTurn = true;
+      background.inTurn(this::beginBatch);
+    }
   }
 
-  /** Returns whether an attempt has begun. */
-  private boolean letFirstPass() {
-    long now = clock.getAsLong();
-    if (arrivals.isEmpty() || !passing.hasRoom(now)) {
+  /** A timer may have become overdue while it waited. */
+  private void beginUnlessOverdue(Window window, Receiver receiver) {
+    if (windowOf(receiver).equals(overdue)) {
+      lineUp(receiver);
+    } else {
+      beginIn(window, receiver);
+    }
+  }
+
+  private boolean hasBackgroundWork() {
+    return mayBeginIn(overdue) || mayBeginIn(failing) || mayFirstPass(backgroundArrivals);
+  }
+
+  /** The lines and the first arrivals share a batch, so that none of them starves. */
+  private void beginBatch(Runnable endTurn) {
+    List<Turn> batch = new ArrayList<>();
+    while (batch.size() < ATTEMPTS_IN_BATCH && hasBackgroundWork()) {
+      for (Window window : backgroundWindows) {
+        if (mayBeginIn(window)) {
+          batch.add(beginIn(window, window.line.iterator().next()));
+        }
+      }
+      if (mayFirstPass(backgroundArrivals)) {
+        batch.add(beginIn(passing, backgroundArrivals.firstEntry().getValue()));
+      }
+    }
+    for (Turn turn : batch) {
+      turn.onEnd =
+          () -> {
+            if (batch.remove(turn) && batch.isEmpty()) {
+              endTurn.run();
+            }
+          };
+    }
+    if (batch.isEmpty()) {
+      endTurn.run();
+    }
+    awaitsTurn = false;
+    begin();
+  }
+
+  /** A window without room gets an alarm, as its attempts may become slow. */
+  private boolean mayBeginIn(Window window) {
+    if (window.line.isEmpty()) {
+      return false;
+    } else if (window.hasRoom(clock.getAsLong())) {
+      return true;
+    } else if (!hasAlarm) {
+      hasAlarm = true;
+      scheduler.accept(SLOW.dividedBy(4), this::onAlarm);
+    }
+    return false;
+  }
+
+  private boolean mayFirstPass(NavigableMap<Arrival, Receiver> among) {
+    if (among.isEmpty() || !passing.hasRoom(clock.getAsLong())) {
       return false;
     }
-    Arrival first = arrivals.firstKey();
-    boolean passes =
-        first.isBrandNew(now)
-            || passing.underWay < (first.isOfFew() ? PASSING_OF_FEW : PASSING_OF_MANY);
-    if (passes) {
-      beginIn(passing, arrivals.firstEntry().getValue());
-    }
-    return passes;
+    Arrival first = among.firstKey();
+    return first.isBrandNew(clock.getAsLong())
+        || passing.underWay < (first.isOfFew() ? PASSING_OF_FEW : PASSING_OF_MANY);
   }
 
   private void onAlarm() {
@@ -221,7 +318,7 @@ final class Turns {
   }
 
   /** The attempt changes its queue, which brings the queue and the receiver to the back. */
-  private void beginIn(Window window, Receiver receiver) {
+  private Turn beginIn(Window window, Receiver receiver) {
     window.line.remove(receiver);
     ReceiverQueue queue = receiver.ready.keySet().iterator().next();
     Sender sender = Objects.requireNonNull(receiver.ready.remove(queue));
@@ -230,5 +327,6 @@ final class Turns {
     window.underWay++;
     receiver.underWay++;
     sender.attempt(queue, queue.next().orElseThrow(), turn);
+    return turn;
   }
 }

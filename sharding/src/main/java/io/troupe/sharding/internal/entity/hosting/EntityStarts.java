@@ -1,21 +1,26 @@
 package io.troupe.sharding.internal.entity.hosting;
 
 import io.troupe.sharding.internal.entity.hosting.RememberedEntities.Ids;
+import io.troupe.sharding.internal.node.BackgroundRecoveries;
+import io.troupe.sharding.internal.node.BackgroundRecoveries.Start;
+import io.troupe.sharding.internal.pekko.RecoveryListener;
 import java.time.Duration;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts entities without a message: those that the shard remembers, at the rate of {@code
- * entity-recovery-strategy}, and single ones after a delay. An entity that a message has started
- * meanwhile is left out, as it may have been passivated since. Belongs to the {@link HostActor}.
+ * Starts entities without a message: those that the shard remembers, as {@link
+ * BackgroundRecoveries} and at most at the rate of {@code entity-recovery-strategy}, and single
+ * ones after a delay. An entity that a message has started meanwhile is left out, as it may have
+ * been passivated since. Belongs to the {@link HostActor}.
  */
 final class EntityStarts {
   private record Delayed(String entityId) {}
@@ -25,6 +30,9 @@ final class EntityStarts {
   private final Consumer<String> start;
   private final Set<String> delayed = new HashSet<>();
   private @Nullable Recovery recovery;
+
+  /** Set while a batch of remembered entities is being started. */
+  private @Nullable List<Start> starting;
 
   /**
    * @param mayRun has a quorum confirm that this node leads, with a lease
@@ -37,8 +45,9 @@ final class EntityStarts {
   }
 
   /** Starts all entities that the shard remembers. Call it before any entity starts. */
-  void startRemembered(RememberedEntities remembered, HostSettings.Rate rate) {
-    recovery = new Recovery(remembered, rate);
+  void startRemembered(
+      RememberedEntities remembered, HostSettings.Rate rate, BackgroundRecoveries node) {
+    recovery = new Recovery(remembered, rate, node);
     recovery.read(remembered::readFirst);
   }
 
@@ -60,6 +69,23 @@ final class EntityStarts {
     delayed.remove(entityId);
     if (recovery != null) {
       recovery.started.add(entityId);
+    }
+  }
+
+  /** Returns the listener for an entity that starts, which passes all outcomes on to another. */
+  RecoveryListener watch(RecoveryListener next) {
+    if (starting == null) {
+      return next;
+    }
+    FirstRecovery first = new FirstRecovery(next);
+    starting.add(first);
+    return first;
+  }
+
+  /** The host starts no further entities. */
+  void end() {
+    if (recovery != null) {
+      recovery.batch.complete(List.of());
     }
   }
 
@@ -88,13 +114,19 @@ final class EntityStarts {
   private final class Recovery {
     private final RememberedEntities remembered;
     private final HostSettings.Rate rate;
+    private final BackgroundRecoveries node;
     private final Set<String> started = new HashSet<>();
     private final Set<String> unstarted = new LinkedHashSet<>();
 
     /** Since the last page was asked for. If that has one of them, it may be out of date. */
     private final Set<String> erased = new HashSet<>();
 
-    private Recovery(RememberedEntities remembered, HostSettings.Rate rate) {
+    private CompletableFuture<List<Start>> batch = new CompletableFuture<>();
+    private int startsInInterval;
+
+    private Recovery(
+        RememberedEntities remembered, HostSettings.Rate rate, BackgroundRecoveries node) {
+      this.node = node;
       this.remembered = remembered;
       this.rate = rate;
     }
@@ -111,29 +143,52 @@ final class EntityStarts {
 
     private void onPage(Ids page) {
       unstarted.addAll(page.ids());
-      startBatch(page);
+      goOn(page);
     }
 
-    private void startBatch(Ids page) {
-      whenConfirmed(
-          () -> {
-            takeBatch().forEach(start);
-            if (!unstarted.isEmpty()) {
-              tasks.schedule(this, rate.interval(), () -> startBatch(page));
-            } else if (page.isEnd()) {
-              recovery = null;
+    private void goOn(Ids page) {
+      if (unstarted.isEmpty() && page.isEnd()) {
+        recovery = null;
+      } else if (startsInInterval >= rate.entities()) {
+        startsInInterval = 0;
+        tasks.schedule(this, rate.interval(), () -> goOn(page));
+      } else if (unstarted.isEmpty()) {
+        read(() -> remembered.readAfter(page.ids().get(page.ids().size() - 1)));
+      } else {
+        batch = new CompletableFuture<>();
+        tasks.whenDone(node.admit(batch), size -> startIfConfirmed(size.orElseThrow(), page));
+      }
+    }
+
+    /** A host that cannot confirm its lead leaves its turn to other hosts. */
+    private void startIfConfirmed(int size, Ids page) {
+      tasks.whenDone(
+          mayRun.get(),
+          answer -> {
+            if (answer.orElse(false)) {
+              batch.complete(startBatch(size));
+              goOn(page);
             } else {
-              String last = page.ids().get(page.ids().size() - 1);
-              tasks.schedule(this, rate.interval(), () -> read(() -> remembered.readAfter(last)));
+              batch.complete(List.of());
+              tasks.retry(() -> goOn(page));
             }
           });
     }
 
-    private Collection<String> takeBatch() {
-      unstarted.removeIf(started::contains);
-      List<String> batch = unstarted.stream().limit(rate.entities()).toList();
-      batch.forEach(unstarted::remove);
-      return batch;
+    private List<Start> startBatch(int size) {
+      List<Start> all = new ArrayList<>();
+      starting = all;
+      while (all.size() < size && startsInInterval < rate.entities() && !unstarted.isEmpty()) {
+        String entityId = unstarted.iterator().next();
+        unstarted.remove(entityId);
+        if (!started.contains(entityId)) {
+          start.accept(entityId);
+          startsInInterval++;
+        }
+        started.remove(entityId); // no later page has it
+      }
+      starting = null;
+      return all;
     }
   }
 }

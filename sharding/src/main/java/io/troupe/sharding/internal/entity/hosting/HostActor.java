@@ -192,7 +192,7 @@ final class HostActor implements ConfirmationRounds.Host {
     setup.shard().link().entityHolds().watch(holdWatcher);
     setup.settings().idle().ifPresent(this::passivateIdle);
     if (setup.settings().remembersEntities()) {
-      starts.startRemembered(remembered, setup.settings().startRate());
+      starts.startRemembered(remembered, setup.settings().startRate(), setup.shards().recoveries());
     }
     return Behaviors.receive(Object.class)
         .onMessage(Deliver.class, this::onDeliver)
@@ -214,6 +214,9 @@ final class HostActor implements ConfirmationRounds.Host {
   }
 
   private Behavior<Object> onDeliver(Deliver deliver) {
+    if (!(deliver.message().message().content() instanceof Keyed command && command.isDelivery())) {
+      setup.shards().pace().noteCall();
+    }
     accept(deliver.message());
     return Behaviors.same();
   }
@@ -348,7 +351,7 @@ final class HostActor implements ConfirmationRounds.Host {
             props,
             URLEncoder.encode(entityId, UTF_8),
             setup.lease(),
-            failures.listenerOf(entityId, props));
+            starts.watch(failures.listenerOf(entityId, props)));
     if (!GatedMailbox.isGated(actor)) {
       setup.lease().warnOfUngatedEntity();
     }
@@ -450,6 +453,7 @@ final class HostActor implements ConfirmationRounds.Host {
   }
 
   private Behavior<Object> leave() {
+    starts.end();
     List<ToHost> undelivered = entities.passivateAll();
     failures.stopPassivating();
     keyed.held().entityIds().forEach(id -> undelivered.addAll(keyed.held().take(id)));
@@ -499,6 +503,7 @@ final class HostActor implements ConfirmationRounds.Host {
   }
 
   private void onPostStop() {
+    starts.end();
     setup.shard().link().unwatchErasures(erasureWatcher);
     setup.shard().link().unwatchMends(mendWatcher);
     setup.shard().link().unwatchSnapshots(snapshotWatcher);

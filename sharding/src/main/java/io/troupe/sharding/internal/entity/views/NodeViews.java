@@ -115,7 +115,8 @@ public final class NodeViews {
     }
     lastStartNanos.set(steps.nowNanos());
     types.put(
-        type.type(), new RecoveredRows(system, type, behaviors, stores, recoveries, usersCode));
+        type.type(),
+        new RecoveredRows(system, type, behaviors, stores, recoveries, steps.pace(), usersCode));
     work.wakeAll();
   }
 

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.common.RowLimits;
@@ -29,6 +31,7 @@ record RecoveredRows(
     Function<String, Behavior<?>> behaviors,
     ReadOnlyStores stores,
     ConcurrencyLimit limit,
+    Pace pace,
     Executor usersCode) {
 
   /**
@@ -41,7 +44,11 @@ record RecoveredRows(
     String entityId = marked.getKey().toStringUtf8();
     String id = views.type() + "|" + entityId;
     return limit
-        .take(() -> recover(id, entityId, storesFor(marked), namesLongIds))
+        .take(
+            () ->
+                pace.run(
+                    BackgroundWork.VIEWS,
+                    () -> recover(id, entityId, storesFor(marked), namesLongIds)))
         .handleAsync(
             (recovered, failure) -> {
               RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);

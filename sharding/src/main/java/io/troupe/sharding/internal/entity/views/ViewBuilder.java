@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.views;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
@@ -423,6 +424,9 @@ final class ViewBuilder implements LeaderWork.Duty {
   }
 
   private CompletionStage<Done> write(Command.Builder command) {
-    return shard.write(command.build()).thenApply(Results::done);
+    return shard
+        .pace()
+        .run(BackgroundWork.VIEWS, () -> shard.write(command.build()))
+        .thenApply(Results::done);
   }
 }

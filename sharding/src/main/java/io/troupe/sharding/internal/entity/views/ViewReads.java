@@ -92,6 +92,7 @@ public final class ViewReads {
       String view,
       Collection<String> types,
       Function<List<Shard>, CompletionStage<Optional<T>>> attempt) {
+    access.pace().noteCall();
     return shards()
         .thenCompose(shards -> repeat(view, types, () -> attempt.apply(shards), steps.nowNanos()));
   }

@@ -96,7 +96,7 @@ public final class Copies {
                 new ProjectionStates(store.shards(), store.run()),
                 Steps.of(Adapter.toTyped(system))));
     try (Staging staging = new Staging(destination, scratch);
-        Copy copy = new Copy(staging, destination, refusals, job);
+        Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
         RowImport rows =
             new RowImport(storeRows, destination.records(), refusals, staging.directory())) {
       Counter lines = new Counter(job::report, "checking lines", 0);
@@ -192,7 +192,7 @@ public final class Copies {
     CopyNotes notes = new CopyNotes(records, journal, types);
     Refusals refusals = new Refusals();
     try (Staging staging = new Staging(destination, scratch);
-        Copy copy = new Copy(staging, destination, refusals, job)) {
+        Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace())) {
       EntityReads reads =
           new EntityReads(
               system, source, events, tables, staging.spool(), store.shards().maxObjectBytes());
@@ -266,7 +266,7 @@ public final class Copies {
     RowsLeftBehind rows = new RowsLeftBehind(types);
     Refusals refusals = new Refusals();
     try (Staging staging = new Staging(destination, scratch);
-        Copy copy = new Copy(staging, destination, refusals, job);
+        Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
         LookAlikes alike = new LookAlikes(destination.collations(), staging)) {
       DestinationIndex index = new DestinationIndex(system, plugins);
       reader.read(

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.mover.rehearsal;
 
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Progress;
@@ -164,12 +166,17 @@ public final class RehearsalRun {
       endOldest();
     }
     if (failuresInRow < MAX_FAILURES_IN_ROW) {
-      running.add(
-          new Trial(
-              id,
-              TrialRecovery.run(system, id, () -> plan.behaviorOf(id), source),
-              TrialRecovery.run(system, id, () -> plan.behaviorOf(id), troupe)));
+      running.add(new Trial(id, recover(id, source), recover(id, troupe)));
     }
+  }
+
+  private CompletableFuture<Recovered> recover(String id, TrialRecovery.Stores stores) {
+    return ReplicaHost.get(system)
+        .pace()
+        .run(
+            BackgroundWork.SEARCHES,
+            () -> TrialRecovery.run(system, id, () -> plan.behaviorOf(id), stores))
+        .toCompletableFuture();
   }
 
   private void endOldest() {

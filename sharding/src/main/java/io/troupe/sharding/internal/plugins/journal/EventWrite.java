@@ -76,6 +76,9 @@ abstract class EventWrite extends Pending.Request implements WriteCallback {
 
   @Override
   public final void run() {
+    if (actor.host().isEmpty()) { // the host of an entity has noted its caller
+      setup.shards().pace().noteCall();
+    }
     try {
       Appends.Encoded encoded = setup.appends().encode(persistenceId(), writes, adapter);
       commands = encoded.commands();

@@ -180,6 +180,9 @@ public final class StateStorage {
   private CompletionStage<Done> write(ChangeState.Builder change) {
     String id = change.getPersistenceId();
     Optional<HostTerm> entity = owners.of(id);
+    if (entity.isEmpty()) { // the host of an entity has noted its caller
+      plugins.shards().pace().noteCall();
+    }
     Supplier<CompletionStage<Done>> write =
         () -> plugins.shardOf(id).thenCompose(shard -> write(shard, change, entity));
     return changes.beside(id, plugins.measured(id, () -> pending.nowOrAfter(id, write)));

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.projection;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
@@ -8,16 +9,18 @@ import io.troupe.sharding.internal.proto.projection.Feed;
 import io.troupe.sharding.internal.proto.projection.Position;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
-import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.Slices;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.persistence.query.Offset;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -34,8 +37,17 @@ public record Backlog(
   /** A page is empty if all its events are deleted, or of other slices. */
   private static final int MAX_EMPTY_PAGES = 8;
 
+  /** All shards are asked for their first pages at once, so these are small. */
+  private static final int ITEMS_OF_FIRST_PAGE = 16;
+
   /** Reads the backlog of a position that has a feed. It writes nothing, unlike a query. */
   public static CompletionStage<Backlog> read(Shards shards, Position position) {
+    return read(shards, position, () -> true);
+  }
+
+  /** Does the same. A long backlog is counted as background work, and only while there is time. */
+  public static CompletionStage<Backlog> read(
+      Shards shards, Position position, BooleanSupplier hasTime) {
     Offset offset = (Offset) StoredOffsets.of(position).orElse(Offset.noOffset());
     Feed feed = position.getFeed();
     CompletionStage<Long> after =
@@ -49,13 +61,28 @@ public record Backlog(
     return after
         .thenCompose(
             start ->
-                Stages.all(
-                    shards.all().stream().map(it -> read(it, position, start, MAX_EMPTY_PAGES))))
+                Stages.all(shards.all().stream().map(it -> count(it, position, start, hasTime))))
         .thenApply(all -> all.stream().reduce(Backlog::plus).orElseThrow());
   }
 
+  private static CompletionStage<Backlog> count(
+      Shard shard, Position position, long after, BooleanSupplier hasTime) {
+    CompletionStage<Backlog> first =
+        read(shard, position, after, ITEMS_OF_FIRST_PAGE, MAX_EMPTY_PAGES);
+    Supplier<CompletionStage<Backlog>> more =
+        () ->
+            hasTime.getAsBoolean()
+                ? read(shard, position, after, PageBuilder.MAX_ITEMS, MAX_EMPTY_PAGES)
+                : first;
+    return first.thenCompose(
+        few ->
+            few.isComplete() || !hasTime.getAsBoolean()
+                ? first
+                : shard.pace().run(BackgroundWork.SEARCHES, more));
+  }
+
   private static CompletionStage<Backlog> read(
-      Shard shard, Position position, long after, int pages) {
+      Shard shard, Position position, long after, int limit, int pages) {
     Feed feed = position.getFeed();
     ReadByOffset.Builder which =
         ReadByOffset.newBuilder()
@@ -72,13 +99,13 @@ public record Backlog(
               .setMax(feed.getMaxSlice()));
     }
     return shard
-        .read(Query.newBuilder().setByOffset(which).build())
+        .read(shard.pageOf(which, limit))
         .thenCompose(
             page -> {
               List<Item> items =
                   page.getItemsList().stream().filter(it -> waits(position, it)).toList();
               if (items.isEmpty() && !page.getIsEnd() && pages > 1) {
-                return read(shard, position, page.getCompleteTo(), pages - 1);
+                return read(shard, position, page.getCompleteTo(), limit, pages - 1);
               }
               long oldest = items.isEmpty() ? Long.MAX_VALUE : millisOf(items.get(0), feed);
               Optional<Item> first = items.stream().findFirst();

@@ -73,7 +73,7 @@ final class ChangeFeed {
   }
 
   /** The progress of one query in this shard. Its fields are guarded by the feed's lock. */
-  final class Cursor {
+  final class Cursor implements ShardCursor {
     private final Subscription query;
 
     /** The query has read all that it wants up to this offset. */
@@ -115,29 +115,35 @@ final class ChangeFeed {
       }
     }
 
-    /** Returns whether the shard may have something that the query has not read. */
-    boolean isBehind() {
+    @Override
+    public Shard shard() {
+      return shard;
+    }
+
+    @Override
+    public boolean isBehind() {
       synchronized (ChangeFeed.this) {
         return hasMore || readTo < changedTo;
       }
     }
 
-    /** Returns the offset up to which the shard has nothing more for the query, and never will. */
-    long completeTo() {
+    @Override
+    public long completeTo() {
       synchronized (ChangeFeed.this) {
         return isBehind() ? readTo : Math.max(readTo, knownTo());
       }
     }
 
-    /** Completes when the feed has heard of all changes up to an offset. */
-    CompletionStage<Done> awaitPassed(long offset) {
+    @Override
+    public CompletionStage<Done> awaitPassed(long offset) {
       return ChangeFeed.this.awaitPassed(offset);
     }
 
     /**
      * Reads the next page: from this node's replica, unless that lacks what the feed has heard of.
      */
-    CompletionStage<Page> read(Query next) {
+    @Override
+    public CompletionStage<Page> read(Query next) {
       long wanted;
       synchronized (ChangeFeed.this) {
         wanted = changedTo;

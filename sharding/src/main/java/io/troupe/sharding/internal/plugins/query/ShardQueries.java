@@ -49,12 +49,14 @@ final class ShardQueries {
     return BatchSource.after(() -> plugins.shards().open(), source);
   }
 
+  /** Returns a source for one materialization. */
   static Source<Item, NotUsed> current(Shard shard, Paging paging) {
+    PacedPages pages = new PacedPages(shard);
     return BatchSource.of(
         paging.first(),
         query ->
-            shard
-                .read(query)
+            pages
+                .read(() -> shard.read(query))
                 .thenApply(
                     page ->
                         new Batch<>(
@@ -71,16 +73,19 @@ final class ShardQueries {
         new int[] {topic},
         0,
         refreshInterval,
-        subscription -> BatchSource.of(paging.first(), query -> next(subscription, paging, query)));
+        subscription -> {
+          PacedPages pages = new PacedPages(shard);
+          return BatchSource.of(paging.first(), query -> next(subscription, pages, paging, query));
+        });
   }
 
   private static CompletionStage<Batch<Query>> next(
-      Subscription subscription, Paging paging, Query query) {
+      Subscription subscription, PacedPages pages, Paging paging, Query query) {
     CompletionStage<Done> change = subscription.nextChange();
     ChangeFeed.Cursor cursor = subscription.cursors().iterator().next();
     return cursor.isBehind()
-        ? cursor
-            .read(query)
+        ? pages
+            .read(() -> cursor.read(query))
             .thenApply(page -> new Batch<>(page.getItemsList(), paging.next().apply(query, page)))
         : change.thenApply(done -> new Batch<>(List.of(), Optional.of(query)));
   }
@@ -100,8 +105,8 @@ final class ShardQueries {
                   Topics.of(which),
                   after,
                   refreshInterval,
-                  subscription -> LiveOffsetReader.source(subscription, which))
-              : CurrentOffsetReader.source(shards.all(), which, after);
+                  subscription -> OffsetReader.live(subscription, which))
+              : OffsetReader.current(shards.all(), which, after);
         });
   }
 

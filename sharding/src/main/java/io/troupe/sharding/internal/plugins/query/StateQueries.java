@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.plugins.query;
 
+import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Envelopes;
@@ -81,7 +82,8 @@ public final class StateQueries {
   private static void indexNext(Shard shard, CompletableFuture<Done> done) {
     shard
         .await(Feature.ID_AND_STATE_QUERIES, "this query needs")
-        .thenCompose(level -> shard.write(INDEX_STATES))
+        .thenCompose(
+            level -> shard.pace().run(BackgroundWork.QUERIES, () -> shard.write(INDEX_STATES)))
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {

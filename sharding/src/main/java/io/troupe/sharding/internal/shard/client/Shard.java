@@ -6,6 +6,7 @@ import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.StoreSettings;
@@ -69,6 +70,7 @@ public final class Shard {
       Semaphore uploadBytes,
       ConcurrencyLimit largeReads,
       Activity activity,
+      Pace pace,
       ShortNodes shortNodes,
       Compatibility compatibility,
       LongSupplier clock,
@@ -84,6 +86,7 @@ public final class Shard {
           uploadBytes,
           largeReads,
           new Activity(),
+          pace,
           new ShortNodes(clock, node -> true),
           compatibility,
           clock,
@@ -162,6 +165,11 @@ public final class Shard {
   /** Returns the link to this node's replica, which is silent if there is none. */
   public ReplicaLink link() {
     return link;
+  }
+
+  /** Returns what gives this node's background work its turns. */
+  public Pace pace() {
+    return shared.pace();
   }
 
   /** Returns how many pages and changes this node has asked for. */
@@ -339,6 +347,13 @@ public final class Shard {
    */
   public CompletionStage<Page> readHere(Query query) {
     return page(query, next -> isHere() ? group.readLocalUnlessBehind(next) : group.read(next));
+  }
+
+  /** Returns the query for a page of about so many items, or more while old nodes may answer. */
+  public Query pageOf(ReadByOffset.Builder which, int items) {
+    return Query.newBuilder()
+        .setByOffset(which.setLimit(supports(Feature.SHORT_PAGES) ? items : 0))
+        .build();
   }
 
   /**

@@ -1,9 +1,14 @@
 package io.troupe.sharding.internal.shard.database;
 
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.common.StoreSettings;
 import java.io.IOException;
 import java.time.Duration;
+import org.apache.pekko.actor.DeadLetterSuppression;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -23,31 +28,46 @@ public final class ScanActor {
   /** The pause after a file could not be read. */
   private static final Duration ERROR_PAUSE = Duration.ofSeconds(30);
 
-  /** The only message to this actor: it is time for the next file. */
-  record Next() {}
+  /** The messages to this actor. */
+  sealed interface Event {}
+
+  /** The scan's rate allows the next file. */
+  private record Next() implements Event {}
+
+  private record Turn(Runnable end)
+      implements Event, DeadLetterSuppression, NoSerializationVerificationNeeded {}
 
   private final ShardDatabase database;
   private final StoreSettings settings;
-  private final TimerScheduler<Next> timers;
+  private final TimerScheduler<Event> timers;
 
-  private ScanActor(ShardDatabase database, StoreSettings settings, TimerScheduler<Next> timers) {
+  private ScanActor(ShardDatabase database, StoreSettings settings, TimerScheduler<Event> timers) {
     this.database = database;
     this.settings = settings;
     this.timers = timers;
   }
 
-  public static Behavior<Next> create(ShardDatabase database, StoreSettings settings) {
+  public static Behavior<Event> create(ShardDatabase database, StoreSettings settings, Pace pace) {
     return Behaviors.withTimers(
         timers -> {
           ScanActor scan = new ScanActor(database, settings, timers);
           timers.startSingleTimer(new Next(), PAUSE);
-          return Behaviors.receiveMessage(next -> scan.onNext());
+          return Behaviors.receive(
+              (context, event) -> {
+                if (event instanceof Turn turn) {
+                  scan.onTurn(turn);
+                } else {
+                  ActorRef<Event> self = context.getSelf();
+                  pace.turn(BackgroundWork.SCANS).thenAccept(end -> self.tell(new Turn(end)));
+                }
+                return Behaviors.same();
+              });
         });
   }
 
-  private Behavior<Next> onNext() {
+  private void onTurn(Turn turn) {
     timers.startSingleTimer(new Next(), database.inUse().map(this::verifyNext).orElse(PAUSE));
-    return Behaviors.same();
+    turn.end().run();
   }
 
   /** Returns the pause before the next file. */

@@ -19,6 +19,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,9 @@ class BacklogsTest {
   private final NavigableMap<DuePlace, Delivery> index = new TreeMap<>();
   private final Queue<Runnable> underWay = new ArrayDeque<>();
   private final Set<ReceiverQueue> inMemory = new HashSet<>();
-  private final Turns turns = new Turns(this::nanos, (delay, alarm) -> {});
+  private final Queue<Consumer<Runnable>> background = new ArrayDeque<>();
+  private final Turns turns =
+      new Turns(this::nanos, () -> this.now, (delay, alarm) -> {}, background::add);
   private final Random random;
   private DueKind kind;
   private DueQueues queues;
@@ -351,6 +354,9 @@ class BacklogsTest {
         underWay.remove().run();
       }
       turns.begin();
+      while (!background.isEmpty()) {
+        background.remove().accept(() -> {});
+      }
       mostQueues = Math.max(mostQueues, inMemory.size());
       underWayAtMost = Math.max(underWayAtMost, underWay.size());
     }

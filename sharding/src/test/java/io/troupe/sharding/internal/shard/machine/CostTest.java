@@ -20,7 +20,9 @@ import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.PageRead;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -137,6 +139,49 @@ class CostTest {
 
     assertThat(shard.reads() - before).isLessThan(200);
     assertThat(shard.events("a")).containsExactly(2_000L);
+  }
+
+  @Test
+  void a_worker_looks_up_only_the_events_of_its_own_slices() {
+    shard.applyAll(
+        IntStream.range(0, 4_000).mapToObj(id -> WRITER.append("T|" + id, 1, 1)).toList());
+    shard.restartMachine();
+    int all = 0;
+
+    for (int first = 0; first < 1_024; first += 64) {
+      ReadByOffset.Builder query = ReadByOffset.newBuilder().setTo(Long.MAX_VALUE);
+      query.getSlicesBuilder().setEntityType("T").setMin(first).setMax(first + 63);
+      long before = shard.reads();
+      int own = 0;
+      Page page;
+      do {
+        page = shard.read(Query.newBuilder().setByOffset(query));
+        own += page.getItemsCount();
+        query.setAfter(page.getCompleteTo());
+      } while (!page.getIsEnd());
+
+      assertThat(shard.reads() - before).as("reads for %d events", own).isLessThan(3L * own + 100);
+      all += own;
+    }
+    assertThat(all).isEqualTo(4_000);
+  }
+
+  @Test
+  void a_page_with_a_limit_examines_no_more_events_also_if_all_are_deleted() throws IOException {
+    Query.Builder query =
+        Query.newBuilder()
+            .setByOffset(ReadByOffset.newBuilder().setTag("t").setTo(100).setLimit(256));
+    assertThat(HexFormat.of().formatHex(query.build().toByteArray()))
+        .isEqualTo(
+            Files.readString(Path.of("src/test/resources/golden/page-limit-level-6.txt")).strip());
+    query.getByOffsetBuilder().setTo(Long.MAX_VALUE);
+    write(WRITER.append("a", 1, 1_000, "t"));
+    Page full = shard.read(query);
+
+    write(deleteEvents("a", 999));
+
+    assertThat(full.getItemsCount()).isEqualTo(256);
+    assertThat(shard.read(query)).isEqualTo(full.toBuilder().clearItems().build());
   }
 
   @Test

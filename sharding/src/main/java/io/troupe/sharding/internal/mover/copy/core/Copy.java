@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.copy.core;
 
+import io.troupe.actors.spi.Pace;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.common.sort.DiskSorter;
@@ -26,7 +27,7 @@ public final class Copy implements Closeable {
   private final Job job;
   private final StagedIds checked;
   private final DiskSorter missing;
-  private final OrderedTasks tasks = new OrderedTasks();
+  private final OrderedTasks tasks;
   private final LongAdder missingCount = new LongAdder();
   private final LongAdder histories = new LongAdder();
   private final LongAdder notScanned = new LongAdder();
@@ -52,7 +53,8 @@ public final class Copy implements Closeable {
     void reach(long offset);
   }
 
-  public Copy(Staging staging, Destination destination, Refusals refusals, Job job) {
+  public Copy(Staging staging, Destination destination, Refusals refusals, Job job, Pace pace) {
+    this.tasks = new OrderedTasks(pace);
     this.staging = staging;
     this.destination = destination;
     this.refusals = refusals;

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.mover.copy.core;
 
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import java.util.Collection;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs blocking tasks side by side, but those with a common key in the order in which one thread
- * has added them. Once a task has failed, no other begins.
+ * has added them. Each takes a turn as background work. Once a task has failed, no other begins.
  */
 public final class OrderedTasks implements AutoCloseable {
   private static final int THREADS = 16;
@@ -30,6 +32,12 @@ public final class OrderedTasks implements AutoCloseable {
 
   /** The newest task of each key, until it has ended. */
   private final Map<Object, CompletableFuture<Void>> newest = new HashMap<>();
+
+  private final Pace pace;
+
+  public OrderedTasks(Pace pace) {
+    this.pace = pace;
+  }
 
   /**
    * Adds a task, and waits if too many do. Throws what an earlier one has thrown.
@@ -66,7 +74,14 @@ public final class OrderedTasks implements AutoCloseable {
   private void run(Runnable task) {
     try {
       if (failure.get() == null) {
-        task.run();
+        Runnable endTurn = Blocking.await(pace.turn(BackgroundWork.COPIES));
+        try {
+          if (failure.get() == null) {
+            task.run();
+          }
+        } finally {
+          endTurn.run();
+        }
       }
     } catch (Throwable e) {
       failure.compareAndSet(null, e);

@@ -190,7 +190,7 @@ public final class RowImport implements Closeable {
       return;
     }
     Counter done = new Counter(progress, step, rows.count());
-    try (OrderedTasks tasks = new OrderedTasks()) {
+    try (OrderedTasks tasks = new OrderedTasks(destination.pace())) {
       rows.drain(
           (id, batch, isLastOfId) -> {
             Runnable task = work.prepare(id, batch, isLastOfId);

@@ -74,7 +74,7 @@ public final class PluginSource {
         new FeedScans(names, readsAllIds(names), index, notes, staging, refusals, types, tags);
     JournalSource journal = journalWith(names, feeds);
     try (Listing listing = new Listing(staging, types, refusals, spellings::noteLeftOut);
-        OrderedTasks tasks = new OrderedTasks()) {
+        OrderedTasks tasks = new OrderedTasks(store.pace())) {
       journal.listBeforeScan(listing, tasks);
       boolean listsSnapshots = list(journal, listing, feeds.isWhole());
       notes.earlierTags().forEach(tag -> tags.add(tag, /* isOfThisCopy= */ false));

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -41,6 +42,10 @@ import troupe.shaded.protobuf.Parser;
 
 /** Reads and writes the records of the running store, one id at a time. All methods block. */
 public record StoreRecords(Shards shards) {
+  public Pace pace() {
+    return shards.all().get(0).pace();
+  }
+
   /** Below compatibility level 3, it may give the highest sequence number alone. */
   public Done describe(String id) {
     Reply reply =

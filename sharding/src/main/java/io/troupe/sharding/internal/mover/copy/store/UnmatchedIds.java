@@ -21,7 +21,7 @@ public final class UnmatchedIds {
   /** Returns the result of a copy, with such ids among the refused ones. Blocks. */
   public static Copied addTo(Copied copied, List<String> named, StoreRecords store) {
     Set<String> unmatched = new ConcurrentSkipListSet<>();
-    try (OrderedTasks tasks = new OrderedTasks()) {
+    try (OrderedTasks tasks = new OrderedTasks(store.pace())) {
       for (String id : named) {
         tasks.add(
             List.of(),

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.records;
 
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.proto.store.Slices;
 
 /** Groups persistence ids as Pekko does: by the type of their entity, and within it by slices. */
@@ -16,6 +17,12 @@ public final class EntityTypes {
   /** Returns the slice of a persistence id, as Pekko does. */
   public static int sliceOf(String persistenceId) {
     return Math.abs(persistenceId.hashCode() % SLICES);
+  }
+
+  /** Returns how many slices a query reads, from 1 to all. */
+  static int slicesOf(ReadByOffset query) {
+    long slices = (long) query.getSlices().getMax() - query.getSlices().getMin() + 1;
+    return query.hasSlices() ? (int) Math.max(1, Math.min(SLICES, slices)) : SLICES;
   }
 
   /** Returns whether a persistence id, whose type is the right one, falls into some slices. */

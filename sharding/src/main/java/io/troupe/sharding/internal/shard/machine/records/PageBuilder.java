@@ -4,6 +4,7 @@ import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.ItemOrBuilder;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -36,6 +37,16 @@ public final class PageBuilder {
     this.shard = shard;
     this.query = query;
     this.largeItems = largeItems;
+  }
+
+  /** Returns about how many items a page by offset shall have. */
+  static int itemsFor(ReadByOffset query) {
+    return query.getLimit() > 0 ? Math.min(query.getLimit(), MAX_ITEMS) : MAX_ITEMS;
+  }
+
+  /** Returns how many entries of an index such a page examines, with those of other slices. */
+  static int entriesFor(ReadByOffset query) {
+    return Math.min(MAX_ITEMS, itemsFor(query) * EntityTypes.SLICES / EntityTypes.slicesOf(query));
   }
 
   /** Returns how a query names an item. The query may have the id already, and no room for two. */

@@ -16,7 +16,6 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
-import io.troupe.sharding.internal.shard.machine.records.OffsetIndex.Position;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
@@ -197,42 +196,8 @@ public final class ShardReader {
             ? keys.ofType(query.getSlices().getEntityType())
             : keys.tagged(query.getTag());
     writeChanges(index);
-    List<Position> found =
-        offsetIndex.read(index, query.getAfter() + 1, query.getTo(), PageBuilder.MAX_ITEMS);
-    boolean isEnd = found.size() < PageBuilder.MAX_ITEMS;
-    long completeTo =
-        isEnd ? Math.min(counters.passed(), query.getTo()) : found.get(found.size() - 1).offset();
-    long before = query.getAfter();
-    for (Position position : found) {
-      if (!add(position, query, page)) {
-        isEnd = false;
-        completeTo = before;
-        break;
-      }
-      before = position.offset();
-    }
-    return page.build(isEnd).setCompleteTo(completeTo);
-  }
-
-  /**
-   * Returns false if the page is full. Deleted events and those of other slices are passed over.
-   */
-  private boolean add(Position position, ReadByOffset query, PageBuilder page) {
-    long stream = position.stream();
-    long number = position.number();
-    String id = events.unlessErased(stream).orElse(null);
-    if (id == null) {
-      return true;
-    }
-    boolean isWanted = !query.hasSlices() || EntityTypes.isIn(query.getSlices(), id);
-    if (!isWanted || number <= events.stream(id).getDeletedTo()) {
-      return true;
-    }
-    ByteBuffer value =
-        database
-            .get(keys.event(stream, number))
-            .orElseThrow(() -> keys.missing("event " + number + " of an entity"));
-    return page.add(id, number, position.offset(), value);
+    return new EventsByOffset(keys, database, events, streams.slices(), query, page)
+        .read(offsetIndex, index, counters.passed());
   }
 
   private Page.Builder ids(ReadIds query, PageBuilder page) {

@@ -70,7 +70,7 @@ public final class StateIndex {
           }
           long offset = ShardKeys.lastLong(key);
           isEnd[0] =
-              ++entries[0] <= PageBuilder.MAX_ITEMS
+              ++entries[0] <= PageBuilder.entriesFor(query)
                   && add(Events.nameIn(value), offset, query, page);
           if (isEnd[0]) {
             readTo[0] = offset;

@@ -83,12 +83,13 @@ public final class Streams {
   private final RenewedFilter stored;
   private final RenewedFilter withSnapshots;
   private final Map<String, Cached> cache = new LinkedHashMap<>(16, 0.75f, /* accessOrder= */ true);
+  private final StreamSlices slices;
   private final IntSupplier maxBytes;
   private long cachedBytes;
   private int filterBytes;
 
   /**
-   * @param maxBytes of memory for the cache, and for each of the two filters
+   * @param maxBytes of memory for the cache, for the slices, and for each of the two filters
    */
   public Streams(
       ShardKeys keys,
@@ -100,6 +101,7 @@ public final class Streams {
     this.overlay = overlay;
     this.counters = counters;
     this.maxBytes = maxBytes;
+    this.slices = new StreamSlices(keys, database, maxBytes);
     this.stored = new RenewedFilter(database, keys.allStreams(), KeySource.OWN_KEY);
     this.withSnapshots =
         new RenewedFilter(
@@ -109,6 +111,7 @@ public final class Streams {
   /** Forgets everything, because the state is replaced. The overlay must be empty. */
   public void reset() {
     cache.clear();
+    slices.clear();
     cachedBytes = 0;
     filterBytes = wantedFilterBytes();
     stored.reset(filterBytes);
@@ -130,6 +133,10 @@ public final class Streams {
   private int wantedFilterBytes() {
     long bytes = Math.max(MIN_FILTER_BYTES, counters.streams() * FILTER_BYTES_FOR_ID);
     return (int) Math.min(bytes, maxBytes.getAsInt());
+  }
+
+  StreamSlices slices() {
+    return slices;
   }
 
   /** Returns the record of a persistence id; the default instance if there is none. */

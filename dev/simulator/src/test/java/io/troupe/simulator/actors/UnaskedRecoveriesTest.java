@@ -1,0 +1,176 @@
+package io.troupe.simulator.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.simulator.Loss;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A caller's entity does not queue for a permit behind entities that nobody has asked for. */
+class UnaskedRecoveriesTest {
+  private static final EntityTypeKey<String> ALARM = EntityTypeKey.create(String.class, "Alarm");
+  private static final int PERMITS = 50;
+  private static final int ENTITIES = 400;
+  private static final Duration DELAY = Duration.ofSeconds(5);
+
+  /** The entities that have started and have not recovered yet, on each node. */
+  private final Map<ActorSystem<?>, Integer> recovering = new HashMap<>();
+
+  private final Set<String> recovered = new HashSet<>();
+  private int mostRecovering;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kill", "hand-over", "restart of all"})
+  void remembered_entities_leave_permits_free_after_a(String change) {
+    run(
+        "pekko.cluster.sharding.remember-entities = on",
+        world -> {
+          startAll(world, "note");
+          int leader =
+              Stores.shards(world, 0)
+                  .all()
+                  .get(0)
+                  .leader()
+                  .map(world.nodes()::indexOf)
+                  .orElseThrow();
+          long moved =
+              recovered.stream()
+                  .filter(id -> Stores.shards(world, 0).numberOf("Alarm|" + id) == 0)
+                  .count();
+          forgetRecoveries();
+
+          switch (change) {
+            case "kill" -> world.all().get(leader).crash(Loss.NOTHING);
+            case "hand-over" -> world.shutDown(leader);
+            default -> restartAllAfter(world, Duration.ZERO);
+          }
+
+          world.await("remembered entities do not start", () -> recovered.size() >= moved);
+          assertThat(mostRecovering).isLessThan(PERMITS);
+        });
+  }
+
+  @Test
+  void overdue_timers_leave_permits_free_beside_callers() {
+    run(
+        "",
+        world -> {
+          startAll(world, "set");
+          forgetRecoveries();
+
+          restartAllAfter(world, DELAY.multipliedBy(2));
+          for (int round = 0; round < 400 && recovered.size() < ENTITIES; round++) {
+            for (int node = 0; node < 3; node++) {
+              world.life(node).part().tell(new ShardingEnvelope<>("other", "call"));
+            }
+            world.runAll();
+            world.pass(Duration.ofMillis(50));
+          }
+
+          assertThat(recovered).hasSize(ENTITIES);
+          assertThat(mostRecovering).isLessThan(PERMITS);
+        });
+  }
+
+  private void run(String settings, Consumer<StoreWorld> test) {
+    new StoreWorld(3, "shard-0", settings, entity -> Behaviors.ignore(), test).run();
+  }
+
+  private void startAll(StoreWorld world, String command) {
+    initType(world);
+    ReplicatedSharding sharding = ReplicatedSharding.get(world.life(0).system());
+    for (int id = 0; id < ENTITIES; id++) {
+      sharding.entityRefFor(ALARM, "e" + id).tell(command);
+    }
+    world.runAll();
+    world.await("entities do not start", () -> recovered.size() == ENTITIES);
+    world.pass(Duration.ofSeconds(1));
+  }
+
+  private void forgetRecoveries() {
+    recovered.clear();
+    mostRecovering = 0;
+  }
+
+  private void restartAllAfter(StoreWorld world, Duration pause) {
+    world.all().forEach(node -> node.crash(Loss.NOTHING));
+    world.pass(pause);
+    world.all().forEach(ActorNode::restart);
+    initType(world);
+  }
+
+  private void initType(StoreWorld world) {
+    for (int node = 0; node < 3; node++) {
+      ReplicatedSharding.get(world.life(node).system())
+          .init(
+              Entity.of(ALARM, it -> alarm(it.getEntityId())),
+              DurableEffects.ofEvents(ALARM, String.class, String.class)
+                  .on(
+                      String.class,
+                      (state, event, out) -> {
+                        if (event.equals("set")) {
+                          out.schedule("alarm", DELAY, "ring");
+                        }
+                      }));
+    }
+    world.runAll();
+  }
+
+  private Behavior<String> alarm(String id) {
+    return Behaviors.setup(
+        context -> {
+          mostRecovering =
+              Math.max(mostRecovering, recovering.merge(context.getSystem(), 1, Integer::sum));
+          return new EventSourcedBehavior<String, String, String>(
+              PersistenceId.of(ALARM.name(), id)) {
+            @Override
+            public String emptyState() {
+              return "";
+            }
+
+            @Override
+            public CommandHandler<String, String, String> commandHandler() {
+              return (state, command) -> Effect().persist(command);
+            }
+
+            @Override
+            public EventHandler<String, String> eventHandler() {
+              return (state, event) -> event;
+            }
+
+            @Override
+            public SignalHandler<String> signalHandler() {
+              return newSignalHandlerBuilder()
+                  .onSignal(
+                      RecoveryCompleted.instance(),
+                      state -> {
+                        recovering.merge(context.getSystem(), -1, Integer::sum);
+                        recovered.add(id);
+                      })
+                  .build();
+            }
+          };
+        });
+  }
+}
