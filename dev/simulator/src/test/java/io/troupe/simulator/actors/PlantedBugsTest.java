@@ -310,7 +310,7 @@ class PlantedBugsTest {
   static Stream<Arguments> inBackups() {
     return Stream.of(
         // No write is held; a deletion does not reach the increment.
-        arguments(new OmittedCall("Holds", "defers", "isWrite"), 4),
+        arguments(new OmittedCall("Holds", "defers", "has"), 4),
         arguments(new OmittedCall("Snapshots", "delete", "snapshotsChanged"), 1));
   }
 

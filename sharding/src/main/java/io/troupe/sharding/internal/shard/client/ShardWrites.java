@@ -11,6 +11,8 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Request;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits.Trait;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -69,11 +71,7 @@ final class ShardWrites {
 
   void write(Command command, WriteCallback callback) {
     StoreSettings settings = shared.settings();
-    boolean bringsStoredData =
-        command.hasLoad()
-            || command.hasMend()
-            || command.hasCopyEvents()
-            || command.getChangeState().getIsStart();
+    boolean bringsStoredData = CommandTraits.has(command, Trait.BRINGS_STORED_DATA);
     int maxBytes = bringsStoredData ? settings.maxObjectBytes() : settings.maxWriteBytes();
     int excessBytes = bringsStoredData ? StoreSettings.LOAD_EXCESS_BYTES : 0;
     if (command.getSerializedSize() > maxBytes + excessBytes) {

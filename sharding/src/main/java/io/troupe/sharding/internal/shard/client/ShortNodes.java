@@ -2,10 +2,9 @@ package io.troupe.sharding.internal.shard.client;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.common.LeaseIds;
-import io.troupe.sharding.internal.common.ProjectionIds;
-import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits.Trait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +41,7 @@ public final class ShortNodes {
 
   /** Returns the failure of a command that must not be sent to the shard on these nodes. */
   Optional<JournalException> refusal(Command command, int shard, List<NodeId> nodes) {
-    if (untilNanos.isEmpty() || !addsData(command)) {
+    if (untilNanos.isEmpty() || !CommandTraits.has(command, Trait.ADDS_DATA)) {
       return Optional.empty();
     }
     long now = clock.getAsLong();
@@ -57,20 +56,5 @@ public final class ShortNodes {
                         + " Reads and deletions go on. Writes are taken again when there is room:"
                         + " see `troupe status`")
                     .formatted(shard, lacking)));
-  }
-
-  /** Any other command deletes, or is small and needed to read, to back up or to keep running. */
-  private static boolean addsData(Command command) {
-    return switch (command.getBodyCase()) {
-      case APPEND, SAVE_SNAPSHOT, WRITE_ROWS, REBUILD_ROWS, COPY_EVENTS, IMPORT_ROWS -> true;
-      case LOAD -> command.getLoad().hasBegin() || command.getLoad().hasBatch();
-      case CHANGE_STATE -> addsData(command.getChangeState());
-      default -> false;
-    };
-  }
-
-  private static boolean addsData(ChangeState change) {
-    String id = change.getPersistenceId();
-    return change.hasState() && !LeaseIds.includes(id) && !id.startsWith(ProjectionIds.PREFIX);
   }
 }

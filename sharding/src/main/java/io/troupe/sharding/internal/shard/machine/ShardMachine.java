@@ -22,6 +22,8 @@ import io.troupe.sharding.internal.shard.machine.purge.ErasedEventsPurge;
 import io.troupe.sharding.internal.shard.machine.purge.ErasedIds;
 import io.troupe.sharding.internal.shard.machine.purge.FreedSpace;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits.Trait;
 import io.troupe.sharding.internal.shard.machine.records.CopiedStreams;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.Events;
@@ -296,7 +298,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     Reply reply = holds.defers(command) ? holds.status() : carryOut(command, index);
     noteIfErased(command, index);
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
-    if (countsAsChange(inner)) {
+    if (CommandTraits.has(inner, Trait.COUNTS_AS_CHANGE)) {
       digest.decided(reply);
     }
     return inner.hasDropDelivery() && reply.getRefused().getReason() == Refused.Reason.NOT_NEXT
@@ -308,15 +310,6 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     if (erasedIds.isAnyNamedBy(command)) {
       link.erasedTraces().add(index);
     }
-  }
-
-  /** Replicas compare digests after a change. If these commands counted, no shard would rest. */
-  private static boolean countsAsChange(Command command) {
-    return switch (command.getBodyCase()) {
-      case CHECKPOINT, DIGEST_REPORT, PREFACE -> false;
-      case PASS_OFFSET -> command.getPassOffset().getReserveAt() == 0;
-      default -> true;
-    };
   }
 
   private Reply carryOut(Command command, long index) {
@@ -481,7 +474,11 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       case LOAD -> loading.status();
       case ERASE -> erasedIds.wasErased(command.getErase().getPersistenceId());
       case DROP_DELIVERY -> DROPPED;
-      default -> Replies.DONE;
+      case APPEND, SAVE_SNAPSHOT, CHANGE_STATE, COPY_EVENTS, MEND, HOLD_ENTITY -> Replies.DONE;
+      case DELETE_EVENTS, DELETE_SNAPSHOTS, ERASE_ENTITY, REMEMBER, CLAIM_TYPE -> Replies.DONE;
+      case WRITE_ROWS, IMPORT_ROWS, END_ATTEMPTS, EXPIRE_RECEIPTS, PAUSE_CALLS -> Replies.DONE;
+      case KEEP_VIEWS, REBUILD_ROWS, DROP_VIEW, INDEX_STATES, CUT_STEP, PASS_OFFSET -> Replies.DONE;
+      case PREFACE, CHECKPOINT, DIGEST_REPORT, PART, REQUEST, BODY_NOT_SET -> Replies.DONE;
     };
   }
 

@@ -118,15 +118,31 @@ class MendedShardTest {
   }
 
   @Test
-  void a_mend_or_a_build_of_views_that_an_erasure_overtakes_is_noted_for_another_scrub() {
+  void a_mend_a_copy_or_a_build_of_views_that_an_erasure_overtakes_is_noted_for_another_scrub() {
     Command.Builder hold = Command.newBuilder();
     hold.getHoldEntityBuilder().setPersistenceId(ID).setHold(7).setStep(HoldEntity.Step.END);
     Command.Builder rows = Command.newBuilder();
     rows.getRebuildRowsBuilder().addEntitiesBuilder().setPersistenceId(ID);
     Command.Builder drop = Command.newBuilder();
     drop.getDropDeliveryBuilder().setPersistenceId(ID).setNumber(1);
+    Command.Builder copy = Command.newBuilder();
+    copy.getCopyEventsBuilder()
+        .setSource(1)
+        .addPartsBuilder()
+        .getAppendBuilder()
+        .setPersistenceId(ID)
+        .setAfter(5);
+    Command.Builder imported = Command.newBuilder();
+    imported.getImportRowsBuilder().setPersistenceId(ID);
     List<Command> late =
-        List.of(mend(), hold.build(), rows.build(), drop.build(), MendCommands.liftFence(ID, 2, 1));
+        List.of(
+            mend(),
+            copy.build(),
+            imported.build(),
+            hold.build(),
+            rows.build(),
+            drop.build(),
+            MendCommands.liftFence(ID, 2, 1));
     shard.apply(Commands.erase(ID));
     ErasedTraces traces = shard.link().erasedTraces();
 

@@ -6,6 +6,8 @@ import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits.Trait;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.Replies;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
@@ -48,18 +50,7 @@ public final class Holds {
    * upload, so that it counts as new when it comes again.
    */
   public boolean defers(Command command) {
-    return hold != null && isWrite(command);
-  }
-
-  /** Whatever is not known to leave the records of a backup alone is a write. */
-  private static boolean isWrite(Command command) {
-    return switch (command.getBodyCase()) {
-      case REQUEST -> isWrite(command.getRequest().getCommand());
-      case PART -> command.getPart().getLast();
-      case CUT_STEP, CLAIM, CLAIM_TYPE, PASS_OFFSET, PREFACE, CHECKPOINT, DIGEST_REPORT -> false;
-      case PAUSE_CALLS -> false;
-      default -> true;
-    };
+    return hold != null && CommandTraits.has(command, Trait.WAITS_FOR_CUT);
   }
 
   /** Returns the refusal of a write that must wait, or done if none must. */

@@ -9,6 +9,8 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits.Trait;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
 import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
 import io.troupe.sharding.internal.shard.machine.records.Replies;
@@ -56,12 +58,7 @@ public final class Loading {
 
   /** Returns whether a command must wait. One in pieces is judged when it is whole. */
   public boolean defers(Command command) {
-    return isLoading()
-        && switch (command.getBodyCase()) {
-          case REQUEST -> defers(command.getRequest().getCommand());
-          case LOAD, PAUSE_CALLS, PART, PREFACE, CHECKPOINT, DIGEST_REPORT -> false;
-          default -> true;
-        };
+    return isLoading() && CommandTraits.has(command, Trait.WAITS_FOR_RESTORE);
   }
 
   /** Returns whether a query must wait. */

@@ -1,14 +1,12 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
-import io.troupe.sharding.internal.proto.rows.CallOutcome;
-import io.troupe.sharding.internal.proto.rows.EndAttempts;
-import io.troupe.sharding.internal.proto.rows.FailedAttempt;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.Events;
 import io.troupe.sharding.internal.shard.machine.records.Replies;
@@ -18,7 +16,6 @@ import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
-import java.util.stream.Stream;
 
 /**
  * Removes all that a shard has of a persistence id or an entity. A hash of the id stays, by which
@@ -96,36 +93,7 @@ public record ErasedIds(
    * stored again. The shard keeps nothing of such a command, but its log does.
    */
   public boolean isAnyNamedBy(Command command) {
-    return switch (command.getBodyCase()) {
-      case REQUEST -> isAnyNamedBy(command.getRequest().getCommand());
-      case ERASE_ENTITY -> true;
-      case ERASE -> isGone(command.getErase().getPersistenceId());
-      case APPEND -> isGone(command.getAppend().getPersistenceId());
-      case DELETE_EVENTS -> isGone(command.getDeleteEvents().getPersistenceId());
-      case SAVE_SNAPSHOT -> isGone(command.getSaveSnapshot().getPersistenceId());
-      case DELETE_SNAPSHOTS -> isGone(command.getDeleteSnapshots().getPersistenceId());
-      case CHANGE_STATE -> isGone(command.getChangeState().getPersistenceId());
-      case WRITE_ROWS -> isGone(command.getWriteRows().getPersistenceId());
-      case CLAIM -> isGone(command.getClaim().getPersistenceId());
-      case MEND -> isGone(command.getMend().getPersistenceId());
-      case HOLD_ENTITY -> isGone(command.getHoldEntity().getPersistenceId());
-      case DROP_DELIVERY -> isGone(command.getDropDelivery().getPersistenceId());
-      case REBUILD_ROWS ->
-          command.getRebuildRows().getEntitiesList().stream()
-              .anyMatch(it -> isGone(it.getPersistenceId()));
-      case END_ATTEMPTS -> isAnySenderGone(command.getEndAttempts());
-      default -> false;
-    };
-  }
-
-  private boolean isAnySenderGone(EndAttempts ended) {
-    return events.hasErasedIds()
-        && Stream.of(
-                ended.getDeliveredList().stream(),
-                ended.getFailedList().stream().map(FailedAttempt::getId),
-                ended.getOutcomesList().stream().map(CallOutcome::getId))
-            .flatMap(ids -> ids)
-            .anyMatch(it -> isGone(it.getPersistenceId()));
+    return CommandTraits.namesErased(command, this::isGone);
   }
 
   /** Asks first what is in memory after a write, as each write comes here. */
