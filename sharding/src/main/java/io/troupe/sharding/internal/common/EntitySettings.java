@@ -6,6 +6,7 @@ import io.troupe.actors.spi.ConfigLists;
 import io.troupe.persistence.internal.settings.Section;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The settings of all entity types, from {@code troupe.sharding.entities}.
@@ -14,6 +15,7 @@ import java.util.List;
  *     and for a quorum in a shard
  * @param maxHeldTime how long a message may wait for a leader
  * @param stopTimeout how long an entity may take to stop when its shard is handed over
+ * @param passivationTimeout after which an entity that is being passivated is stopped by force
  * @param refusesHopelessAsks whether asks that would time out in an overload fail at once
  * @param interruptsAsks whether a plain ask fails at once when its node has died
  * @param keyRetention how long the receipt of a caller's key is kept
@@ -26,6 +28,7 @@ public record EntitySettings(
     int maxHeldMessages,
     Duration maxHeldTime,
     Duration stopTimeout,
+    Optional<Duration> passivationTimeout,
     boolean refusesHopelessAsks,
     boolean interruptsAsks,
     Duration keyRetention,
@@ -59,6 +62,11 @@ public record EntitySettings(
             .queue(store.number("entities.max-held-messages")),
         store.duration("entities.max-held-time"),
         store.duration("entities.stop-timeout"),
+        store.text("entities.passivation-timeout").equals("off")
+            ? Optional.empty()
+            : Optional.of(
+                store.duration(
+                    "entities.passivation-timeout", Duration.ofSeconds(1), Duration.ofDays(366))),
         store.flag("entities.refuse-hopeless-asks"),
         store.flag("entities.interrupt-asks"),
         store.duration("entities.key-retention", RowLimits.SHORT_RETENTION, Duration.ofDays(366)),

@@ -25,12 +25,17 @@ public final class Measurements {
   private final Map<String, OfType> types = new ConcurrentHashMap<>();
   private final OfType other = new OfType(StoreListener.OTHER_TYPE);
   private final FailingEntities failing = new FailingEntities();
+  private final OverdueStops overdueStops = new OverdueStops();
 
   /** The counts of messages that are under way; none unless an operator asks. */
   private final List<MessageCount> counts = new CopyOnWriteArrayList<>();
 
   public FailingEntities failing() {
     return failing;
+  }
+
+  public OverdueStops overdueStops() {
+    return overdueStops;
   }
 
   /** Begins to count messages; empty if too many counts are under way. */

@@ -127,6 +127,12 @@ public final class Regions implements Extension {
     this.views = new NodeViews(system, access);
     this.calls = new NodeCalls(system, run, access);
     store.health().problems().add("the views", views::problems);
+    store
+        .health()
+        .problems()
+        .add(
+            "the passivations",
+            () -> store.run().measurements().overdueStops().problems(store.run().self()));
     store.health().watchEntityTypes(running);
     this.transport = new RegionTransport(system, run.self(), run.measurements());
     this.differences = new Differences(system, store.mayHoldShards());

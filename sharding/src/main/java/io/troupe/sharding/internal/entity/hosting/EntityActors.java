@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EntityActors {
   private static final class Active {
+    private final String id;
     private final ActorRef actor;
     private long usedNanos;
 
@@ -39,7 +40,8 @@ final class EntityActors {
     /** Whether it is stopped to recover again, although it was not being passivated. */
     private boolean isInterrupted;
 
-    private Active(ActorRef actor, long nowNanos) {
+    private Active(String id, ActorRef actor, long nowNanos) {
+      this.id = id;
       this.actor = actor;
       this.usedNanos = nowNanos;
     }
@@ -55,6 +57,7 @@ final class EntityActors {
 
   private final EntityType type;
   private final ActorRef host;
+  private final StoppingEntities stopping;
   private final Function<String, ActorRef> spawn;
   private final Function<ToHost, Optional<Object>> envelopes;
   private final LongSupplier clock;
@@ -64,7 +67,7 @@ final class EntityActors {
   private int buffered;
 
   /**
-   * @param host the sender of stop messages
+   * @param host the sender of {@code StartEntityAck}
    * @param spawn starts the actor of an entity
    * @param envelopes gives what an entity gets for a command with a key, if anything
    * @param maxBuffered messages for the next incarnations of all entities
@@ -72,12 +75,14 @@ final class EntityActors {
   EntityActors(
       EntityType type,
       ActorRef host,
+      StoppingEntities stopping,
       Function<String, ActorRef> spawn,
       Function<ToHost, Optional<Object>> envelopes,
       LongSupplier clock,
       int maxBuffered) {
     this.type = type;
     this.host = host;
+    this.stopping = stopping;
     this.spawn = spawn;
     this.envelopes = envelopes;
     this.clock = clock;
@@ -97,7 +102,7 @@ final class EntityActors {
   private Active active(String entityId) {
     Active entity = entities.get(entityId);
     if (entity == null) {
-      entity = new Active(spawn.apply(entityId), clock.getAsLong());
+      entity = new Active(entityId, spawn.apply(entityId), clock.getAsLong());
       entities.put(entityId, entity);
     }
     return entity;
@@ -152,7 +157,7 @@ final class EntityActors {
   private void passivate(@Nullable Active entity, Object stopMessage) {
     if (entity != null && entity.buffer == null) {
       entity.buffer = new ArrayList<>();
-      entity.actor.tell(stopMessage, host);
+      stopping.begin(entity.id, entity.actor, stopMessage);
     }
   }
 
@@ -266,6 +271,7 @@ final class EntityActors {
           "entity " + Printable.of(entityId) + " has terminated but was not active");
     }
     limit.terminated(entityId);
+    stopping.ended(entityId);
     if (entity.buffer == null) {
       return Ending.STOPPED_BY_ITSELF;
     } else if (entity.buffer.isEmpty()) {

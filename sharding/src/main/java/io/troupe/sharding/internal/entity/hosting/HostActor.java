@@ -75,6 +75,8 @@ final class HostActor implements ConfirmationRounds.Host {
 
   private record Task(Runnable task) implements DeadLetterSuppression, Command {}
 
+  private record CheckStops() implements DeadLetterSuppression, Command {}
+
   private record StopTimeout() implements Command {}
 
   private record LeaseEnded() implements DeadLetterSuppression, Command {}
@@ -100,6 +102,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private final HostTerm term;
   private final HostTasks tasks = new Tasks();
   private final EntityActors entities;
+  private final StoppingEntities stopping;
   private final ConfirmationRounds rounds;
   private final EntityStarts starts;
   private final RememberedEntities remembered;
@@ -129,10 +132,13 @@ final class HostActor implements ConfirmationRounds.Host {
             entityId -> self.tell(new Task(() -> supply(entityId)), self),
             this::accept,
             resting::includes);
+    this.stopping =
+        new StoppingEntities(setup.type().name(), setup.run(), classic, this::checkStopsSoon);
     this.entities =
         new EntityActors(
             setup.type(),
             classic.self(),
+            stopping,
             this::spawn,
             keyed::envelopeOf,
             setup.run().clock(),
@@ -198,6 +204,9 @@ final class HostActor implements ConfirmationRounds.Host {
         .onMessage(Deliver.class, this::onDeliver)
         .onMessage(Task.class, task -> same(task.task()))
         .onMessage(SetLimit.class, limit -> same(() -> entities.setLimit(limit.entities())))
+        .onMessage(
+            CheckStops.class,
+            check -> same(() -> stopping.check(setup.settings().passivationTimeout())))
         .onMessage(Leave.class, leave -> leave())
         .onMessage(RecoveryFailures.Outcome.class, outcome -> same(outcome.note()))
         .onMessage(LeaseEnded.class, ended -> onLeaseEnded())
@@ -399,6 +408,13 @@ final class HostActor implements ConfirmationRounds.Host {
     tasks.schedule(idle, idle.interval(), () -> passivateIdle(idle));
   }
 
+  private void checkStopsSoon() {
+    CheckStops check = new CheckStops();
+    if (!timers.isTimerActive(check)) {
+      timers.startSingleTimer(check, StoppingEntities.CHECK_INTERVAL);
+    }
+  }
+
   private void onErased(String entityId) {
     starts.cancel(entityId);
     failures.remove(entityId);
@@ -460,6 +476,7 @@ final class HostActor implements ConfirmationRounds.Host {
     undelivered.addAll(rounds.takeAll());
     classic.parent().tell(new Hosts.Undelivered(term.shard(), undelivered), classic.self());
     timers.cancelAll();
+    checkStopsSoon();
     timers.startSingleTimer(new StopTimeout(), setup.settings().stopTimeout());
     return entities.ids().isEmpty() ? Behaviors.stopped() : leaving();
   }
@@ -467,6 +484,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private Behavior<Object> leaving() {
     return Behaviors.receive(Object.class)
         .onMessage(StopTimeout.class, timeout -> onStopTimeout())
+        .onMessage(CheckStops.class, check -> same(() -> stopping.check(Optional.empty())))
         .onMessage(RecoveryFailures.Outcome.class, outcome -> same(outcome.note()))
         .onMessage(LeaseEnded.class, ended -> onLeaseEnded())
         .onMessage(Command.class, late -> Behaviors.same())
@@ -510,6 +528,7 @@ final class HostActor implements ConfirmationRounds.Host {
     setup.shard().link().entityHolds().unwatch(holdWatcher);
     dropped.report();
     failures.removeAll();
+    entities.ids().forEach(stopping::ended);
     measured.addEntities(-entities.ids().size());
     entities.ids().forEach(id -> setup.shards().hosted().stopped(setup.type().keyOf(id)));
   }

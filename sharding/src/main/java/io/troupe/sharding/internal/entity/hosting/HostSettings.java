@@ -18,6 +18,7 @@ import scala.jdk.javaapi.OptionConverters;
  * @param maxBuffered messages in one shard that wait for their entity to be passivated
  * @param stopTimeout after which entities are stopped that were sent their stop message because
  *     their shard is handed over
+ * @param passivationTimeout after which an entity that is being passivated is stopped by force
  * @param activeEntityLimit on this node; 0 for none
  * @param remembersEntities whether entities start wherever their shard is led, until they are
  *     passivated
@@ -30,6 +31,7 @@ public record HostSettings(
     int maxUnconfirmed,
     int maxBuffered,
     Duration stopTimeout,
+    Optional<Duration> passivationTimeout,
     Optional<Idle> idle,
     int activeEntityLimit,
     boolean remembersEntities,
@@ -58,6 +60,7 @@ public record HostSettings(
         troupe.maxHeldMessages(),
         troupe.maxBuffered(tuning.bufferSize()),
         handoff.equals(PEKKO_HANDOFF_TIMEOUT) ? troupe.stopTimeout() : timeOfEntities(handoff),
+        troupe.passivationTimeout(),
         remembers ? Optional.empty() : idle(passivation),
         remembers || passivation.activeEntityLimit().isEmpty()
             ? 0
