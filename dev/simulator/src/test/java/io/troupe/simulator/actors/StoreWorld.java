@@ -34,7 +34,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 
 /** A sharded store of real actors that a test leads step by step, once its shards are at rest. */
 final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
-  private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Test");
+  static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Test");
   private static final Duration FOUNDING = Duration.ofSeconds(10);
 
   private final Function<EntityContext<String>, Behavior<String>> entities;

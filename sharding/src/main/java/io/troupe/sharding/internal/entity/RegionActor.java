@@ -100,7 +100,8 @@ final class RegionActor extends AbstractBehavior<Object> {
       RegionTransport transport,
       int maxHeldMessages,
       Duration maxHeldTime,
-      boolean interruptsAsks) {}
+      boolean interruptsAsks,
+      boolean dropsTimedOutAsks) {}
 
   private final Setup setup;
   private final TimerScheduler<Object> timers;
@@ -138,6 +139,7 @@ final class RegionActor extends AbstractBehavior<Object> {
             DroppedMessages.of(setup.type(), context, measured),
             setup.maxHeldMessages(),
             setup.maxHeldTime(),
+            setup.dropsTimedOutAsks(),
             setup.run().clock());
     this.routes =
         new Routes(

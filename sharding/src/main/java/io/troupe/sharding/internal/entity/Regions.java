@@ -435,7 +435,8 @@ public final class Regions implements Extension {
                     transport,
                     maxHeld,
                     settings.maxHeldTime(),
-                    settings.interruptsAsks())),
+                    settings.interruptsAsks(),
+                    settings.refusesHopelessAsks())),
             actorName(type),
             ShardingDispatcher.SELECTOR);
     transport.add(type, region);

@@ -84,7 +84,8 @@ final class WarmUp {
             transport,
             ENTITIES,
             TIMEOUT,
-            true);
+            /* interruptsAsks= */ true,
+            /* dropsTimedOutAsks= */ true);
     this.region =
         system.systemActorOf(RegionActor.create(setup), TYPE, ShardingDispatcher.SELECTOR);
   }

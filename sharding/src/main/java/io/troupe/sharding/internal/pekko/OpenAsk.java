@@ -62,6 +62,14 @@ public final class OpenAsk {
     return answer.isCompleted();
   }
 
+  /**
+   * Returns whether this is an {@code EntityRef.ask} that is over. An ask that was found in a
+   * message says nothing about that message: an actor may have passed a used {@code replyTo} on.
+   */
+  public boolean isAbandoned() {
+    return found == null && isOver();
+  }
+
   /** Notes that the command is sent again, so that a failure of one copy proves nothing. */
   public void noteRepeat() {
     if (isRepeated != null) {

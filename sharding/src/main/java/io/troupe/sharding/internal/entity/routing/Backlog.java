@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.routing;
 
+import io.troupe.sharding.internal.pekko.OpenAsk;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 
@@ -7,18 +8,28 @@ import java.util.function.LongSupplier;
  * Bounds the messages that a region holds, and reports those that it drops. Belongs to the region.
  */
 public final class Backlog {
+  /** A failover or a usual hand-over is shorter, and so loses no ask, whatever its timeout. */
+  private static final Duration MIN_HELD_TIME = Duration.ofSeconds(5);
+
   private final DroppedMessages dropped;
   private final int maxMessages;
   private final Duration maxTime;
+  private final boolean dropsTimedOutAsks;
   private final LongSupplier clock;
 
   private int held;
   private long nextReportNanos = Long.MIN_VALUE;
 
-  public Backlog(DroppedMessages dropped, int maxMessages, Duration maxTime, LongSupplier clock) {
+  public Backlog(
+      DroppedMessages dropped,
+      int maxMessages,
+      Duration maxTime,
+      boolean dropsTimedOutAsks,
+      LongSupplier clock) {
     this.dropped = dropped;
     this.maxMessages = maxMessages;
     this.maxTime = maxTime;
+    this.dropsTimedOutAsks = dropsTimedOutAsks;
     this.clock = clock;
   }
 
@@ -54,6 +65,16 @@ public final class Backlog {
         && (message.isAskOver()
             || clock.getAsLong() - message.sinceNanos()
                 > ((Keyed) message.content()).timeoutNanos());
+  }
+
+  /** Returns whether a held message is a plain ask that would only delay the callers behind it. */
+  boolean isAbandoned(EntityMessage message) {
+    OpenAsk ask = message.ask();
+    return dropsTimedOutAsks
+        && ask != null
+        && ask.isAbandoned()
+        && !message.isKeyedAsk()
+        && clock.getAsLong() - message.sinceNanos() > MIN_HELD_TIME.toNanos();
   }
 
   /** Publishes a message as dropped, and counts it for the log. */

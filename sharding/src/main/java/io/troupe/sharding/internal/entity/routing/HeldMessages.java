@@ -33,14 +33,22 @@ final class HeldMessages {
     return held.isEmpty() && overdue.isEmpty();
   }
 
-  /** Gives the oldest messages to {@code next}, which must not add any. */
+  /** Gives the oldest messages to {@code next}, which must not add any. Drops abandoned asks. */
   void drainTo(int most, Consumer<EntityMessage> next) {
-    for (int i = 0; i < most && !isEmpty(); i++) {
+    int given = 0;
+    while (given < most && !isEmpty()) {
       backlog.release();
       boolean isOverdueFirst =
           !overdue.isEmpty()
               && (held.isEmpty() || overdue.element().number() < held.element().number());
-      next.accept((isOverdueFirst ? overdue : held).remove());
+      EntityMessage message = (isOverdueFirst ? overdue : held).remove();
+      if (backlog.isAbandoned(message)) {
+        backlog.drop(
+            message, "their asks have timed out while they waited for their shard's leader");
+      } else {
+        given++;
+        next.accept(message);
+      }
     }
   }
 

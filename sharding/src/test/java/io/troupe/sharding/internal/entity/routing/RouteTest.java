@@ -43,7 +43,11 @@ class RouteTest {
   private final AtomicLong clock = new AtomicLong();
   private final Backlog backlog =
       new Backlog(
-          new DroppedMessages("type", (message, reason) -> {}), MAX_HELD, LONGEST, clock::get);
+          new DroppedMessages("type", (message, reason) -> {}),
+          MAX_HELD,
+          LONGEST,
+          true,
+          clock::get);
   private final Route route =
       new Route(
           new Route.Setup(

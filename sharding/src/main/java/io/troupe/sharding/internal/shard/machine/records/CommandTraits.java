@@ -15,9 +15,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Says how a shard and its clients treat each command. No switch here has a default, so the compiler
- * asks for each new command. Replicas must agree on what waits and what counts as a change, so
- * those traits of a released command never change.
+ * Says how a shard and its clients treat each command. No switch here has a default, so the
+ * compiler asks for each new command. Replicas must agree on what waits and what counts as a
+ * change, so those traits of a released command never change.
  */
 public final class CommandTraits {
   /** A way in which a command is treated. */

@@ -1,0 +1,75 @@
+package io.troupe.simulator.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.ReplicatedSharding;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.junit.jupiter.api.Test;
+
+/** After an outage, callers do not wait behind asks that have timed out long ago. */
+class HeldAsksTest {
+  private static final int SECONDS = 20;
+  private static final int ASKS_PER_SECOND = 28;
+
+  private final List<String> handled = new ArrayList<>();
+
+  @Test
+  void only_the_asks_of_the_last_seconds_run_and_no_other_message_is_lost() {
+    outlastOutage("");
+
+    assertThat(count("short")).isBetween((long) ASKS_PER_SECOND, 5L * ASKS_PER_SECOND);
+    assertThat(count("patient")).isEqualTo(SECONDS);
+    assertThat(handled)
+        .filteredOn(it -> it.startsWith("told"))
+        .isEqualTo(IntStream.range(0, SECONDS).mapToObj(second -> "told " + second).toList());
+  }
+
+  @Test
+  void all_run_if_hopeless_asks_are_not_refused() {
+    outlastOutage("troupe.sharding.entities.refuse-hopeless-asks = off");
+
+    assertThat(count("short")).isEqualTo(SECONDS * ASKS_PER_SECOND);
+  }
+
+  private long count(String message) {
+    return handled.stream().filter(message::equals).count();
+  }
+
+  private void outlastOutage(String settings) {
+    Behavior<String> counting =
+        Behaviors.receiveMessage(
+            message -> {
+              handled.add(message);
+              return Behaviors.same();
+            });
+    new StoreWorld(
+            3,
+            "shard-0",
+            settings,
+            it -> counting,
+            world -> {
+              EntityRef<String> entity =
+                  ReplicatedSharding.get(world.life(0).system()).entityRefFor(StoreWorld.TYPE, "a");
+              world.lose(parcel -> true);
+              world.pass(Duration.ofSeconds(3));
+              for (int second = 0; second < SECONDS; second++) {
+                entity.tell("told " + second);
+                entity.ask(replyTo -> "patient", Duration.ofMinutes(1));
+                for (int i = 0; i < ASKS_PER_SECOND; i++) {
+                  entity.ask(replyTo -> "short", Duration.ofMillis(500));
+                }
+                world.pass(Duration.ofSeconds(1));
+              }
+              world.lose(parcel -> false);
+              entity.tell("last");
+              world.await("the last message has not come", () -> handled.contains("last"));
+            })
+        .run();
+  }
+}
