@@ -74,6 +74,11 @@
     </dependency>
 
     <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-projection</artifactId>
+    </dependency>
+
+    <dependency>
       <!-- Processes that are killed. -->
       <groupId>io.troupe</groupId>
       <artifactId>troupe-testkit</artifactId>

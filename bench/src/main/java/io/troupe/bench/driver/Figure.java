@@ -34,6 +34,8 @@ public enum Figure {
   OTHERS_PERCENT("% CPU of others", "%.0f"),
   /** The time in which the JVM compiled: much of it means that the code was not warm. */
   COMPILING_PERCENT("% compiling", "%.0f"),
+  /** The CPU time of the JVMs' compilers, as a share of all cores. */
+  COMPILER_CPU_PERCENT("% CPU of compilers", "%.1f"),
   /** Requests that were refused, or of which nobody knows. */
   TROUBLED("refused or unknown", "%,.0f"),
   /** The time until all groups had a leader. */

@@ -1,5 +1,8 @@
 package io.troupe.bench.driver;
 
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +49,25 @@ public final class ForkedNodes implements AutoCloseable {
 
   public Stream<ProcessHandle> processes() {
     return jvms.stream().flatMap(jvm -> ProcessHandle.of(jvm.pid()).stream());
+  }
+
+  /** Returns the CPU time that Linux has counted for the compiler threads that are alive. */
+  public long compilerCpuNanos() {
+    return jvms.stream()
+        .flatMap(jvm -> Stream.ofNullable(new File("/proc/" + jvm.pid() + "/task").listFiles()))
+        .flatMap(Stream::of)
+        .mapToLong(thread -> compilerCpuNanos(thread.toPath()))
+        .sum();
+  }
+
+  private static long compilerCpuNanos(Path thread) {
+    try {
+      return Files.readString(thread.resolve("comm")).contains("CompilerThre")
+          ? Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0])
+          : 0;
+    } catch (IOException ended) {
+      return 0;
+    }
   }
 
   public MeasuredRun ask(int node, String request) throws RunFailed, IOException {

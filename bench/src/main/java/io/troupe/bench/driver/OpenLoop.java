@@ -53,9 +53,9 @@ public final class OpenLoop {
   }
 
   /** Does the same until it is told to end. */
-  public static Done runUntil(
-      BooleanSupplier isOver, int perSecond, Supplier<CompletionStage<?>> request) {
-    return new OpenLoop(System::nanoTime, Waiting::pause, perSecond)
+  static Done runUntil(
+      BooleanSupplier isOver, double perSecond, long seed, Supplier<CompletionStage<?>> request) {
+    return new OpenLoop(System::nanoTime, Waiting::pause, seed)
         .offer(perSecond, 0, sent -> !isOver.getAsBoolean(), request);
   }
 

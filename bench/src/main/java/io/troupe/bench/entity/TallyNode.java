@@ -1,5 +1,7 @@
 package io.troupe.bench.entity;
 
+import io.troupe.bench.driver.ClosedLoop.Done;
+import io.troupe.bench.driver.OfferedLoad;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -40,11 +42,12 @@ final class TallyNode {
   private final ClusterSharding sharding;
   private final AtomicLong written = new AtomicLong();
   private final AtomicLong longestNanos = new AtomicLong();
-  private final OfferedLoad offered = new OfferedLoad(() -> write(OpenLoop.FAILED));
+  private final OfferedLoad offered;
 
   private TallyNode(ShardingContestant contestant, Nodes.Place place) {
     this.system = contestant.start(place.spec(), place.node());
     this.sharding = contestant.sharding(system);
+    this.offered = new OfferedLoad(place.node(), () -> write(OpenLoop.FAILED));
   }
 
   public static void main(String[] arguments) throws IOException {
@@ -92,7 +95,10 @@ final class TallyNode {
         yield "";
       }
       case "/written" -> written.getAndSet(0) + " " + longestNanos.getAndSet(0);
-      case "/offer" -> offered.change(Integer.parseInt(argument));
+      case "/offer" -> {
+ Done done = offered.change(Integer.parseInt(argument));
+ yield done.operations() + " " + done.failures() + " " + done.latencies().getMaxValue();
+}
       case "/ready" -> admin().readiness().isYes() ? "1" : "0";
       case "/spread" -> join(admin().status().thenApply(TallyNode::isSpread)) ? "1" : "0";
       case "/total" ->

@@ -52,6 +52,9 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
 
   record PostLong(ActorRef<Reply> replyTo) implements Command {}
 
+  /** Stores what the entity lacks of so many events, in one write, and stops it. Safe to repeat. */
+  record Fill(int events, ActorRef<Reply> replyTo) implements Command {}
+
   record Get(ActorRef<Reply> replyTo) implements Command {}
 
   record Stop(ActorRef<Reply> replyTo) implements Command {}
@@ -94,7 +97,7 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   }
 
   static String tagOf(PersistenceId id) {
-    return "accounts-" + hashOf(id) % TAGS;
+    return Past.tagOf(id.entityId()).orElseGet(() -> "accounts-" + hashOf(id) % TAGS);
   }
 
   private static String randomText(int bytes) {
@@ -121,15 +124,16 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
         .onCommand(
             PostLong.class,
             (state, post) ->
-                Effect().persist(longEvents(state)).thenReply(post.replyTo(), this::reply))
+                Effect().persist(events(state, LONG_EVENTS, LONG_TEXT_LENGTH)).thenReply(post.replyTo(), this::reply))
+        .onCommand(Fill.class, (state, post) -> Effect().persist(events(state, post.events() - (int) state.count(), TEXT_LENGTH)).thenStop().thenReply(post.replyTo(), this::reply))
         .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), reply(state)))
         .onCommand(Stop.class, stop -> Effect().stop().thenReply(stop.replyTo(), this::reply))
         .build();
   }
 
-  private static List<Posted> longEvents(State state) {
-    return IntStream.rangeClosed(1, LONG_EVENTS)
-        .mapToObj(next -> Posted.random(state.count() + next, LONG_TEXT_LENGTH))
+  private static List<Posted> events(State state, int count, int textLength) {
+    return IntStream.rangeClosed(1, count)
+        .mapToObj(next -> Posted.random(state.count() + next, textLength))
         .toList();
   }
 

@@ -1,5 +1,6 @@
 package io.troupe.bench.events;
 
+import java.util.concurrent.CompletableFuture;
 import io.troupe.bench.events.Account.Command;
 import io.troupe.bench.events.Account.Posted;
 import io.troupe.bench.events.Account.Reply;
@@ -25,6 +26,9 @@ final class Accounts {
 
   /** The requests under way at a time outside of a measurement. */
   private static final int PARALLELISM = 32;
+
+  private static final int WRITERS = 128;
+ private static final int ATTEMPTS = 4;
 
   private final Application nodes;
   private final EntityTypeKey<Command> type;
@@ -88,21 +92,28 @@ final class Accounts {
     forEach(
         entities,
         entity ->
-            askTwice(entity, Account.Get::new)
+            askPatiently(entity, Account.Get::new)
                 .thenApply(reply -> homes[entity] = (byte) reply.node()));
+  }
+
+  /** Has each entity store so many events and leave memory. Many write at once, to share syncs. */
+  void fill(IntStream entities, int events) {
+    forEach(entities, WRITERS, entity -> askPatiently(entity, replyTo -> new Account.Fill(events, replyTo)));
   }
 
   /** Has entities leave memory. */
   void stop(IntStream entities) {
-    forEach(entities, entity -> askTwice(entity, Account.Stop::new));
+    forEach(entities, entity -> askPatiently(entity, Account.Stop::new));
   }
 
   /** A message may be lost while the cluster forms, or while a shard moves. */
-  private CompletionStage<Reply> askTwice(int entity, Function<ActorRef<Reply>, Command> command) {
+  private CompletionStage<Reply> askPatiently(int entity, Function<ActorRef<Reply>, Command> command) {
     int node = entity % nodes.size();
-    return ask(entity, node, command)
-        .toCompletableFuture()
-        .exceptionallyCompose(lost -> ask(entity, node, command));
+    CompletableFuture<Reply> reply = ask(entity, node, command).toCompletableFuture();
+    for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
+      reply = reply.exceptionallyCompose(lost -> ask(entity, node, command));
+    }
+    return reply;
   }
 
   private CompletionStage<Reply> ask(
@@ -155,7 +166,7 @@ final class Accounts {
     forEach(
         IntStream.range(0, sent.length()),
         entity ->
-            askTwice(entity, Account.Get::new)
+            askPatiently(entity, Account.Get::new)
                 .thenApply(
                     reply -> {
                       checkCount(entity, reply.count());
@@ -186,8 +197,12 @@ final class Accounts {
   }
 
   private <T> void forEach(IntStream entities, IntFunction<CompletionStage<T>> request) {
+    forEach(entities, PARALLELISM, request);
+  }
+
+  private <T> void forEach(IntStream entities, int atOnce, IntFunction<CompletionStage<T>> request) {
     Source.from(entities.boxed().toList())
-        .mapAsyncUnordered(PARALLELISM, request::apply)
+        .mapAsyncUnordered(atOnce, request::apply)
         .runWith(Sink.ignore(), nodes.system(0))
         .toCompletableFuture()
         .join();

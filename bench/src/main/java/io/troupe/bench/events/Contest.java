@@ -50,17 +50,24 @@ final class Contest {
   /** Starts a contestant, and warms it up with these loads for about so many seconds at most. */
   void start(Contestant contestant, List<Load> loads, double seconds)
       throws RunFailed, IOException {
+    start(contestant, /* pastEntities= */ 0, loads, seconds);
+  }
+
+  /** Does the same on a store that begins with the {@link Past} of so many entities. */
+  void start(Contestant contestant, int pastEntities, List<Load> loads, double seconds)
+      throws RunFailed, IOException {
     say("starting " + contestant.option());
     ContestantJvms jvms = new ContestantJvms(contestant, entities, roundTrip, forks);
     running.put(contestant, jvms);
     say(contestant.option() + " runs, with the pids " + jvms.pids());
+    jvms.fill(pastEntities);
     warmUp(contestant, loads, seconds);
   }
 
   /**
    * Under unbroken load the compiler gets too little of two cores, so bursts alternate with rests.
    */
-  private void warmUp(Contestant contestant, List<Load> loads, double seconds)
+  void warmUp(Contestant contestant, List<Load> loads, double seconds)
       throws RunFailed, IOException {
     long endNanos = System.nanoTime() + (long) (seconds * 1e9);
     boolean isWarm = seconds == 0;

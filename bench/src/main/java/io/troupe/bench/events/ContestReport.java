@@ -22,11 +22,14 @@ final class ContestReport {
           Figure.RATE,
           Figure.P50_MILLIS,
           Figure.P99_MILLIS,
+Figure.MAX_MILLIS,
+Figure.SECONDS,
           Figure.CPU_MICROS,
           Figure.PROXY_MICROS,
           Figure.CPU_PERCENT,
           Figure.TROUBLED,
           Figure.COMPILING_PERCENT,
+Figure.COMPILER_CPU_PERCENT,
           Figure.OTHERS_PERCENT);
 
   private final Table figures = new Table().text("load").text("contestant");
@@ -43,6 +46,7 @@ final class ContestReport {
 
   ContestReport() {
     FIGURES.forEach(figure -> figures.column(figure.title()));
+    figures.text("warm");
   }
 
   /** Returns the figures of a turn, for the progress line. */
@@ -75,9 +79,11 @@ final class ContestReport {
     List<Object> row = new ArrayList<>(List.of(entry.load(), entry.contestant().title()));
     for (Figure figure : FIGURES) {
       Sample sample = Sample.of(runs, figure);
-      // A median would hide the failures of a single turn.
-      row.add(figure.show(figure == Figure.TROUBLED ? sample.percentile(100) : sample.median()));
+      // A median would hide the failures and the slowest answer of a single turn.
+      boolean isWorst = figure == Figure.TROUBLED || figure == Figure.MAX_MILLIS;
+row.add(figure.show(isWorst ? sample.percentile(100) : sample.median()));
     }
+    row.add(Sample.of(runs, Figure.COMPILING_PERCENT).median() < WARM_PERCENT ? "yes" : "no");
     figures.row(row.toArray());
     mostCompiling.merge(
         entry.contestant(), Sample.of(runs, Figure.COMPILING_PERCENT).median(), Math::max);

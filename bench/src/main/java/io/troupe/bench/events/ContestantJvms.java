@@ -35,15 +35,16 @@ final class ContestantJvms implements AutoCloseable {
 
   /**
    * Lets the compiler use the rests of the warm-up: it works on two cores, and does not drop a
-   * method from its queue because nobody has called it for 50 ms.
+   * method from its queue because nobody has called it for 50 ms. Its threads stay, so that their CPU time can be read.
    */
   private static final List<String> WARM_UP_FLAGS =
-      List.of("-XX:CICompilerCount=3", "-XX:TieredCompileTaskTimeout=600000");
+      List.of("-XX:CICompilerCount=3", "-XX:-UseDynamicNumberOfCompilerThreads", "-XX:TieredCompileTaskTimeout=600000");
 
   private final Store store;
   private final DelayedNetwork network;
   private final Optional<Postgres> database;
   private final ForkedNodes nodes;
+  private int pastEntities;
 
   /** Starts all processes, and returns when an entity has answered each node. */
   ContestantJvms(Contestant contestant, int entities, Duration roundTrip, ForkedJvm.Options forks)
@@ -98,6 +99,12 @@ final class ContestantJvms implements AutoCloseable {
     return nodes.processes().map(ProcessHandle::pid).toList();
   }
 
+  /** Stores the {@link Past} of so many entities. */
+  void fill(int entities) throws RunFailed, IOException {
+    pastEntities = entities;
+    nodes.askAll(Step.FILL + " " + entities);
+  }
+
   /** Returns when the entities of a load are in memory. */
   void prepare(Load.Kind kind) throws RunFailed, IOException {
     nodes.askAll(Step.PREPARE + " " + kind);
@@ -111,15 +118,18 @@ final class ContestantJvms implements AutoCloseable {
    */
   MeasuredRun turn(Load load, double seconds, double restSeconds) throws RunFailed, IOException {
     prepare(load.kind());
+    if (load.kind() == Load.Kind.BESIDE_A_REPLAY) {
+      // Autovacuum may not have seen the new rows yet, and a query would get a bad plan.
+      database.ifPresent(server -> server.execute("analyze"));
+    }
     awaitIdle(restSeconds);
 
     double compiledBefore = compiledSeconds();
+    long compilersBefore = nodes.compilerCpuNanos();
     Map<Long, Long> cpuBefore = cpuNanosByProcess();
     long networkBefore = network.cpuNanos();
     ResourceUse before = ResourceUse.now();
-    Done done =
-        Share.sum(
-            nodes.askAll(Step.RUN + " " + load.kind() + " " + load.perSecond() + " " + seconds));
+    Done done = Share.sum(run(load, seconds));
     awaitIdle(restSeconds);
     ResourceUse used = ResourceUse.now().minus(before);
     long own = cpuNanosSince(cpuBefore);
@@ -135,7 +145,18 @@ final class ContestantJvms implements AutoCloseable {
         .with(Figure.CPU_PERCENT, 100 * own / coreNanos)
         .with(Figure.OTHERS_PERCENT, 100 * others / coreNanos)
         .with(Figure.COMPILING_PERCENT, (compiledSeconds() - compiledBefore) * 1e11 / done.nanos())
+        .with(Figure.COMPILER_CPU_PERCENT, 100 * (nodes.compilerCpuNanos() - compilersBefore) / coreNanos)
+        .with(Figure.SECONDS, done.nanos() / 1e9)
         .with(Figure.TROUBLED, done.failures());
+  }
+
+  private List<MeasuredRun> run(Load load, double seconds) throws RunFailed, IOException {
+    if (load.kind() != Load.Kind.BESIDE_A_REPLAY) {
+      return nodes.askAll(Step.RUN + " " + load.kind() + " " + load.perSecond() + " " + seconds);
+    }
+    nodes.askAll(Step.OFFER + " " + load.perSecond());
+    nodes.askAll(Step.REPLAY + " " + pastEntities);
+    return nodes.askAll(Step.OFFER + " 0");
   }
 
   /** Waits until compilers, compactions and standbys have caught up, for some seconds at most. */

@@ -1,5 +1,6 @@
 package io.troupe.bench.events;
 
+import io.troupe.bench.driver.OfferedLoad;
 import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.ClosedLoop.Done;
 import io.troupe.bench.driver.OpenLoop;
@@ -26,6 +27,7 @@ final class EntityWorkload {
   private final Accounts usual;
   private final Accounts leased;
   private final Accounts plain;
+  private final OfferedLoad offered;
 
   /** The entities that this node's callers ask in the closed loop that was prepared last. */
   private int[] targets = {};
@@ -38,6 +40,7 @@ final class EntityWorkload {
     this.usual = new Accounts(own, Account.TYPE, "usual", entities);
     this.leased = new Accounts(own, Account.UNDER_LEASE, "usual", entities);
     this.plain = new Accounts(own, Account.TYPE, Application.WITHOUT_SNAPSHOTS, entities);
+ this.offered = new OfferedLoad(node, () -> ask(Load.Kind.EVENTS, ThreadLocalRandom.current().nextInt(entities)));
   }
 
   /** Returns when one entity has answered. */
@@ -99,6 +102,11 @@ final class EntityWorkload {
         round.length == 0 ? 0 : callers,
         seconds,
         (caller, number) -> ask(kind, round[Math.floorMod(next.getAndIncrement(), round.length)]));
+  }
+
+  /** Offers events at its share of a rate until the next call, and returns the load before. */
+  Done offer(int perSecond) {
+    return offered.change((double) perSecond / nodes);
   }
 
   private CompletionStage<?> ask(Load.Kind kind, int entity) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
       "Entities at full speed on three nodes of Troupe, beside Cluster Sharding with",
       "pekko-persistence-jdbc. All sync every event. Needs Debian's package postgresql."
     })
-public final class EventsBenchmark extends ContestBenchmark {
+public final class EventsBenchmark extends PhasesBenchmark {
   @Option(names = "--phases", split = ",", description = "What is measured.")
   private List<Phase> phases = List.of(Phase.values());
 
@@ -27,12 +27,7 @@ public final class EventsBenchmark extends ContestBenchmark {
   @Override
   String measure(Contest contest, List<Contestant> contestants) throws RunFailed, IOException {
     for (Contestant contestant : contestants) {
-      List<Load> loads =
-          phases.stream()
-              .flatMap(phase -> phase.entries(List.of(contestant)).stream())
-              .map(Entry::load)
-              .toList();
-      contest.start(contestant, loads, warmupSeconds);
+      contest.start(contestant, pastEntities(phases), loads(phases, contestant), warmupSeconds);
     }
     for (Phase phase : EnumSet.copyOf(phases)) {
       contest.compare(phase.entries(contestants), phase.secondsOfTurn(seconds));

@@ -28,13 +28,16 @@ import picocli.CommandLine.Option;
       "pekko-persistence-jdbc. Finds the highest rate with p99 under 100 ms, and plots p50, p99",
       "and CPU. Takes about an hour. Needs Debian's package postgresql."
     })
-public final class LatencyBenchmark extends ContestBenchmark {
+public final class LatencyBenchmark extends PhasesBenchmark {
   private static final Plot.Axis MILLIS =
       new Plot.Axis(List.of(0.1, 1.0, 10.0, 100.0, 1e3, 1e4), /* isLogarithmic= */ true);
 
   /** Small batches run other code than full speed does, so the warm-up has both. */
   private static final List<Load> WARM_UP =
       List.of(Load.atFullSpeed(Load.Kind.EVENTS), new Load(Load.Kind.EVENTS, 1000));
+
+  /** The share of the warm-up that another load gets: most of its code is compiled already. */
+  private static final double FURTHER_WARM_UP = 0.1;
 
   @Option(
       names = "--rates",
@@ -46,6 +49,9 @@ public final class LatencyBenchmark extends ContestBenchmark {
       names = "--refine",
       description = "How often the gap above each contestant's highest rate is halved.")
   private int refinements = 2;
+
+  @Option(names = "--then", split = ",", description = "Phases of the command events that follow in the same, warm JVMs.")
+  private List<Phase> phases = List.of();
 
   @Option(names = "--plot", description = "The SVG file for the picture.")
   private Path plot = Release.CHECKOUT.resolve("bench/target/latency.svg");
@@ -67,7 +73,7 @@ public final class LatencyBenchmark extends ContestBenchmark {
   @Override
   String measure(Contest contest, List<Contestant> contestants) throws RunFailed, IOException {
     for (Contestant contestant : contestants) {
-      contest.start(contestant, WARM_UP, warmupSeconds);
+      contest.start(contestant, pastEntities(phases), WARM_UP, warmupSeconds);
       curves.put(contestant, new LatencyCurve());
     }
     for (int rate : new TreeSet<>(rates)) {
@@ -77,6 +83,15 @@ public final class LatencyBenchmark extends ContestBenchmark {
       offer(contest, LatencyCurve::rateBetween);
     }
     Files.writeString(plot, picture());
+    for (Phase phase : phases) {
+      for (Contestant contestant : contestants) {
+        List<Load> loads = loads(List.of(phase), contestant);
+        if (!WARM_UP.containsAll(loads)) {
+          contest.warmUp(contestant, loads, warmupSeconds * FURTHER_WARM_UP);
+        }
+      }
+      contest.compare(phase.entries(contestants), phase.secondsOfTurn(seconds));
+    }
     return highestRates() + "\nThe picture is in " + plot + ".\n\n";
   }
 

@@ -20,6 +20,8 @@ record Load(Kind kind, int perSecond) {
     EVENTS,
     /** Events of entities that take no snapshots. */
     WITHOUT_SNAPSHOTS,
+    /** Events for as long as a projection replays the {@link Past}. */
+    BESIDE_A_REPLAY,
     /** Questions that an entity answers from memory. */
     ANSWERS,
     ANSWERS_UNDER_LEASE,
@@ -37,12 +39,12 @@ record Load(Kind kind, int perSecond) {
     }
 
     boolean isWrite() {
-      return this == EVENTS || this == WITHOUT_SNAPSHOTS || this == NEAR_WRITE || this == FAR_WRITE;
+      return this == EVENTS || this == BESIDE_A_REPLAY || this == WITHOUT_SNAPSHOTS || this == NEAR_WRITE || this == FAR_WRITE;
     }
 
     Place place() {
       return switch (this) {
-        case EVENTS, WITHOUT_SNAPSHOTS, ANSWERS, ANSWERS_UNDER_LEASE -> Place.ANY;
+        case EVENTS, BESIDE_A_REPLAY, WITHOUT_SNAPSHOTS, ANSWERS, ANSWERS_UNDER_LEASE -> Place.ANY;
         case LOCAL_ANSWERS, LOCAL_ANSWERS_UNDER_LEASE, NEAR_WRITE, NEAR_READ -> Place.NEAR;
         case FAR_WRITE, FAR_READ -> Place.FAR;
       };

@@ -22,6 +22,12 @@ final class NodeMain implements ForkedJvm.Program {
     PREPARE,
     /** KIND PER_SECOND SECONDS: is answered with the node's {@link Share} of the load. */
     RUN,
+    /** PER_SECOND: offers events until the next such request; is answered with the load before. */
+    OFFER,
+    /** ENTITIES: stores the node's share of the {@link Past}. */
+    FILL,
+    /** ENTITIES: is answered when the node's workers have replayed the {@link Past}. */
+    REPLAY,
     /** Is answered with the seconds for which the JVM has compiled. */
     COMPILED,
     /** Is answered with the text of what the node's callers have written. */
@@ -38,16 +44,22 @@ final class NodeMain implements ForkedJvm.Program {
 
   private final Application own;
   private final EntityWorkload workload;
+  private final TagReplay replay;
+  private final int node;
+  private final int nodes;
 
   private NodeMain(String[] arguments, Path directory) {
-    int node = Integer.parseInt(arguments[1]);
+    Store store = Store.valueOf(arguments[0]);
+this.node = Integer.parseInt(arguments[1]);
+this.nodes = Integer.parseInt(arguments[2]);
     String settings = arguments[5] + "\ntroupe.data-dir = \"%s\"\n".formatted(directory);
     this.own =
         new Application(
-            Store.valueOf(arguments[0]), node, Integer.parseInt(arguments[4]), settings);
+            store, node, Integer.parseInt(arguments[4]), settings);
     this.workload =
         new EntityWorkload(
-            own, node, Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]));
+            own, node, nodes, Integer.parseInt(arguments[3]));
+this.replay = new TagReplay(own.system(0), store);
   }
 
   /** Arguments: store, the node's number, numbers of nodes and of entities, port, settings. */
@@ -60,7 +72,7 @@ final class NodeMain implements ForkedJvm.Program {
   public MeasuredRun answer(String request) {
     String[] words = request.split(" ", -1);
     return switch (Step.valueOf(words[0])) {
-      case CREATE_SCHEMA -> after(own::createSchema);
+      case CREATE_SCHEMA -> after(this::createSchema);
       case READY -> after(workload::awaitAnswer);
       case PREPARE -> after(() -> workload.prepare(Load.Kind.valueOf(words[1])));
       case RUN ->
@@ -68,6 +80,9 @@ final class NodeMain implements ForkedJvm.Program {
               workload.run(
                   new Load(Load.Kind.valueOf(words[1]), Integer.parseInt(words[2])),
                   Double.parseDouble(words[3])));
+      case OFFER -> Share.of(workload.offer(Integer.parseInt(words[1])));
+      case FILL -> after(() -> fill(Integer.parseInt(words[1])));
+      case REPLAY -> after(() -> replay.run(Past.share(Past.TAGS, node, nodes), Integer.parseInt(words[1])));
       case COMPILED -> {
         long millis = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
         yield new MeasuredRun(Map.of(Figure.SECONDS, millis / 1e3), "");
@@ -88,6 +103,15 @@ final class NodeMain implements ForkedJvm.Program {
   private static MeasuredRun after(Runnable work) {
     work.run();
     return DONE;
+  }
+
+  private void createSchema() {
+    own.createSchema();
+    replay.createTables();
+  }
+
+  private void fill(int entities) {
+    new Accounts(own, Account.TYPE, Past.PREFIX, entities).fill(Past.share(entities, node, nodes), Past.EVENTS_EACH);
   }
 
   private void checkAway(int count) {

@@ -11,7 +11,10 @@ enum Phase {
   EVENTS,
   MINUTE,
   ANSWERS,
-  LOCAL;
+  LOCAL,
+  REPLAY;
+
+  private static final int RATE_BESIDE_REPLAY = 200;
 
   /** Returns the turns of a round. Only Troupe also runs under the lease. */
   List<Entry> entries(List<Contestant> contestants) {
@@ -19,7 +22,7 @@ enum Phase {
     for (Contestant contestant : contestants) {
       for (Kind kind : kinds()) {
         if (!kind.isUnderLease() || contestant.equals(Contestant.TROUPE)) {
-          entries.add(new Entry(contestant, Load.atFullSpeed(kind)));
+          entries.add(new Entry(contestant, new Load(kind, this == REPLAY ? RATE_BESIDE_REPLAY : 0)));
         }
       }
     }
@@ -29,6 +32,7 @@ enum Phase {
   private List<Kind> kinds() {
     return switch (this) {
       case EVENTS -> List.of(Kind.EVENTS);
+      case REPLAY -> List.of(Kind.EVENTS, Kind.BESIDE_A_REPLAY);
       case MINUTE -> List.of(Kind.WITHOUT_SNAPSHOTS);
       case ANSWERS -> List.of(Kind.ANSWERS, Kind.ANSWERS_UNDER_LEASE);
       case LOCAL -> List.of(Kind.LOCAL_ANSWERS, Kind.LOCAL_ANSWERS_UNDER_LEASE);

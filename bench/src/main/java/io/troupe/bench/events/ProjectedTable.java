@@ -31,9 +31,6 @@ final class ProjectedTable implements AutoCloseable {
     System.setProperty("jdbc-read-journal.refresh-interval", pollMillis + "ms");
     System.setProperty(
         "jdbc-read-journal.journal-sequence-retrieval.query-delay", pollMillis + "ms");
-    System.setProperty("pekko.projection.jdbc.dialect", "postgres-dialect");
-    System.setProperty(
-        "pekko.projection.jdbc.blocking-jdbc-dispatcher.thread-pool-executor.fixed-pool-size", "2");
   }
 
   /** Makes the table, and starts the projection of a tag. */
@@ -44,20 +41,20 @@ final class ProjectedTable implements AutoCloseable {
       create.execute("create table counts (id text primary key, count bigint not null)");
     }
     writer.setAutoCommit(false);
-    JdbcProjection.createTablesIfNotExists(Session::new, system).toCompletableFuture().join();
+    JdbcProjection.createTablesIfNotExists(() -> new SharedSession(writer), system).toCompletableFuture().join();
     system.systemActorOf(
         ProjectionBehavior.create(
-            JdbcProjection.<Offset, EventEnvelope<Account.Posted>, Session>exactlyOnce(
+            JdbcProjection.<Offset, EventEnvelope<Account.Posted>, SharedSession>exactlyOnce(
                 ProjectionId.of("counts", tag),
                 EventSourcedProvider.eventsByTag(system, "jdbc-read-journal", tag),
-                Session::new,
+                () -> new SharedSession(writer),
                 () -> JdbcHandler.fromFunction(this::store),
                 system)),
         "counts",
         Props.empty());
   }
 
-  private void store(Session session, EventEnvelope<Account.Posted> event) {
+  private void store(SharedSession session, EventEnvelope<Account.Posted> event) {
     String upsert =
         "insert into counts values (?, ?) on conflict (id) do update set count = excluded.count";
     try (PreparedStatement row = writer.prepareStatement(upsert)) {
@@ -86,26 +83,5 @@ final class ProjectedTable implements AutoCloseable {
   public void close() throws SQLException {
     reader.close();
     writer.close();
-  }
-
-  /** All sessions share one connection, as a pool would give it: a projection has one at a time. */
-  private final class Session implements JdbcSession {
-    @Override
-    public <R> R withConnection(Function<Connection, R> work) throws Exception {
-      return work.apply(writer);
-    }
-
-    @Override
-    public void commit() throws SQLException {
-      writer.commit();
-    }
-
-    @Override
-    public void rollback() throws SQLException {
-      writer.rollback();
-    }
-
-    @Override
-    public void close() {}
   }
 }

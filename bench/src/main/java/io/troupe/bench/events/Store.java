@@ -23,6 +23,10 @@ enum Store {
       jdbc-journal { use-shared-db = slick, bufferSize = 100000, circuit-breaker.call-timeout = 90s }
       jdbc-snapshot-store { use-shared-db = slick, circuit-breaker.call-timeout = 90s }
       jdbc-read-journal.use-shared-db = slick
+      pekko.projection.jdbc {
+        dialect = postgres-dialect
+        blocking-jdbc-dispatcher.thread-pool-executor.fixed-pool-size = 4
+      }
       pekko-persistence-jdbc.shared-databases.slick {
         profile = "slick.jdbc.PostgresProfile$"
         db { driver = org.postgresql.Driver, queueSize = 100000 }

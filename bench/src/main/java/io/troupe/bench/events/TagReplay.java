@@ -1,0 +1,114 @@
+package io.troupe.bench.events;
+
+import java.sql.SQLException;
+import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
+import org.apache.pekko.actor.typed.ActorSystem;
+import java.sql.Connection;
+import java.util.Map;
+import org.apache.pekko.projection.ProjectionId;
+import io.troupe.bench.events.Account.Posted;
+import org.apache.pekko.projection.ProjectionBehavior;
+import java.util.concurrent.TimeUnit;
+import java.sql.DriverManager;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.persistence.query.Offset;
+import java.util.HashMap;
+import org.apache.pekko.actor.typed.ActorRef;
+import io.troupe.testkit.multijvm.Waiting;
+import org.apache.pekko.actor.typed.Props;
+import java.util.concurrent.CompletionStage;
+import io.troupe.projection.ReplicatedProjection;
+import org.apache.pekko.Done;
+import org.apache.pekko.projection.Projection;
+import org.apache.pekko.projection.eventsourced.EventEnvelope;
+import org.apache.pekko.projection.javadsl.Handler;
+import org.apache.pekko.projection.javadsl.SourceProvider;
+
+/**
+ * One node's workers of a projection that reads the {@link Past} from its beginning. A worker reads
+ * a tag, as {@code pekko-persistence-jdbc} has no slices. Its offsets go to the store of the events.
+ */
+final class TagReplay {
+  private static final long MAX_MINUTES = 10;
+  private static final String URL = "pekko-persistence-jdbc.shared-databases.slick.db.url";
+
+  private final ActorSystem<?> system;
+  private final Store store;
+
+  /** The connection of each tag's workers, which ends with the JVM. */
+  private final Map<Integer, SharedSession> sessions = new HashMap<>();
+
+  TagReplay(ActorSystem<?> system, Store store) {
+    this.system = system;
+    this.store = store;
+  }
+
+  void createTables() {
+    SharedSession session = sessionOf(0);
+    Waiting.get(JdbcProjection.createTablesIfNotExists(() -> session, system));
+  }
+
+  /** Returns when new workers have handled these tags of so many entities. */
+  void run(IntStream tags, int entities) {
+    CompletableFuture.allOf(tags.mapToObj(tag -> start(tag, entities)).toArray(CompletableFuture<?>[]::new))
+        .orTimeout(MAX_MINUTES, TimeUnit.MINUTES)
+        .join();
+  }
+
+  private CompletableFuture<?> start(int tag, int entities) {
+    Counter counter = new Counter(Past.share(entities, tag, Past.TAGS).count());
+    ProjectionId id = ProjectionId.of(UUID.randomUUID().toString(), Past.tag(tag));
+    ActorRef<ProjectionBehavior.Command> worker =
+        system.systemActorOf(ProjectionBehavior.create(projection(id, tag, counter)), id.name(), Props.empty());
+    return counter.ended.thenRun(() -> worker.tell(ProjectionBehavior.stopMessage()));
+  }
+
+  private Projection<EventEnvelope<Posted>> projection(ProjectionId id, int tag, Counter counter) {
+    SourceProvider<Offset, EventEnvelope<Posted>> source =
+        EventSourcedProvider.eventsByTag(system, store.readJournal(), Past.tag(tag));
+    if (store == Store.TROUPE) {
+      return ReplicatedProjection.atLeastOnce(id, source, () -> counter);
+    }
+    SharedSession session = sessionOf(tag);
+    return JdbcProjection.atLeastOnceAsync(id, source, () -> session, () -> counter, system);
+  }
+
+  private SharedSession sessionOf(int tag) {
+    return sessions.computeIfAbsent(tag, first -> connect());
+  }
+
+  private SharedSession connect() {
+    try {
+      Connection connection = DriverManager.getConnection(system.settings().config().getString(URL));
+      connection.setAutoCommit(false);
+      return new SharedSession(connection);
+    } catch (SQLException e) {
+      throw new IllegalStateException("a projection cannot connect to PostgreSQL", e);
+    }
+  }
+
+  /** Ends when it has had all events of so many entities. Only an entity's next event counts. */
+  private static final class Counter extends Handler<EventEnvelope<Posted>> {
+    private final CompletableFuture<Done> ended = new CompletableFuture<>();
+    private final Map<String, Long> last = new HashMap<>();
+    private long eventsLeft;
+
+    Counter(long entities) {
+      this.eventsLeft = entities * Past.EVENTS_EACH;
+    }
+
+    @Override
+    public CompletionStage<Done> process(EventEnvelope<Posted> next) {
+      if (next.event().number() == last.getOrDefault(next.persistenceId(), 0L) + 1) {
+        last.put(next.persistenceId(), next.event().number());
+        if (--eventsLeft == 0) {
+          ended.complete(Done.getInstance());
+        }
+      }
+      return CompletableFuture.completedFuture(Done.getInstance());
+    }
+  }
+}
