@@ -6,6 +6,7 @@ import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;
 import io.troupe.bench.entity.LoneBenchmark;
 import io.troupe.bench.entity.RestartBenchmark;
+import io.troupe.bench.events.BusyBenchmark;
 import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.IdleBenchmark;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Command;
       LatencyBenchmark.class,
       EventsBenchmark.class,
       TripsBenchmark.class,
+      BusyBenchmark.class,
       FillBenchmark.class,
       EnginesBenchmark.class,
       OnceBenchmark.class,

@@ -42,8 +42,14 @@ public enum Figure {
   START_SECONDS("start s", "%.1f"),
   /** CPU time while nobody writes, in hundredths of a core. */
   IDLE_PERCENT("% of a core idle", "%.1f"),
-  /** Live objects on the Java heap of all nodes. */
+  /** Live objects on the Java heap of a JVM. */
   USED_MEBIBYTES("heap MiB", "%,.0f"),
+  /** The most heap that a node had in use after any collection: an upper bound of the live heap. */
+  PEAK_MEBIBYTES("peak heap MiB", "%,.0f"),
+  /** The p99 beside some work, divided by the p99 without work. */
+  P99_RATIO("p99 against none", "%.1f"),
+  /** Requests that took more than a second, with those that failed. */
+  LATE("over 1 s", "%,.0f"),
   /** The CPU time of a contestant with its database, as a share of all cores. */
   CPU_PERCENT("% CPU", "%.0f"),
   /** The measured time. */

@@ -1,9 +1,9 @@
 package io.troupe.bench.driver;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -20,6 +20,9 @@ public final class ForkedNodes implements AutoCloseable {
       """;
 
   private final List<ForkedJvm> jvms = new ArrayList<>();
+
+  /** Begins without a node. */
+  public ForkedNodes() {}
 
   /**
    * Starts the JVMs side by side.
@@ -41,6 +44,11 @@ public final class ForkedNodes implements AutoCloseable {
       String name = Release.title(store) + "-node" + node;
       jvms.add(new ForkedJvm(options, name, ownFlags, classPath, main, arguments.apply(node)));
     }
+  }
+
+  /** Adds the node with the next number. */
+  public void add(ForkedJvm jvm) {
+    jvms.add(jvm);
   }
 
   public int size() {
@@ -82,6 +90,12 @@ public final class ForkedNodes implements AutoCloseable {
       answers.add(jvm.awaitAnswer());
     }
     return answers;
+  }
+
+  /** Sends SIGKILL to the JVM of the node with the highest number. */
+  public void killLast() throws IOException {
+    ProcessHandle.of(jvms.get(jvms.size() - 1).pid()).ifPresent(ForkedJvm::end);
+    closeLast();
   }
 
   /** Ends the JVM of the node with the highest number. */

@@ -1,18 +1,19 @@
 package io.troupe.bench.driver;
 
 import io.troupe.bench.driver.ClosedLoop.Done;
-import org.HdrHistogram.Histogram;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.HdrHistogram.Histogram;
 
 /** The {@link OpenLoop} of one node on a thread of its own, in parts that follow without a gap. */
 public final class OfferedLoad {
   private final long seed;
   private final Supplier<CompletionStage<?>> request;
   private AtomicBoolean isOver = new AtomicBoolean();
-  private CompletableFuture<Done> part = CompletableFuture.completedFuture(new Done(0, 0, new Histogram(3), 0));
+  private CompletableFuture<Done> part =
+      CompletableFuture.completedFuture(new Done(0, 0, new Histogram(3), 0));
 
   /** Takes a seed for the times of the requests, which differs from those of the other nodes. */
   public OfferedLoad(long seed, Supplier<CompletionStage<?>> request) {

@@ -22,6 +22,9 @@ public final class Release {
       Path.of(System.getProperty("bench.releases", CHECKOUT + "/bench/target/releases"));
   private static final String LIBRARIES = "target/bench.classpath";
 
+  /** A module that early releases lack. */
+  private static final String PROJECTION = "integrations/projection";
+
   private Release() {}
 
   public static boolean isCommit(String name) {
@@ -62,12 +65,15 @@ public final class Release {
   private static String classPathOfCommit(String commit) throws RunFailed, IOException {
     Path tree = BUILDS.toAbsolutePath().resolve(commit);
     Path libraries = tree.resolve("sharding").resolve(LIBRARIES);
-    if (!Files.exists(libraries)) {
+    Path projection = tree.resolve(PROJECTION);
+    if (!Files.exists(libraries)
+        || (Files.exists(projection) && !Files.exists(projection.resolve(LIBRARIES)))) {
       build(commit);
     }
     List<Path> entries = new ArrayList<>();
     entries.add(tree.resolve("sharding/target/classes"));
     entries.add(tree.resolve("testkit/target/classes"));
+    entries.add(projection.resolve("target/classes"));
     split(Files.readString(libraries).strip()).forEach(entries::add);
     List<Path> names = entries.stream().map(Path::getFileName).toList();
     split(ForkedJvm.CLASS_PATH)
@@ -110,7 +116,8 @@ public final class Release {
         "mvn",
         "-B",
         "-ntp",
-        "--projects=testkit,sharding",
+        "--projects=testkit,sharding"
+            + (Files.exists(tree.resolve(PROJECTION)) ? "," + PROJECTION : ""),
         "--also-make",
         "-DskipTests",
         "-DincludeScope=runtime",

@@ -1,18 +1,17 @@
 package io.troupe.bench.entity;
 
-import io.troupe.bench.driver.ClosedLoop.Done;
-import io.troupe.bench.driver.OfferedLoad;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.troupe.bench.driver.ClosedLoop.Done;
+import io.troupe.bench.driver.Leaders;
 import io.troupe.bench.driver.Nodes;
+import io.troupe.bench.driver.OfferedLoad;
 import io.troupe.bench.driver.OpenLoop;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.ShardingStatus;
-import io.troupe.sharding.ring.Placement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -96,11 +95,11 @@ final class TallyNode {
       }
       case "/written" -> written.getAndSet(0) + " " + longestNanos.getAndSet(0);
       case "/offer" -> {
- Done done = offered.change(Integer.parseInt(argument));
- yield done.operations() + " " + done.failures() + " " + done.latencies().getMaxValue();
-}
+        Done done = offered.change(Integer.parseInt(argument));
+        yield done.operations() + " " + done.failures() + " " + done.latencies().getMaxValue();
+      }
       case "/ready" -> admin().readiness().isYes() ? "1" : "0";
-      case "/spread" -> join(admin().status().thenApply(TallyNode::isSpread)) ? "1" : "0";
+      case "/spread" -> join(admin().status().thenApply(Leaders::areSpread)) ? "1" : "0";
       case "/total" ->
           String.valueOf(
               IntStream.range(0, BUSY_ENTITIES).map(i -> count("busy-" + i, TIMEOUT)).sum());
@@ -114,12 +113,6 @@ final class TallyNode {
       return done.value().records() + " " + done.value().bytes();
     }
     throw new IllegalStateException(result.toString());
-  }
-
-  private static boolean isSpread(ShardingStatus status) {
-    Placement placement = status.placement();
-    return IntStream.range(0, placement.table().keys().shards())
-        .allMatch(shard -> placement.nodesOf(shard).get(0).equals(status.leaders().get(shard)));
   }
 
   private CompletionStage<?> write(Duration timeout) {

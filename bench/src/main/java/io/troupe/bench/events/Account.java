@@ -124,8 +124,16 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
         .onCommand(
             PostLong.class,
             (state, post) ->
-                Effect().persist(events(state, LONG_EVENTS, LONG_TEXT_LENGTH)).thenReply(post.replyTo(), this::reply))
-        .onCommand(Fill.class, (state, post) -> Effect().persist(events(state, post.events() - (int) state.count(), TEXT_LENGTH)).thenStop().thenReply(post.replyTo(), this::reply))
+                Effect()
+                    .persist(events(state, LONG_EVENTS, LONG_TEXT_LENGTH))
+                    .thenReply(post.replyTo(), this::reply))
+        .onCommand(
+            Fill.class,
+            (state, post) ->
+                Effect()
+                    .persist(events(state, post.events() - (int) state.count(), TEXT_LENGTH))
+                    .thenStop()
+                    .thenReply(post.replyTo(), this::reply))
         .onCommand(Get.class, (state, get) -> Effect().reply(get.replyTo(), reply(state)))
         .onCommand(Stop.class, stop -> Effect().stop().thenReply(stop.replyTo(), this::reply))
         .build();

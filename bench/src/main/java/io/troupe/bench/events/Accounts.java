@@ -1,6 +1,5 @@
 package io.troupe.bench.events;
 
-import java.util.concurrent.CompletableFuture;
 import io.troupe.bench.events.Account.Command;
 import io.troupe.bench.events.Account.Posted;
 import io.troupe.bench.events.Account.Reply;
@@ -17,8 +16,6 @@ import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
-import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 
 /** Numbered entities of one type, with a record of what each was sent and has acknowledged. */
 final class Accounts {
@@ -26,9 +23,6 @@ final class Accounts {
 
   /** The requests under way at a time outside of a measurement. */
   private static final int PARALLELISM = 32;
-
-  private static final int WRITERS = 128;
- private static final int ATTEMPTS = 4;
 
   private final Application nodes;
   private final EntityTypeKey<Command> type;
@@ -77,6 +71,11 @@ final class Accounts {
     return ask(entity, node, Account.Get::new);
   }
 
+  /** Asks an entity for its state, and has it leave memory again. */
+  CompletionStage<Reply> wake(int entity) {
+    return ask(entity, 0, Account.Stop::new);
+  }
+
   /** Returns the node that ran an entity when {@link #start} asked it. */
   int home(int entity) {
     return homes[entity];
@@ -96,9 +95,13 @@ final class Accounts {
                 .thenApply(reply -> homes[entity] = (byte) reply.node()));
   }
 
-  /** Has each entity store so many events and leave memory. Many write at once, to share syncs. */
+  /** Has each entity store so many events and leave memory. */
   void fill(IntStream entities, int events) {
-    forEach(entities, WRITERS, entity -> askPatiently(entity, replyTo -> new Account.Fill(events, replyTo)));
+    Requests.forEach(
+        nodes.system(0),
+        entities,
+        Requests.WRITERS,
+        entity -> askPatiently(entity, replyTo -> new Account.Fill(events, replyTo)));
   }
 
   /** Has entities leave memory. */
@@ -106,14 +109,9 @@ final class Accounts {
     forEach(entities, entity -> askPatiently(entity, Account.Stop::new));
   }
 
-  /** A message may be lost while the cluster forms, or while a shard moves. */
-  private CompletionStage<Reply> askPatiently(int entity, Function<ActorRef<Reply>, Command> command) {
-    int node = entity % nodes.size();
-    CompletableFuture<Reply> reply = ask(entity, node, command).toCompletableFuture();
-    for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
-      reply = reply.exceptionallyCompose(lost -> ask(entity, node, command));
-    }
-    return reply;
+  private CompletionStage<Reply> askPatiently(
+      int entity, Function<ActorRef<Reply>, Command> command) {
+    return Requests.patiently(() -> ask(entity, entity % nodes.size(), command));
   }
 
   private CompletionStage<Reply> ask(
@@ -197,14 +195,6 @@ final class Accounts {
   }
 
   private <T> void forEach(IntStream entities, IntFunction<CompletionStage<T>> request) {
-    forEach(entities, PARALLELISM, request);
-  }
-
-  private <T> void forEach(IntStream entities, int atOnce, IntFunction<CompletionStage<T>> request) {
-    Source.from(entities.boxed().toList())
-        .mapAsyncUnordered(atOnce, request::apply)
-        .runWith(Sink.ignore(), nodes.system(0))
-        .toCompletableFuture()
-        .join();
+    Requests.forEach(nodes.system(0), entities, PARALLELISM, request);
   }
 }

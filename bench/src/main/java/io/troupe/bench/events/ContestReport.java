@@ -22,14 +22,14 @@ final class ContestReport {
           Figure.RATE,
           Figure.P50_MILLIS,
           Figure.P99_MILLIS,
-Figure.MAX_MILLIS,
-Figure.SECONDS,
+          Figure.MAX_MILLIS,
+          Figure.SECONDS,
           Figure.CPU_MICROS,
           Figure.PROXY_MICROS,
           Figure.CPU_PERCENT,
           Figure.TROUBLED,
           Figure.COMPILING_PERCENT,
-Figure.COMPILER_CPU_PERCENT,
+          Figure.COMPILER_CPU_PERCENT,
           Figure.OTHERS_PERCENT);
 
   private final Table figures = new Table().text("load").text("contestant");
@@ -81,7 +81,7 @@ Figure.COMPILER_CPU_PERCENT,
       Sample sample = Sample.of(runs, figure);
       // A median would hide the failures and the slowest answer of a single turn.
       boolean isWorst = figure == Figure.TROUBLED || figure == Figure.MAX_MILLIS;
-row.add(figure.show(isWorst ? sample.percentile(100) : sample.median()));
+      row.add(figure.show(isWorst ? sample.percentile(100) : sample.median()));
     }
     row.add(Sample.of(runs, Figure.COMPILING_PERCENT).median() < WARM_PERCENT ? "yes" : "no");
     figures.row(row.toArray());

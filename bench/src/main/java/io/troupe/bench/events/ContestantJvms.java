@@ -35,10 +35,14 @@ final class ContestantJvms implements AutoCloseable {
 
   /**
    * Lets the compiler use the rests of the warm-up: it works on two cores, and does not drop a
-   * method from its queue because nobody has called it for 50 ms. Its threads stay, so that their CPU time can be read.
+   * method from its queue because nobody has called it for 50 ms. Its threads stay, so that their
+   * CPU time can be read.
    */
   private static final List<String> WARM_UP_FLAGS =
-      List.of("-XX:CICompilerCount=3", "-XX:-UseDynamicNumberOfCompilerThreads", "-XX:TieredCompileTaskTimeout=600000");
+      List.of(
+          "-XX:CICompilerCount=3",
+          "-XX:-UseDynamicNumberOfCompilerThreads",
+          "-XX:TieredCompileTaskTimeout=600000");
 
   private final Store store;
   private final DelayedNetwork network;
@@ -145,7 +149,9 @@ final class ContestantJvms implements AutoCloseable {
         .with(Figure.CPU_PERCENT, 100 * own / coreNanos)
         .with(Figure.OTHERS_PERCENT, 100 * others / coreNanos)
         .with(Figure.COMPILING_PERCENT, (compiledSeconds() - compiledBefore) * 1e11 / done.nanos())
-        .with(Figure.COMPILER_CPU_PERCENT, 100 * (nodes.compilerCpuNanos() - compilersBefore) / coreNanos)
+        .with(
+            Figure.COMPILER_CPU_PERCENT,
+            100 * (nodes.compilerCpuNanos() - compilersBefore) / coreNanos)
         .with(Figure.SECONDS, done.nanos() / 1e9)
         .with(Figure.TROUBLED, done.failures());
   }

@@ -1,8 +1,8 @@
 package io.troupe.bench.events;
 
-import io.troupe.bench.driver.OfferedLoad;
 import io.troupe.bench.driver.ClosedLoop;
 import io.troupe.bench.driver.ClosedLoop.Done;
+import io.troupe.bench.driver.OfferedLoad;
 import io.troupe.bench.driver.OpenLoop;
 import io.troupe.testkit.multijvm.Waiting;
 import java.time.Duration;
@@ -40,7 +40,9 @@ final class EntityWorkload {
     this.usual = new Accounts(own, Account.TYPE, "usual", entities);
     this.leased = new Accounts(own, Account.UNDER_LEASE, "usual", entities);
     this.plain = new Accounts(own, Account.TYPE, Application.WITHOUT_SNAPSHOTS, entities);
- this.offered = new OfferedLoad(node, () -> ask(Load.Kind.EVENTS, ThreadLocalRandom.current().nextInt(entities)));
+    this.offered =
+        new OfferedLoad(
+            node, () -> ask(Load.Kind.EVENTS, ThreadLocalRandom.current().nextInt(entities)));
   }
 
   /** Returns when one entity has answered. */

@@ -1,7 +1,6 @@
 package io.troupe.bench.events;
 
 import io.troupe.bench.driver.RunFailed;
-import io.troupe.bench.events.Contest.Entry;
 import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;

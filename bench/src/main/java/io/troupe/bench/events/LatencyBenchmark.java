@@ -50,7 +50,10 @@ public final class LatencyBenchmark extends PhasesBenchmark {
       description = "How often the gap above each contestant's highest rate is halved.")
   private int refinements = 2;
 
-  @Option(names = "--then", split = ",", description = "Phases of the command events that follow in the same, warm JVMs.")
+  @Option(
+      names = "--then",
+      split = ",",
+      description = "Phases of the command events that follow in the same, warm JVMs.")
   private List<Phase> phases = List.of();
 
   @Option(names = "--plot", description = "The SVG file for the picture.")

@@ -39,7 +39,11 @@ record Load(Kind kind, int perSecond) {
     }
 
     boolean isWrite() {
-      return this == EVENTS || this == BESIDE_A_REPLAY || this == WITHOUT_SNAPSHOTS || this == NEAR_WRITE || this == FAR_WRITE;
+      return this == EVENTS
+          || this == BESIDE_A_REPLAY
+          || this == WITHOUT_SNAPSHOTS
+          || this == NEAR_WRITE
+          || this == FAR_WRITE;
     }
 
     Place place() {

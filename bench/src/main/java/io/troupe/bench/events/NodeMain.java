@@ -50,16 +50,12 @@ final class NodeMain implements ForkedJvm.Program {
 
   private NodeMain(String[] arguments, Path directory) {
     Store store = Store.valueOf(arguments[0]);
-this.node = Integer.parseInt(arguments[1]);
-this.nodes = Integer.parseInt(arguments[2]);
+    this.node = Integer.parseInt(arguments[1]);
+    this.nodes = Integer.parseInt(arguments[2]);
     String settings = arguments[5] + "\ntroupe.data-dir = \"%s\"\n".formatted(directory);
-    this.own =
-        new Application(
-            store, node, Integer.parseInt(arguments[4]), settings);
-    this.workload =
-        new EntityWorkload(
-            own, node, nodes, Integer.parseInt(arguments[3]));
-this.replay = new TagReplay(own.system(0), store);
+    this.own = new Application(store, node, Integer.parseInt(arguments[4]), settings);
+    this.workload = new EntityWorkload(own, node, nodes, Integer.parseInt(arguments[3]));
+    this.replay = new TagReplay(own.system(0), store);
   }
 
   /** Arguments: store, the node's number, numbers of nodes and of entities, port, settings. */
@@ -82,7 +78,8 @@ this.replay = new TagReplay(own.system(0), store);
                   Double.parseDouble(words[3])));
       case OFFER -> Share.of(workload.offer(Integer.parseInt(words[1])));
       case FILL -> after(() -> fill(Integer.parseInt(words[1])));
-      case REPLAY -> after(() -> replay.run(Past.share(Past.TAGS, node, nodes), Integer.parseInt(words[1])));
+      case REPLAY ->
+          after(() -> replay.run(Past.share(Past.TAGS, node, nodes), Integer.parseInt(words[1])));
       case COMPILED -> {
         long millis = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
         yield new MeasuredRun(Map.of(Figure.SECONDS, millis / 1e3), "");
@@ -111,7 +108,8 @@ this.replay = new TagReplay(own.system(0), store);
   }
 
   private void fill(int entities) {
-    new Accounts(own, Account.TYPE, Past.PREFIX, entities).fill(Past.share(entities, node, nodes), Past.EVENTS_EACH);
+    new Accounts(own, Account.TYPE, Past.PREFIX, entities)
+        .fill(Past.share(entities, node, nodes), Past.EVENTS_EACH);
   }
 
   private void checkAway(int count) {

@@ -1,7 +1,8 @@
 package io.troupe.bench.events;
 
-import java.util.stream.IntStream;
 import java.util.Optional;
+import java.util.stream.IntStream;
+
 /** The sleeping entities that make a store old. Their events have tags that no other event has. */
 final class Past {
   static final String PREFIX = "past";

@@ -22,7 +22,8 @@ enum Phase {
     for (Contestant contestant : contestants) {
       for (Kind kind : kinds()) {
         if (!kind.isUnderLease() || contestant.equals(Contestant.TROUPE)) {
-          entries.add(new Entry(contestant, new Load(kind, this == REPLAY ? RATE_BESIDE_REPLAY : 0)));
+          entries.add(
+              new Entry(contestant, new Load(kind, this == REPLAY ? RATE_BESIDE_REPLAY : 0)));
         }
       }
     }

@@ -1,7 +1,8 @@
 package io.troupe.bench.events;
 
-import picocli.CommandLine.Option;
 import java.util.List;
+import picocli.CommandLine.Option;
+
 /** A contest that can have {@link Phase}s. */
 abstract class PhasesBenchmark extends ContestBenchmark {
   @Option(names = "--replayed", description = "Entities with ten events each, which REPLAY reads.")
@@ -23,6 +24,9 @@ abstract class PhasesBenchmark extends ContestBenchmark {
   }
 
   static List<Load> loads(List<Phase> phases, Contestant contestant) {
-    return phases.stream().flatMap(phase -> phase.entries(List.of(contestant)).stream()).map(Contest.Entry::load).toList();
+    return phases.stream()
+        .flatMap(phase -> phase.entries(List.of(contestant)).stream())
+        .map(Contest.Entry::load)
+        .toList();
   }
 }

@@ -8,13 +8,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
-import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.ProjectionBehavior;
 import org.apache.pekko.projection.ProjectionId;
 import org.apache.pekko.projection.eventsourced.EventEnvelope;
 import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
-import org.apache.pekko.projection.jdbc.JdbcSession;
 import org.apache.pekko.projection.jdbc.javadsl.JdbcHandler;
 import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
 
@@ -41,7 +39,9 @@ final class ProjectedTable implements AutoCloseable {
       create.execute("create table counts (id text primary key, count bigint not null)");
     }
     writer.setAutoCommit(false);
-    JdbcProjection.createTablesIfNotExists(() -> new SharedSession(writer), system).toCompletableFuture().join();
+    JdbcProjection.createTablesIfNotExists(() -> new SharedSession(writer), system)
+        .toCompletableFuture()
+        .join();
     system.systemActorOf(
         ProjectionBehavior.create(
             JdbcProjection.<Offset, EventEnvelope<Account.Posted>, SharedSession>exactlyOnce(

@@ -1,35 +1,36 @@
 package io.troupe.bench.events;
 
-import java.sql.SQLException;
-import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
-import org.apache.pekko.actor.typed.ActorSystem;
-import java.sql.Connection;
-import java.util.Map;
-import org.apache.pekko.projection.ProjectionId;
 import io.troupe.bench.events.Account.Posted;
-import org.apache.pekko.projection.ProjectionBehavior;
-import java.util.concurrent.TimeUnit;
-import java.sql.DriverManager;
-import java.util.UUID;
-import java.util.stream.IntStream;
-import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
-import java.util.concurrent.CompletableFuture;
-import org.apache.pekko.persistence.query.Offset;
-import java.util.HashMap;
-import org.apache.pekko.actor.typed.ActorRef;
-import io.troupe.testkit.multijvm.Waiting;
-import org.apache.pekko.actor.typed.Props;
-import java.util.concurrent.CompletionStage;
 import io.troupe.projection.ReplicatedProjection;
+import io.troupe.testkit.multijvm.Waiting;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.projection.Projection;
+import org.apache.pekko.projection.ProjectionBehavior;
+import org.apache.pekko.projection.ProjectionId;
 import org.apache.pekko.projection.eventsourced.EventEnvelope;
+import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
 import org.apache.pekko.projection.javadsl.Handler;
 import org.apache.pekko.projection.javadsl.SourceProvider;
+import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
 
 /**
  * One node's workers of a projection that reads the {@link Past} from its beginning. A worker reads
- * a tag, as {@code pekko-persistence-jdbc} has no slices. Its offsets go to the store of the events.
+ * a tag, as {@code pekko-persistence-jdbc} has no slices. Its offsets go to the store of the
+ * events.
  */
 final class TagReplay {
   private static final long MAX_MINUTES = 10;
@@ -53,7 +54,8 @@ final class TagReplay {
 
   /** Returns when new workers have handled these tags of so many entities. */
   void run(IntStream tags, int entities) {
-    CompletableFuture.allOf(tags.mapToObj(tag -> start(tag, entities)).toArray(CompletableFuture<?>[]::new))
+    CompletableFuture.allOf(
+            tags.mapToObj(tag -> start(tag, entities)).toArray(CompletableFuture<?>[]::new))
         .orTimeout(MAX_MINUTES, TimeUnit.MINUTES)
         .join();
   }
@@ -62,7 +64,8 @@ final class TagReplay {
     Counter counter = new Counter(Past.share(entities, tag, Past.TAGS).count());
     ProjectionId id = ProjectionId.of(UUID.randomUUID().toString(), Past.tag(tag));
     ActorRef<ProjectionBehavior.Command> worker =
-        system.systemActorOf(ProjectionBehavior.create(projection(id, tag, counter)), id.name(), Props.empty());
+        system.systemActorOf(
+            ProjectionBehavior.create(projection(id, tag, counter)), id.name(), Props.empty());
     return counter.ended.thenRun(() -> worker.tell(ProjectionBehavior.stopMessage()));
   }
 
@@ -82,7 +85,8 @@ final class TagReplay {
 
   private SharedSession connect() {
     try {
-      Connection connection = DriverManager.getConnection(system.settings().config().getString(URL));
+      Connection connection =
+          DriverManager.getConnection(system.settings().config().getString(URL));
       connection.setAutoCommit(false);
       return new SharedSession(connection);
     } catch (SQLException e) {
