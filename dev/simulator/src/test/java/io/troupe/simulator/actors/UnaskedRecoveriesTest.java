@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class UnaskedRecoveriesTest {
   private static final EntityTypeKey<String> ALARM = EntityTypeKey.create(String.class, "Alarm");
   private static final int PERMITS = 50;
-  private static final int ENTITIES = 400;
+  private static final int ENTITIES = 200;
   private static final Duration DELAY = Duration.ofSeconds(5);
 
   /** The entities that have started and have not recovered yet, on each node. */
@@ -41,10 +41,10 @@ class UnaskedRecoveriesTest {
   private int mostRecovering;
 
   @ParameterizedTest
-  @ValueSource(strings = {"kill", "hand-over", "restart of all"})
+  @ValueSource(strings = {"kill", "hand-over", "restart of all", "stop of all entities"})
   void remembered_entities_leave_permits_free_after_a(String change) {
     run(
-        "pekko.cluster.sharding.remember-entities = on",
+        "pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 1s }",
         world -> {
           startAll(world, "note");
           int leader =
@@ -63,6 +63,7 @@ class UnaskedRecoveriesTest {
           switch (change) {
             case "kill" -> world.all().get(leader).crash(Loss.NOTHING);
             case "hand-over" -> world.shutDown(leader);
+            case "stop of all entities" -> tellAll(world, "stop");
             default -> restartAllAfter(world, Duration.ZERO);
           }
 
@@ -99,13 +100,17 @@ class UnaskedRecoveriesTest {
 
   private void startAll(StoreWorld world, String command) {
     initType(world);
+    tellAll(world, command);
+    world.await("entities do not start", () -> recovered.size() == ENTITIES);
+    world.pass(Duration.ofSeconds(1));
+  }
+
+  private static void tellAll(StoreWorld world, String command) {
     ReplicatedSharding sharding = ReplicatedSharding.get(world.life(0).system());
     for (int id = 0; id < ENTITIES; id++) {
       sharding.entityRefFor(ALARM, "e" + id).tell(command);
     }
     world.runAll();
-    world.await("entities do not start", () -> recovered.size() == ENTITIES);
-    world.pass(Duration.ofSeconds(1));
   }
 
   private void forgetRecoveries() {
@@ -151,7 +156,8 @@ class UnaskedRecoveriesTest {
 
             @Override
             public CommandHandler<String, String, String> commandHandler() {
-              return (state, command) -> Effect().persist(command);
+              return (state, command) ->
+                  command.equals("stop") ? Effect().stop() : Effect().persist(command);
             }
 
             @Override

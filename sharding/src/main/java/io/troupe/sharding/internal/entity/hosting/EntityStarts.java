@@ -5,10 +5,12 @@ import io.troupe.sharding.internal.node.BackgroundRecoveries;
 import io.troupe.sharding.internal.node.BackgroundRecoveries.Start;
 import io.troupe.sharding.internal.pekko.RecoveryListener;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,56 +19,67 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Starts entities without a message: those that the shard remembers, as {@link
- * BackgroundRecoveries} and at most at the rate of {@code entity-recovery-strategy}, and single
- * ones after a delay. An entity that a message has started meanwhile is left out, as it may have
+ * Starts entities without a message: those that the shard remembers, at most at the rate of {@code
+ * entity-recovery-strategy}, and single ones after a delay. All start in the batches of {@link
+ * BackgroundRecoveries}. An entity that a message has started meanwhile is left out, as it may have
  * been passivated since. Belongs to the {@link HostActor}.
  */
 final class EntityStarts {
   private record Delayed(String entityId) {}
 
   private final HostTasks tasks;
+  private final BackgroundRecoveries node;
   private final Supplier<CompletionStage<Boolean>> mayRun;
   private final Consumer<String> start;
   private final Set<String> delayed = new HashSet<>();
+
+  /** The entities that wait only for a batch. */
+  private final Set<String> due = new LinkedHashSet<>();
+
+  private CompletableFuture<List<Start>> batch = CompletableFuture.completedFuture(List.of());
   private @Nullable Recovery recovery;
 
-  /** Set while a batch of remembered entities is being started. */
+  /** Set while a batch is being started. */
   private @Nullable List<Start> starting;
 
   /**
    * @param mayRun has a quorum confirm that this node leads, with a lease
    * @param start starts an entity unless it runs, and then calls {@link #started}
    */
-  EntityStarts(HostTasks tasks, Supplier<CompletionStage<Boolean>> mayRun, Consumer<String> start) {
+  EntityStarts(
+      HostTasks tasks,
+      BackgroundRecoveries node,
+      Supplier<CompletionStage<Boolean>> mayRun,
+      Consumer<String> start) {
     this.tasks = tasks;
+    this.node = node;
     this.mayRun = mayRun;
     this.start = start;
   }
 
   /** Starts all entities that the shard remembers. Call it before any entity starts. */
-  void startRemembered(
-      RememberedEntities remembered, HostSettings.Rate rate, BackgroundRecoveries node) {
-    recovery = new Recovery(remembered, rate, node);
+  void startRemembered(RememberedEntities remembered, HostSettings.Rate rate) {
+    recovery = new Recovery(remembered, rate);
     recovery.read(remembered::readFirst);
   }
 
   /** Starts an entity after a delay. */
   void startAfter(Duration delay, String entityId) {
     delayed.add(entityId);
-    tasks.schedule(
-        new Delayed(entityId), delay, () -> whenConfirmed(() -> startIfDelayed(entityId)));
+    tasks.schedule(new Delayed(entityId), delay, () -> startIfDelayed(entityId));
   }
 
   private void startIfDelayed(String entityId) {
     if (delayed.remove(entityId)) {
-      start.accept(entityId);
+      due.add(entityId);
+      goOn();
     }
   }
 
   /** Notes that an entity has started, for whatever reason. */
   void started(String entityId) {
     delayed.remove(entityId);
+    due.remove(entityId);
     if (recovery != null) {
       recovery.started.add(entityId);
     }
@@ -82,51 +95,76 @@ final class EntityStarts {
     return first;
   }
 
-  /** The host starts no further entities. */
-  void end() {
-    if (recovery != null) {
-      recovery.batch.complete(List.of());
-    }
-  }
-
   /** Gives up starting an entity, because the shard has erased it. */
   void cancel(String entityId) {
     delayed.remove(entityId);
+    due.remove(entityId);
     if (recovery != null) {
       recovery.unstarted.remove(entityId);
       recovery.erased.add(entityId);
     }
   }
 
-  private void whenConfirmed(Runnable task) {
+  /** The host starts no further entities. */
+  void end() {
+    batch.complete(List.of());
+  }
+
+  private void goOn() {
+    if (batch.isDone() && !due.isEmpty()) {
+      batch = new CompletableFuture<>();
+      tasks.whenDone(node.admit(batch), size -> startIfConfirmed(size.orElseThrow()));
+    }
+    if (recovery != null) {
+      recovery.goOnIfStarted();
+    }
+  }
+
+  /** A host that cannot confirm its lead leaves its turn to other hosts. */
+  private void startIfConfirmed(int size) {
     tasks.whenDone(
         mayRun.get(),
         answer -> {
           if (answer.orElse(false)) {
-            task.run();
+            batch.complete(startBatch(size));
+            goOn();
           } else {
-            tasks.retry(() -> whenConfirmed(task));
+            batch.complete(List.of());
+            tasks.retry(this::goOn);
           }
         });
   }
 
-  /** Reads the remembered entities page by page, and starts them. */
+  private List<Start> startBatch(int size) {
+    List<Start> all = new ArrayList<>();
+    starting = all;
+    take(due, size).forEach(start);
+    starting = null;
+    return all;
+  }
+
+  private static List<String> take(Set<String> from, int count) {
+    List<String> first = from.stream().limit(count).toList();
+    first.forEach(from::remove);
+    return first;
+  }
+
+  /** Reads the remembered entities page by page, and makes them due in portions. */
   private final class Recovery {
     private final RememberedEntities remembered;
     private final HostSettings.Rate rate;
-    private final BackgroundRecoveries node;
     private final Set<String> started = new HashSet<>();
     private final Set<String> unstarted = new LinkedHashSet<>();
 
     /** Since the last page was asked for. If that has one of them, it may be out of date. */
     private final Set<String> erased = new HashSet<>();
 
-    private CompletableFuture<List<Start>> batch = new CompletableFuture<>();
-    private int startsInInterval;
+    /** The entities of the last portion, from the first that may still be due. */
+    private final Queue<String> portion = new ArrayDeque<>();
 
-    private Recovery(
-        RememberedEntities remembered, HostSettings.Rate rate, BackgroundRecoveries node) {
-      this.node = node;
+    private @Nullable Runnable afterPortion;
+
+    private Recovery(RememberedEntities remembered, HostSettings.Rate rate) {
       this.remembered = remembered;
       this.rate = rate;
     }
@@ -143,52 +181,32 @@ final class EntityStarts {
 
     private void onPage(Ids page) {
       unstarted.addAll(page.ids());
-      goOn(page);
+      addPortion(page);
     }
 
-    private void goOn(Ids page) {
-      if (unstarted.isEmpty() && page.isEnd()) {
+    private void addPortion(Ids page) {
+      unstarted.removeIf(started::contains);
+      portion.addAll(take(unstarted, rate.entities()));
+      due.addAll(portion);
+      if (!unstarted.isEmpty()) {
+        afterPortion = () -> addPortion(page);
+      } else if (page.isEnd()) {
         recovery = null;
-      } else if (startsInInterval >= rate.entities()) {
-        startsInInterval = 0;
-        tasks.schedule(this, rate.interval(), () -> goOn(page));
-      } else if (unstarted.isEmpty()) {
-        read(() -> remembered.readAfter(page.ids().get(page.ids().size() - 1)));
       } else {
-        batch = new CompletableFuture<>();
-        tasks.whenDone(node.admit(batch), size -> startIfConfirmed(size.orElseThrow(), page));
+        String last = page.ids().get(page.ids().size() - 1);
+        afterPortion = () -> read(() -> remembered.readAfter(last));
       }
+      goOn();
     }
 
-    /** A host that cannot confirm its lead leaves its turn to other hosts. */
-    private void startIfConfirmed(int size, Ids page) {
-      tasks.whenDone(
-          mayRun.get(),
-          answer -> {
-            if (answer.orElse(false)) {
-              batch.complete(startBatch(size));
-              goOn(page);
-            } else {
-              batch.complete(List.of());
-              tasks.retry(() -> goOn(page));
-            }
-          });
-    }
-
-    private List<Start> startBatch(int size) {
-      List<Start> all = new ArrayList<>();
-      starting = all;
-      while (all.size() < size && startsInInterval < rate.entities() && !unstarted.isEmpty()) {
-        String entityId = unstarted.iterator().next();
-        unstarted.remove(entityId);
-        if (!started.contains(entityId)) {
-          start.accept(entityId);
-          startsInInterval++;
-        }
-        started.remove(entityId); // no later page has it
+    private void goOnIfStarted() {
+      while (!portion.isEmpty() && !due.contains(portion.element())) {
+        portion.remove();
       }
-      starting = null;
-      return all;
+      if (portion.isEmpty() && afterPortion != null) {
+        tasks.schedule(this, rate.interval(), afterPortion);
+        afterPortion = null;
+      }
     }
   }
 }

@@ -158,6 +158,7 @@ final class HostActor implements ConfirmationRounds.Host {
     this.starts =
         new EntityStarts(
             tasks,
+            setup.shards().recoveries(),
             () -> confirmLeader(true, Map.of()).thenApply(setup.lease()::extend),
             this::startUnlessResting);
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
@@ -198,7 +199,7 @@ final class HostActor implements ConfirmationRounds.Host {
     setup.shard().link().entityHolds().watch(holdWatcher);
     setup.settings().idle().ifPresent(this::passivateIdle);
     if (setup.settings().remembersEntities()) {
-      starts.startRemembered(remembered, setup.settings().startRate(), setup.shards().recoveries());
+      starts.startRemembered(remembered, setup.settings().startRate());
     }
     return Behaviors.receive(Object.class)
         .onMessage(Deliver.class, this::onDeliver)
