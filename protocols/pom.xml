@@ -18,7 +18,7 @@
     <javadoc.internalSources>
       **/paxos/**,**/support/**,**/Outbox.java,
       **/raft/Raft*,**/LogEvent.java,**/Output.java,**/PersistentState.java,**/Refusal.java,
-      **/SnapshotFile.java,**/Vote.java,**/raft/Leader*,**/CatchUpPermit.java
+      **/SnapshotFile.java,**/Vote.java,**/raft/Leader*,**/CatchUpPermit.java,**/CopyPermit.java
     </javadoc.internalSources>
   </properties>
 

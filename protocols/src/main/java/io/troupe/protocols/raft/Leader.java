@@ -367,6 +367,10 @@ final class Leader implements RaftRole {
     replication.onSnapshotUnavailable(to, position, nowNanos);
   }
 
+  void onCopyPermitted(NodeId to, long nowNanos) {
+    replication.find(to).ifPresent(peer -> replication.feed(peer, nowNanos));
+  }
+
   /** Refuses the reads that only a leader can finish. A lease that was claimed stays valid. */
   void resign(long nowNanos) {
     reads.refuseAll();

@@ -45,6 +45,7 @@ final class RaftContext {
   final Promises promises;
 
   final CatchUpPermit catchUpPermit;
+  CopyPermit copyPermit = CopyPermit.ALWAYS;
 
   /** See {@link RaftReplica#startWithoutState}. The commit index stands still meanwhile. */
   boolean lacksState;

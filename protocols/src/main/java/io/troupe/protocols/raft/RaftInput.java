@@ -55,6 +55,8 @@ public sealed interface RaftInput {
     default void onRequestUnanswered(RequestUnanswered input) {}
 
     default void onRequestRefused(RequestRefused input) {}
+
+    default void onCopyPermitted(CopyPermitted input) {}
   }
 
   /**
@@ -279,6 +281,14 @@ public sealed interface RaftInput {
     @Override
     public void accept(Handler handler) {
       handler.onPeerUnreachable(this);
+    }
+  }
+
+  /** The {@link CopyPermit} has room again for the follower on {@code node}. */
+  record CopyPermitted(NodeId node) implements RaftInput {
+    @Override
+    public void accept(Handler handler) {
+      handler.onCopyPermitted(this);
     }
   }
 

@@ -88,6 +88,11 @@ public final class RaftReplica {
     this.announced = announcement();
   }
 
+  /** Has this replica ask {@code permit} before it sends committed frames to a follower. */
+  public void limitCopies(CopyPermit permit) {
+    context.copyPermit = permit;
+  }
+
   /**
    * Starts this life. Must be called first, and once.
    *
@@ -501,6 +506,13 @@ public final class RaftReplica {
       }
       // Only now: the rest that it had agreed to before it was lost says nothing any more.
       context.reachable.add(input.node());
+    }
+
+    @Override
+    public void onCopyPermitted(RaftInput.CopyPermitted input) {
+      if (role instanceof Leader leader) {
+        leader.onCopyPermitted(input.node(), nowNanos);
+      }
     }
 
     @Override

@@ -495,13 +495,15 @@ final class Replication {
     }
   }
 
-  private void feed(Peer peer, long nowNanos) {
+  /** Sends one follower what it may take now. */
+  void feed(Peer peer, long nowNanos) {
     if (peer.progress() instanceof Probing probing && !probing.waiting()) {
       if (isCompacted(probing.nextIndex())) {
         startSnapshot(peer, nowNanos);
       } else {
         peer.become(new Probing(probing.nextIndex(), true));
-        sendFrames(peer, probing.nextIndex(), 1, nowNanos);
+        List<Frame> probe = permittedFrames(peer, probing.nextIndex(), 1);
+        send(peer, context.log().before(probing.nextIndex()), probe, nowNanos);
       }
     } else if (peer.progress() instanceof Replicating replicating) {
       if (isCompacted(replicating.nextIndex())) {
@@ -518,18 +520,25 @@ final class Replication {
         && replicating.inflightFrames() < settings.maxInflightFrames()
         && replicating.inflightBytes() < settings.maxInflightBytes()) {
       int room = settings.maxInflightFrames() - replicating.inflightFrames();
-      List<Frame> sent = sendFrames(peer, replicating.nextIndex(), room, nowNanos);
-      for (Frame frame : sent) {
+      List<Frame> frames = permittedFrames(peer, replicating.nextIndex(), room);
+      if (frames.isEmpty()) {
+        return;
+      }
+      send(peer, context.log().before(replicating.nextIndex()), frames, nowNanos);
+      for (Frame frame : frames) {
         replicating.sent(frame.lastIndex(), frame.sizeBytes());
       }
     }
   }
 
-  private List<Frame> sendFrames(Peer peer, long next, int maxFrames, long nowNanos) {
-    long maxBytes = context.settings.maxMessageBytes();
-    List<Frame> frames = List.copyOf(context.log().read(next, maxFrames, maxBytes));
-    send(peer, context.log().before(next), frames, nowNanos);
-    return frames;
+  /** Returns the frames for one message; none if they must wait for the {@link CopyPermit}. */
+  private List<Frame> permittedFrames(Peer peer, long next, int maxFrames) {
+    List<Frame> frames = context.log().read(next, maxFrames, context.settings.maxMessageBytes());
+    boolean isPermitted =
+        next > context.commitIndex()
+            || context.copyPermit.tryAcquire(
+                peer.id, frames.stream().mapToLong(Frame::sizeBytes).sum());
+    return isPermitted ? List.copyOf(frames) : List.of();
   }
 
   /**

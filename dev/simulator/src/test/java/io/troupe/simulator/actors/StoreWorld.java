@@ -42,6 +42,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final Set<NodeId> isolated = new HashSet<>();
   private Predicate<Parcel> isLost = parcel -> false;
+  private final Map<NodeId, NarrowLink> narrowLinks = new HashMap<>();
   private boolean startsCold;
 
   /**
@@ -127,10 +128,21 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
     isolated.add(nodes().get(node));
   }
 
+  /** Has all parcels to a node share one link from now on. */
+  NarrowLink narrow(int node, long bytesPerSecond) {
+    NarrowLink link = new NarrowLink(time(), bytesPerSecond);
+    narrowLinks.put(nodes().get(node), link);
+    return link;
+  }
+
   @Override
   void post(NodeId from, NodeId to, Parcel parcel) {
     if (!isLost.test(parcel) && !isolated.contains(from) && !isolated.contains(to)) {
-      super.post(from, to, parcel);
+      if (narrowLinks.containsKey(to)) {
+        narrowLinks.get(to).carry(parcel, () -> super.post(from, to, parcel));
+      } else {
+        super.post(from, to, parcel);
+      }
     }
   }
 

@@ -5,6 +5,7 @@ import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
 import io.troupe.actors.internal.group.log.LogBudget;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
+import io.troupe.actors.spi.Pace;
 
 /**
  * The limits and timers that all replicas of a node share.
@@ -15,5 +16,7 @@ public record NodeResources(
     LogBudget logs,
     ByteBudget snapshotBytes,
     CatchUpPermits catchUps,
+    CopyWindows copies,
+    Pace pace,
     Deadlines deadlines,
     ElectionStagger elections) {}

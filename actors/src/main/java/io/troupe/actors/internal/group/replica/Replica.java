@@ -51,6 +51,7 @@ final class Replica {
   private final ReplicaTimer timer;
   private final OperatorLog operatorLog;
   private final PeerSender peers;
+  private final Copies copies;
   private final ForwardedRequests received;
   private final RequestRouter router;
   private final MemberCheck memberCheck;
@@ -89,6 +90,8 @@ final class Replica {
         new ReplicaTimer(context, self, setup.node().deadlines(), setup.node().elections());
     this.operatorLog = new OperatorLog(context);
     this.peers = new PeerSender(context.group(), raft, gateway);
+    this.copies = new Copies(setup, self, peers, step);
+    raft.limitCopies(copies);
     this.received = new ForwardedRequests(context, queries, setup.group().replies());
     Forwarding forwarding = new Forwarding(context, queries, gateway, incarnation << 20);
     this.router = new RequestRouter(context, raft, step, forwarding, users);
@@ -112,6 +115,7 @@ final class Replica {
             raft,
             data,
             peers,
+            copies,
             operatorLog,
             guard,
             writes,
@@ -174,6 +178,7 @@ final class Replica {
       onLocal(command);
     }
     followRole();
+    copies.askForArrival();
     setAlarm();
   }
 
@@ -233,7 +238,9 @@ final class Replica {
     } else if (command instanceof SnapshotCommand work) {
       data.snapshots().tell(work);
     } else if (command instanceof SnapshotReply.ChunkRead chunk) {
-      peers.sendChunk(chunk.to(), chunk.message());
+      copies.add(chunk.to(), chunk.message());
+    } else if (command instanceof Copies.Granted granted) {
+      copies.onGranted(granted);
     } else if (command instanceof HandOver.UsersFinished finished) {
       handOver.onFinished(finished);
     } else {
@@ -254,6 +261,7 @@ final class Replica {
         timer.delayElection();
       }
       router.onUnreachable(lost.node());
+      copies.end(lost.node());
     } else if (input instanceof RaftInput.SnapshotTaken taken) {
       data.log().snapshotHas(taken.writtenBytes());
     } else if (input instanceof RaftInput.SnapshotChunkStored stored && stored.complete()) {
@@ -395,6 +403,7 @@ final class Replica {
     handOver.end();
     outputs.giveUp();
     router.stop();
+    copies.endAll();
     data.release();
     timer.cancel();
     outputs.carryOut(raft.stop(context.now()));

@@ -26,6 +26,7 @@ final class ReplicaOutputs implements Output.Handler {
   private final RaftReplica raft;
   private final ReplicaData data;
   private final PeerSender peers;
+  private final Copies copies;
   private final OperatorLog operatorLog;
   private final OldCopyGuard guard;
   private final LeaderWrites writes;
@@ -44,6 +45,7 @@ final class ReplicaOutputs implements Output.Handler {
       RaftReplica raft,
       ReplicaData data,
       PeerSender peers,
+      Copies copies,
       OperatorLog operatorLog,
       OldCopyGuard guard,
       LeaderWrites writes,
@@ -55,6 +57,7 @@ final class ReplicaOutputs implements Output.Handler {
     this.raft = raft;
     this.data = data;
     this.peers = peers;
+    this.copies = copies;
     this.operatorLog = operatorLog;
     this.guard = guard;
     this.writes = writes;
@@ -115,7 +118,9 @@ final class ReplicaOutputs implements Output.Handler {
 
   @Override
   public void onSendSnapshotChunk(Output.SendSnapshotChunk output) {
-    data.snapshots().tell(new SnapshotCommand.SendChunk(output));
+    if (copies.needsReading(output)) {
+      data.snapshots().tell(new SnapshotCommand.SendChunk(output));
+    }
   }
 
   @Override
@@ -198,6 +203,7 @@ final class ReplicaOutputs implements Output.Handler {
   public void onRoleChanged(Output.RoleChanged output) {
     boolean isLeader = output.role() == RoleKind.LEADER;
     if (wasLeader && !isLeader) {
+      copies.endAll();
       writes.giveUp("leadership was lost before the command was committed");
       membersChange.giveUp(
           "the leader changed; see the group's status for whether the change began");

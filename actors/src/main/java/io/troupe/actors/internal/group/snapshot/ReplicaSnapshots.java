@@ -4,7 +4,9 @@ import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
+import io.troupe.actors.spi.Pace;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -38,6 +40,7 @@ public final class ReplicaSnapshots {
       GroupContext context,
       Path directory,
       ByteBudget budget,
+      Pace pace,
       LongConsumer onCompacted) {
     SnapshotActor.Setup setup =
         new SnapshotActor.Setup(
@@ -46,6 +49,8 @@ public final class ReplicaSnapshots {
             context.settings().snapshotChunkBytes(),
             context.settings().raft().maxInflightBytes(),
             budget,
+            // A simulation has one thread.
+            context.surroundings().hasRealDisk() ? Optional.of(pace) : Optional.empty(),
             onCompacted,
             new AtomicLong(),
             replica.getSelf());

@@ -12,6 +12,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The snapshots that a node sends share a budget, here of 16 chunks. */
@@ -59,7 +60,8 @@ class OutgoingSnapshotTest {
 
   private OutgoingSnapshot begin() throws IOException {
     FrozenSnapshot state =
-        new FrozenSnapshot(POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]));
+        new FrozenSnapshot(
+            POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]), Optional.empty());
     return new OutgoingSnapshot(POSITION, state.newSource(), budget);
   }
 

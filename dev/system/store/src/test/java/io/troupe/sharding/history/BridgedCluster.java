@@ -77,6 +77,10 @@ final class BridgedCluster implements AutoCloseable {
     return network;
   }
 
+  Path directory() {
+    return directory;
+  }
+
   static List<String> allBut(String node) {
     return NODES.stream().filter(other -> !other.equals(node)).toList();
   }

@@ -54,6 +54,7 @@ final class BridgedNetwork implements AutoCloseable {
   /** The last byte of each host's address. */
   private final Map<String, Integer> numbers = new TreeMap<>();
 
+  private final Map<String, Integer> megabits = new HashMap<>();
   private int lastNumber;
 
   /**
@@ -135,6 +136,10 @@ final class BridgedNetwork implements AutoCloseable {
     outer.ip(
         "link set dev eth0 netns %s\nlink set dev %s master hub up\n"
             .formatted(machine.pid(), host));
+    if (megabits.containsKey(host)) {
+      String shape = "tc qdisc add dev %s root tbf rate %smbit burst 64kb latency 400ms";
+      Namespace.run(outer.command(shape.formatted(host, megabits.get(host)).split(" ", -1)), "");
+    }
     int number = numbers.get(host);
     machine.ip(
         """
@@ -145,6 +150,11 @@ final class BridgedNetwork implements AutoCloseable {
         """
             .formatted(macAddress(number), SUBNET + number, neighbours()));
     return machine;
+  }
+
+  /** Limits what the host's next machines receive each second. The link queues up to 400 ms. */
+  void narrow(String host, int megabitsPerSecond) {
+    megabits.put(host, megabitsPerSecond);
   }
 
   /** With ARP, a sender would learn that nobody has an address. Behind a router it does not. */

@@ -76,6 +76,13 @@ final class BridgedNodeMain {
     List<Integer> entities = oneEntityOfEach(config.getInt("troupe.sharding.shards"));
     inBackground("asks", () -> node.ask(questions, entities));
     inBackground("reports", () -> node.report(NodeReport.fileOf(directory, name)));
+    if (config.hasPath(Ballast.MEGABYTES)) {
+      if (name.equals(Ballast.READER)) {
+        Projector.start(system, directory, name);
+      } else if (name.equals(Ballast.WRITER)) {
+        inBackground("ballast", () -> Ballast.writeOnDemand(system, directory));
+      }
+    }
     system.getWhenTerminated().toCompletableFuture().join();
   }
 
@@ -157,6 +164,7 @@ final class BridgedNodeMain {
             .allMatch(shard -> rows.get(shard).get(0).equals(status.leaders().get(shard))),
         ShardingAdmin.get(system).readiness().isYes(),
         status.replicas().stream().mapToLong(GroupStatus::term).sum(),
+        status.replicas().stream().map(GroupStatus::commitIndex).toList(),
         TimeUnit.NANOSECONDS.toMillis(longestStallNanos.getAndSet(0)),
         status.health().problems());
   }

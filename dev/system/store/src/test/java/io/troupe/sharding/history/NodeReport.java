@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param leaders the nodes that lead a shard
  * @param isSpread whether each shard has the leader that the table prefers
  * @param terms the sum of the terms of its replicas
+ * @param commits the commit index of each of its replicas
  * @param longestStallMillis for how long it has stood still at most, since the last report
  * @param problems of its health
  */
@@ -29,6 +30,7 @@ record NodeReport(
     boolean isSpread,
     boolean isReady,
     long terms,
+    List<Long> commits,
     long longestStallMillis,
     List<String> problems) {
 
@@ -46,6 +48,7 @@ record NodeReport(
             "" + isSpread,
             "" + isReady,
             "" + terms,
+            String.join("\t", commits.stream().map(String::valueOf).toList()),
             "" + longestStallMillis,
             String.join("\t", problems).replace('\n', ' '));
     try {
@@ -71,8 +74,9 @@ record NodeReport(
               Boolean.parseBoolean(lines.get(4)),
               Boolean.parseBoolean(lines.get(5)),
               Long.parseLong(lines.get(6)),
-              Long.parseLong(lines.get(7)),
-              items(lines.get(8))));
+              items(lines.get(7)).stream().map(Long::valueOf).toList(),
+              Long.parseLong(lines.get(8)),
+              items(lines.get(9))));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
