@@ -8,12 +8,14 @@ import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.records.Uploads;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -29,6 +31,9 @@ final class LargeWrites {
 
   /** The shard drops the pieces of an upload only while very many others are under way. */
   private static final int MAX_ATTEMPTS = 10;
+
+  /** The large writes of a node share so many pieces under way; each has at least one. */
+  private static final int PIECES_TOGETHER = 12;
 
   private final Function<Command, CompletionStage<Reply>> send;
   private final Semaphore waitingBytes;
@@ -103,23 +108,40 @@ final class LargeWrites {
             });
   }
 
-  /** Sends a piece and those after it, each when the one before is committed. */
-  private CompletionStage<Reply> sendFrom(int piece, ByteString encoded, ByteString id) {
+  /**
+   * Sends a piece and those after it, several together. The last piece ends the upload, so it waits
+   * until all others are committed. A piece that has overtaken the first is refused, and sent
+   * again.
+   */
+  private CompletionStage<Reply> sendFrom(int first, ByteString encoded, ByteString id) {
+    int last = (encoded.size() - 1) / PIECE_BYTES;
+    if (first == last) {
+      return sendPiece(last, encoded, id);
+    }
+    int waiting = settings.maxUploadBytes() - waitingBytes.availablePermits();
+    int share = (int) Math.max(1, (long) PIECES_TOGETHER * encoded.size() / waiting);
+    List<CompletableFuture<Reply>> replies =
+        IntStream.range(first, Math.min(first + share, last))
+            .mapToObj(piece -> sendPiece(piece, encoded, id).toCompletableFuture())
+            .toList();
+    return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+        .thenCompose(
+            all -> {
+              int kept = (int) replies.stream().takeWhile(reply -> !isLost(reply.join())).count();
+              return kept == 0 ? replies.get(0) : sendFrom(first + kept, encoded, id);
+            });
+  }
+
+  private CompletionStage<Reply> sendPiece(int piece, ByteString encoded, ByteString id) {
     int from = piece * PIECE_BYTES;
     int to = Math.min(from + PIECE_BYTES, encoded.size());
-    boolean isLast = to == encoded.size();
     Part.Builder part =
         Part.newBuilder()
             .setUpload(id)
             .setNumber(piece)
-            .setLast(isLast)
+            .setLast(to == encoded.size())
             .setBytes(encoded.substring(from, to));
-    return send.apply(Command.newBuilder().setPart(part).build())
-        .thenCompose(
-            reply ->
-                isLast || isLost(reply)
-                    ? CompletableFuture.completedStage(reply)
-                    : sendFrom(piece + 1, encoded, id));
+    return send.apply(Command.newBuilder().setPart(part).build());
   }
 
   private static boolean isLost(Reply reply) {

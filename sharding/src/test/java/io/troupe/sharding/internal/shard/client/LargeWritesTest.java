@@ -9,13 +9,64 @@ import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Part;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.Commands;
+import io.troupe.sharding.internal.shard.machine.OneShard;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import troupe.shaded.protobuf.ByteString;
 
-/** A node with 16 MiB of heap writes to a shard that does not answer. */
+/** A node with 16 MiB of heap writes to a shard that answers only when the test says so. */
 class LargeWritesTest {
+  private record Sent(Command piece, CompletableFuture<Reply> reply) {}
+
+  private final List<Sent> sent = new ArrayList<>();
+
+  @ParameterizedTest
+  @CsvSource({"false, 2", "true, 3"})
+  void the_pieces_of_a_megabyte_go_together_and_may_overtake_each_other(
+      boolean isReversed, int expectedCommits, @TempDir Path directory) throws IOException {
+    try (OneShard shard = new OneShard(directory, 7)) {
+      CompletableFuture<Reply> reply =
+          writesWith("")
+              .write(Commands.putState("a", 1, 1, "x".repeat(1 << 20)))
+              .toCompletableFuture();
+      int commits = 0;
+      for (; !sent.isEmpty(); commits++) {
+        List<Sent> together = new ArrayList<>(sent);
+        sent.clear();
+        if (isReversed) {
+          Collections.reverse(together);
+        }
+        together.forEach(each -> each.reply().complete(shard.apply(each.piece())));
+      }
+
+      assertThat(reply).isCompletedWithValueMatching(Reply::hasDone);
+      assertThat(commits).isEqualTo(expectedCommits);
+      assertThat(shard.content().keySet())
+          .anyMatch(key -> key.get(0) == 'd')
+          .noneMatch(key -> key.get(0) == 'v');
+    }
+  }
+
+  @Test
+  void many_large_writes_share_the_pieces_that_may_be_under_way() {
+    LargeWrites writes = writesWith("");
+    for (int i = 0; i < 4; i++) {
+      assertThat(write(writes, 1)).isNotDone();
+    }
+
+    assertThat(sent.size()).isEqualTo(10 + 6 + 4 + 3);
+  }
+
   @Test
   void a_small_heap_takes_one_more_write_of_any_legal_size_and_none_after_it() {
     LargeWrites writes = writesWith("");
@@ -37,14 +88,18 @@ class LargeWritesTest {
         .hasMessageContaining("4 times troupe.sharding.max-object-bytes");
   }
 
-  private static LargeWrites writesWith(String lines) {
+  private LargeWrites writesWith(String lines) {
     StoreSettings settings =
         StoreSettings.read(
             ConfigFactory.parseString(Heap.SIMULATED + " = 16 MiB\n" + lines)
                 .withFallback(ConfigFactory.load()));
     return new LargeWrites(
         1,
-        piece -> new CompletableFuture<>(),
+        piece -> {
+          CompletableFuture<Reply> reply = new CompletableFuture<>();
+          sent.add(new Sent(piece, reply));
+          return reply;
+        },
         new Semaphore(settings.maxUploadBytes()),
         settings,
         Runnable::run);

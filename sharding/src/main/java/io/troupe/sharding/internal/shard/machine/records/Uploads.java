@@ -53,7 +53,7 @@ public final class Uploads {
     List<ByteString> uploads = new ArrayList<>(open().getUploadsList());
     uploads.remove(last.getUpload());
     put(uploads);
-    deleteParts(last.getUpload());
+    delete(parts);
     if (parts.size() != last.getNumber() + 1) {
       return Optional.empty();
     }
@@ -84,12 +84,14 @@ public final class Uploads {
   }
 
   private void deleteParts(ByteString upload) {
-    overlay
-        .startingWith(keys.parts(upload.toByteArray()))
-        .forEach(
-            (key, value) -> {
-              overlay.freed(value.remaining());
-              overlay.delete(key);
-            });
+    delete(overlay.startingWith(keys.parts(upload.toByteArray())));
+  }
+
+  private void delete(NavigableMap<byte[], ByteBuffer> parts) {
+    parts.forEach(
+        (key, value) -> {
+          overlay.freed(value.remaining());
+          overlay.delete(key);
+        });
   }
 }
