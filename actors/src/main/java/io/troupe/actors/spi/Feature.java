@@ -139,6 +139,8 @@ public enum Feature {
   // Level 6
   /** A query by offset limits what its page examines. */
   SHORT_PAGES(6),
+  /** On LevelDB, a replica stores large values apart from its other keys. */
+  LARGE_VALUES_APART(6),
   ;
 
   private final int level;

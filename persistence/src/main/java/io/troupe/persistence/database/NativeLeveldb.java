@@ -7,11 +7,14 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.function.Consumer;
-import org.fusesource.leveldbjni.JniDBFactory;
-import org.iq80.leveldb.CompressionType;
+import org.fusesource.leveldbjni.internal.JniDB;
+import org.fusesource.leveldbjni.internal.NativeCompressionType;
+import org.fusesource.leveldbjni.internal.NativeDB;
+import org.fusesource.leveldbjni.internal.NativeIterator;
+import org.fusesource.leveldbjni.internal.NativeOptions;
+import org.fusesource.leveldbjni.internal.NativeReadOptions;
 import org.iq80.leveldb.DB;
-import org.iq80.leveldb.DBIterator;
-import org.iq80.leveldb.Options;
+import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.ReadOptions;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
@@ -19,25 +22,30 @@ import org.jspecify.annotations.Nullable;
 
 /** LevelDB itself, through JNI. */
 final class NativeLeveldb implements Leveldb {
+  private final NativeDB handle;
   private final DB db;
   private final int writeBufferBytes;
   private final boolean verifyChecksums;
 
-  private NativeLeveldb(DB db, int writeBufferBytes, boolean verifyChecksums) {
-    this.db = db;
+  private NativeLeveldb(NativeDB handle, int writeBufferBytes, boolean verifyChecksums) {
+    this.handle = handle;
+    this.db = new JniDB(handle, null, null, null);
     this.writeBufferBytes = writeBufferBytes;
     this.verifyChecksums = verifyChecksums;
   }
 
   static Leveldb open(Path directory, DatabaseOptions options) throws IOException {
-    Options own =
-        new Options()
+    NativeOptions own =
+        new NativeOptions()
             .createIfMissing(true)
             .paranoidChecks(true)
-            .compressionType(options.compresses() ? CompressionType.SNAPPY : CompressionType.NONE)
+            .compression(
+                options.compresses()
+                    ? NativeCompressionType.kSnappyCompression
+                    : NativeCompressionType.kNoCompression)
             .writeBufferSize(options.writeBufferBytes());
     return new NativeLeveldb(
-        NativeCall.OPEN.run(() -> JniDBFactory.factory.open(directory.toFile(), own)),
+        NativeCall.OPEN.run(() -> NativeDB.open(own, directory.toFile())),
         options.writeBufferBytes(),
         options.verifyChecksums());
   }
@@ -49,23 +57,51 @@ final class NativeLeveldb implements Leveldb {
 
   @Override
   public Entries entries() {
-    DBIterator iterator = NativeCall.READ.run(() -> db.iterator(readOptions().fillCache(false)));
-    return new Entries() {
-      @Override
-      public void seek(byte[] key) {
+    NativeReadOptions reading =
+        new NativeReadOptions().verifyChecksums(verifyChecksums).fillCache(false);
+    return new NativeEntries(NativeCall.READ.run(() -> handle.iterator(reading)));
+  }
+
+  /**
+   * Moves only when the next entry is wanted. The library's own iterator moves ahead, and so passes
+   * all deleted keys, or reads the large value, behind the last entry of a scan.
+   */
+  private static final class NativeEntries implements Entries {
+    private final NativeIterator iterator;
+    private boolean isTaken;
+
+    private NativeEntries(NativeIterator iterator) {
+      this.iterator = iterator;
+    }
+
+    @Override
+    public void seek(byte[] key) {
+      try {
+        isTaken = false;
         iterator.seek(key);
+      } catch (NativeDB.DBException e) {
+        throw new DBException(e);
       }
+    }
 
-      @Override
-      public Map.@Nullable Entry<byte[], byte[]> next() {
-        return iterator.hasNext() ? iterator.next() : null;
+    @Override
+    public Map.@Nullable Entry<byte[], byte[]> next() {
+      try {
+        if (isTaken) {
+          isTaken = false;
+          iterator.next();
+        }
+        isTaken = iterator.isValid();
+        return isTaken ? Map.entry(iterator.key(), iterator.value()) : null;
+      } catch (NativeDB.DBException e) {
+        throw new DBException(e);
       }
+    }
 
-      @Override
-      public void close() {
-        release(iterator);
-      }
-    };
+    @Override
+    public void close() {
+      iterator.delete();
+    }
   }
 
   @Override

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -206,6 +207,16 @@ public interface StateDatabase extends AutoCloseable {
 
   /** Passes the entries from a key on to the visitor, until it has enough. */
   void scan(byte[] from, Visitor visitor);
+
+  /** Does the same up to the first key without a prefix, whose value may then stay unread. */
+  default void scan(byte[] from, byte[] prefix, Visitor visitor) {
+    scan(
+        from,
+        (key, value) ->
+            key.length >= prefix.length
+                && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length)
+                && visitor.visit(key, value));
+  }
 
   /**
    * Returns all entries as they are now. Close it: it holds up the deletion of old files. If a

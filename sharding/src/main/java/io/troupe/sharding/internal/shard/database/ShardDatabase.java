@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.shard.machine.Durability;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import io.troupe.sharding.internal.shard.machine.Transfer;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -221,8 +222,19 @@ public final class ShardDatabase implements AutoCloseable {
       throw onDamage(shard, found, /* isStopped= */ true);
     }
     ShardMachine machine =
-        guarded(now, shard, true, () -> create.apply(now.database(), now.durability(shard)));
+        guarded(now, shard, true, () -> create.apply(storageOf(now, shard), now.durability(shard)));
     return new GuardedMachine(this, now, shard, machine);
+  }
+
+  /** On RocksDB, large values do not slow their neighbours, and so stay in their places. */
+  private StateDatabase storageOf(Opening used, int shard) {
+    return new ShardStorage(
+        used.database(),
+        shard,
+        () ->
+            engine.equals(StateOptions.LEVELDB)
+                && Feature.LARGE_VALUES_APART.isIn(level.getAsInt()),
+        surroundings::nanoTime);
   }
 
   /** Returns the opening that is in use; empty while there is none. Does not block. */

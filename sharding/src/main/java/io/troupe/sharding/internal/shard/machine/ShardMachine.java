@@ -507,7 +507,7 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
       return holds.status();
     } else if (!query.hasFreeSpace()) {
       return rows.answer(query)
-          .or(() -> views.answer(query))
+          .or(() -> answerFromViews(query))
           .orElseGet(() -> reader.answer(query, link.largeItems()));
     }
     if (erasedEvents.hasWork()) {
@@ -519,6 +519,14 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     waitIfFarAhead();
     publishStatus();
     return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!hasSpaceToFree())).build();
+  }
+
+  private Optional<Reply> answerFromViews(Query query) {
+    Optional<Reply> reply = views.answer(query);
+    if (reply.isPresent() && overlay.slowsScans()) {
+      write();
+    }
+    return reply;
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.proto.store.ReadSnapshot;
 import io.troupe.sharding.internal.proto.store.ReadState;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.views.ReadEntities;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.PageRead;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import troupe.shaded.protobuf.ByteString;
 
 /** The work of a shard, counted in bytes to and from its database, follows what it is asked. */
 class CostTest {
@@ -126,6 +128,47 @@ class CostTest {
             });
 
     assertThat(page.getItems(0).getBytes().toStringUtf8().contains("y".repeat(LARGE))).isTrue();
+  }
+
+  @Test
+  void a_read_of_small_records_does_not_read_the_large_value_behind_them() {
+    write(WRITER.append("a", 1, 3));
+    write(saveSnapshot("a", 1, 1, "small"));
+    write(saveSnapshot("A", 1, 1, "x".repeat(LARGE)));
+    Command.Builder event = WRITER.append("b", 1, 1).toBuilder();
+    event.getAppendBuilder().getEventsBuilder(0).setEvent(Commands.object("x".repeat(LARGE)));
+    write(event.build());
+
+    assertThat(shard.costOf(() -> assertThat(shard.events("a")).hasSize(3))).isLessThan(2_000);
+    assertThat(shard.costOf(() -> shard.read(snapshot()))).isLessThan(2_000);
+  }
+
+  @Test
+  void a_list_of_entities_passes_deleted_states_once_and_sees_one_that_returns() {
+    for (int id = 1_000; id < 3_020; id++) {
+      write(putState("t|" + id, 1, 1, "open"));
+      if (id < 3_000 && id != 1_500) {
+        write(Commands.deleteState("t|" + id, 2, 2));
+      }
+    }
+    shard.machine().durableIndex(); // writes what waits in memory
+    long ofNewest = shard.costOf(() -> ids("3000"));
+    assertThat(ids("")).hasSize(20).startsWith("1500", "3000");
+
+    write(putState("t|2000", 3, 3, "again"));
+    write(Commands.deleteState("t|1500", 2, 2));
+    assertThat(ids("")).startsWith("2000", "3000");
+    shard.machine().durableIndex();
+
+    assertThat(shard.costOf(() -> assertThat(ids("")).hasSize(20).startsWith("2000", "3000")))
+        .isLessThan(2 * ofNewest);
+  }
+
+  private List<String> ids(String from) {
+    ReadEntities.Builder page =
+        ReadEntities.newBuilder().setType("t").setFrom(ByteString.copyFromUtf8(from)).setLimit(20);
+    Reply reply = shard.machine().query(Query.newBuilder().setEntities(page).build());
+    return reply.getListing().getRowsList().stream().map(it -> it.getKey().toStringUtf8()).toList();
   }
 
   /** LevelDB reads a block of each level for a lookup, and a block may have a large object. */

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -67,12 +68,16 @@ public final class OneShard implements AutoCloseable {
 
   private ShardMachine newMachine() {
     return new ShardMachine(
-        metered(),
+        storageOn(metered()),
         number,
         SHARDS,
         durability,
         new ShardMemory(MOST_UNWRITTEN_BYTES, cacheBytes, HEAP_FOR_CACHE * cacheBytes),
         link);
+  }
+
+  private StateDatabase storageOn(StateDatabase stored) {
+    return new ShardStorage(stored, number, () -> true, () -> 0);
   }
 
   /** Starts the machine anew, as a replica does whose journal has failed. */
@@ -95,8 +100,8 @@ public final class OneShard implements AutoCloseable {
             compactions.increment();
             return null; // as if the node were stopped before it begins
           } else if (method.getName().equals("scan")) {
-            StateDatabase.Visitor visitor = (StateDatabase.Visitor) arguments[1];
-            arguments[1] =
+            StateDatabase.Visitor visitor = (StateDatabase.Visitor) arguments[arguments.length - 1];
+            arguments[arguments.length - 1] =
                 (StateDatabase.Visitor)
                     (key, value) -> {
                       bytesMoved.add(key.length + value.remaining());
@@ -271,19 +276,22 @@ public final class OneShard implements AutoCloseable {
     machine.durableIndex(); // writes what waits in memory
     ShardKeys keys = new ShardKeys(number);
     Map<ByteBuffer, ByteBuffer> content = new TreeMap<>();
-    database.scan(
-        keys.all(),
-        (key, value) -> {
-          boolean belongs = ShardKeys.hasPrefix(key, keys.all());
-          if (belongs && !Arrays.equals(key, keys.applied()) && !Arrays.equals(key, keys.freed())) {
-            byte[] copy = new byte[value.remaining()];
-            value.get(copy);
-            content.put(
-                ByteBuffer.wrap(key, Integer.BYTES, key.length - Integer.BYTES).slice(),
-                ByteBuffer.wrap(copy));
-          }
-          return belongs;
-        });
+    storageOn(database)
+        .scan(
+            keys.all(),
+            (key, value) -> {
+              boolean belongs = ShardKeys.hasPrefix(key, keys.all());
+              if (belongs
+                  && !Arrays.equals(key, keys.applied())
+                  && !Arrays.equals(key, keys.freed())) {
+                byte[] copy = new byte[value.remaining()];
+                value.get(copy);
+                content.put(
+                    ByteBuffer.wrap(key, Integer.BYTES, key.length - Integer.BYTES).slice(),
+                    ByteBuffer.wrap(copy));
+              }
+              return belongs;
+            });
     return content;
   }
 

@@ -160,10 +160,8 @@ public final class ShardReader {
     long[] last = {0};
     database.scan(
         keys.event(stream.getNumber(), from),
+        keys.events(stream.getNumber()),
         (key, value) -> {
-          if (!ShardKeys.hasPrefix(key, keys.events(stream.getNumber()))) {
-            return false;
-          }
           long number = ShardKeys.lastLong(key);
           boolean belongs = number <= to;
           if (belongs) {
@@ -271,13 +269,13 @@ public final class ShardReader {
     List<byte[]> matching = new ArrayList<>();
     database.scan(
         prefix,
+        prefix,
         (key, value) -> {
-          boolean belongs = ShardKeys.hasPrefix(key, prefix);
-          if (belongs && Snapshots.matches(key, query.getCriteria())) {
+          if (Snapshots.matches(key, query.getCriteria())) {
             matching.clear();
             matching.add(key);
           }
-          return belongs;
+          return true;
         });
     for (byte[] key : matching) {
       ByteBuffer value =

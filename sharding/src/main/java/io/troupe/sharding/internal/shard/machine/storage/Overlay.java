@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.MessageLite;
@@ -23,6 +24,9 @@ import troupe.shaded.protobuf.Parser;
 public final class Overlay {
   /** About how many bytes of memory a change takes beyond its key and value. */
   private static final int CHANGE_BYTES = 100;
+
+  /** To pass so many deletions costs about as much as a small write. */
+  private static final int MANY_DELETIONS = 100;
 
   /**
    * A key with its value. One that changes often is put again after each change, which costs
@@ -73,8 +77,10 @@ public final class Overlay {
 
   private final StateDatabase database;
   private final NavigableMap<byte[], Entry> changed = new TreeMap<>(Arrays::compareUnsigned);
+  private final List<SparseRanges> skipped = new ArrayList<>(1);
   private long bytes;
   private long freedBytes;
+  private long passedDeletions;
 
   public Overlay(StateDatabase database) {
     this.database = database;
@@ -175,6 +181,13 @@ public final class Overlay {
     return first != null && ShardKeys.hasPrefix(first, prefix);
   }
 
+  /**
+   * Returns whether scans have passed many deletions, which they can skip once these are written.
+   */
+  public boolean slowsScans() {
+    return passedDeletions >= MANY_DELETIONS;
+  }
+
   /** Returns about how many bytes of memory the changes take. */
   public long bytes() {
     return bytes;
@@ -183,47 +196,27 @@ public final class Overlay {
   /** Returns all entries whose keys begin with a prefix; there must be few. */
   public NavigableMap<byte[], ByteBuffer> startingWith(byte[] prefix) {
     NavigableMap<byte[], ByteBuffer> found = new TreeMap<>(Arrays::compareUnsigned);
-    database.scan(
+    scan(
+        prefix,
         prefix,
         (key, value) -> {
-          boolean belongs = ShardKeys.hasPrefix(key, prefix);
-          if (belongs) {
-            found.put(key, value);
-          }
-          return belongs;
+          found.put(key, value);
+          return true;
         });
-    for (Entry entry : changed.tailMap(prefix).values()) {
-      if (!ShardKeys.hasPrefix(entry.key, prefix)) {
-        break;
-      }
-      valueOf(entry)
-          .ifPresentOrElse(value -> found.put(entry.key, value), () -> found.remove(entry.key));
-    }
     return found;
   }
 
   /** Returns the first key from a key on, among those with a prefix. */
   public Optional<byte[]> firstKey(byte[] from, byte[] prefix) {
-    List<byte[]> firsts = new ArrayList<>(2);
-    for (Entry entry : changed.tailMap(from).values()) {
-      if (!ShardKeys.hasPrefix(entry.key, prefix)) {
-        break;
-      } else if (entry.value() != null) {
-        firsts.add(entry.key);
-        break;
-      }
-    }
-    database.scan(
+    List<byte[]> first = new ArrayList<>(1);
+    scan(
         from,
+        prefix,
         (key, value) -> {
-          boolean belongs = ShardKeys.hasPrefix(key, prefix);
-          boolean isCurrent = !changed.containsKey(key);
-          if (belongs && isCurrent) {
-            firsts.add(key);
-          }
-          return belongs && !isCurrent;
+          first.add(key);
+          return false;
         });
-    return firsts.stream().min(Arrays::compareUnsigned);
+    return first.stream().findAny();
   }
 
   /**
@@ -231,23 +224,54 @@ public final class Overlay {
    * must change nothing.
    */
   public void scan(byte[] from, byte[] prefix, StateDatabase.Visitor visitor) {
-    Merge merge = new Merge(changed.tailMap(from).values().iterator(), prefix, visitor);
-    database.scan(from, merge);
+    merge(database::scan, (key, value) -> false, from, prefix, visitor);
+  }
+
+  /** A way to {@link #scan}. */
+  @FunctionalInterface
+  public interface Scanner {
+    void scan(byte[] from, byte[] prefix, StateDatabase.Visitor visitor);
+  }
+
+  /**
+   * Returns a scanner that may leave out records which only stand for a deletion. Replicas differ
+   * in which of them they leave out, so no command may depend on their number.
+   */
+  public Scanner skipping(BiPredicate<byte[], ByteBuffer> isDeleted) {
+    SparseRanges ranges = new SparseRanges(database, () -> 0, isDeleted);
+    skipped.add(ranges);
+    return (from, prefix, visitor) -> merge(ranges::scan, isDeleted, from, prefix, visitor);
+  }
+
+  private void merge(
+      Scanner written,
+      BiPredicate<byte[], ByteBuffer> isDeleted,
+      byte[] from,
+      byte[] prefix,
+      StateDatabase.Visitor visitor) {
+    Merge merge = new Merge(changed.tailMap(from).values().iterator(), isDeleted, prefix, visitor);
+    written.scan(from, prefix, merge);
     while (merge.goesOn && merge.next != null) {
       merge.visitChange(merge.next);
     }
   }
 
   /** Takes the entries of the database, and puts the changes in their places. */
-  private static final class Merge implements StateDatabase.Visitor {
+  private final class Merge implements StateDatabase.Visitor {
     private final Iterator<Entry> changes;
+    private final BiPredicate<byte[], ByteBuffer> isDeleted;
     private final byte[] prefix;
     private final StateDatabase.Visitor visitor;
     private @Nullable Entry next;
     private boolean goesOn = true;
 
-    private Merge(Iterator<Entry> changes, byte[] prefix, StateDatabase.Visitor visitor) {
+    private Merge(
+        Iterator<Entry> changes,
+        BiPredicate<byte[], ByteBuffer> isDeleted,
+        byte[] prefix,
+        StateDatabase.Visitor visitor) {
       this.changes = changes;
+      this.isDeleted = isDeleted;
       this.prefix = prefix;
       this.visitor = visitor;
       advance();
@@ -255,9 +279,6 @@ public final class Overlay {
 
     @Override
     public boolean visit(byte[] key, ByteBuffer value) {
-      if (!ShardKeys.hasPrefix(key, prefix)) {
-        return false;
-      }
       boolean isChanged = false;
       while (goesOn && next != null && Arrays.compareUnsigned(next.key, key) <= 0) {
         isChanged = Arrays.equals(next.key, key);
@@ -271,6 +292,9 @@ public final class Overlay {
 
     private void visitChange(Entry change) {
       byte[] value = change.value();
+      if (value == null || isDeleted.test(change.key, ByteBuffer.wrap(value))) {
+        passedDeletions++;
+      }
       goesOn = value == null || visitor.visit(change.key, ByteBuffer.wrap(value));
       advance();
     }
@@ -305,15 +329,22 @@ public final class Overlay {
       }
     }
     database.write(changes);
-    forget();
+    skipped.forEach(ranges -> ranges.written(changes));
+    dropChanges();
   }
 
-  /** Drops all changes. */
+  /** Drops all changes, and all that is known of the database: others may then change it. */
   public void forget() {
+    skipped.forEach(SparseRanges::forget);
+    dropChanges();
+  }
+
+  private void dropChanges() {
     for (Entry entry : changed.values()) {
       entry.isUnwritten = false;
     }
     changed.clear();
+    passedDeletions = 0;
     bytes = 0;
   }
 

@@ -308,6 +308,22 @@ public record ShardKeys(int shard) {
         && Arrays.equals(key, 0, prefix.length, prefix, 0, prefix.length);
   }
 
+  /** Returns the first key after a key. */
+  static byte[] after(byte[] key) {
+    return Arrays.copyOf(key, key.length + 1);
+  }
+
+  /** Returns the first key after all that begin with a prefix. */
+  public static byte[] afterAllWith(byte[] prefix) {
+    int length = prefix.length;
+    while (prefix[length - 1] == (byte) 0xFF) {
+      length--;
+    }
+    byte[] next = Arrays.copyOf(prefix, length);
+    next[length - 1]++;
+    return next;
+  }
+
   /** Returns the last number in a key. */
   public static long lastLong(byte[] key) {
     return ByteBuffer.wrap(key).getLong(key.length - Long.BYTES);

@@ -20,12 +20,34 @@ import troupe.shaded.protobuf.ByteString;
  * Finds the entities of a type in a shard: the ids {@code TYPE|id} that have had an event, or have
  * a durable state.
  */
-record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
+final class EntityList {
 
   /** One call looks at no more keys of each kind than these, and at no more bytes. */
   private static final int MAX_VISITED = 4_000;
 
   private static final int MAX_VISITED_BYTES = 8 << 20;
+
+  /** A longer record is not parsed just to see whether it can be left out. */
+  private static final int MAX_DELETED_BYTES = 1 << 10;
+
+  private final ShardKeys keys;
+  private final Overlay overlay;
+  private final Streams streams;
+  private final Overlay.Scanner skippingDeleted;
+
+  EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
+    this.keys = keys;
+    this.overlay = overlay;
+    this.streams = streams;
+    byte[] allStreams = keys.allStreams();
+    this.skippingDeleted =
+        overlay.skipping(
+            (key, value) ->
+                value.remaining() <= MAX_DELETED_BYTES
+                    && !(ShardKeys.hasPrefix(key, allStreams)
+                        ? hasEvents(value)
+                        : hasState(value)));
+  }
 
   boolean exists(String persistenceId) {
     return streams.get(persistenceId).getNumber() != 0
@@ -40,10 +62,19 @@ record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
     return Overlay.parse(state, StateRecord.parser()).hasState();
   }
 
-  /** Lists entity ids from one on. */
+  /** Lists entity ids from one on. The page ends at the same id on all replicas. */
   Listing.Builder read(String type, ByteString from, int limit) {
+    return page(overlay::scan, type, from, limit);
+  }
+
+  /** Does the same for a query. The page may reach further, as deleted states are passed once. */
+  Listing.Builder query(String type, ByteString from, int limit) {
+    return page(skippingDeleted, type, from, limit);
+  }
+
+  private Listing.Builder page(Overlay.Scanner scanner, String type, ByteString from, int limit) {
     ListingBuilder page = new ListingBuilder(limit);
-    Scan scan = new Scan(page.limit());
+    Scan scan = new Scan(scanner, page.limit());
     scan.add(keys.stream(type + "|"), from, EntityList::hasEvents);
     scan.add(keys.state(type + "|"), from, EntityList::hasState);
     return listing(page, scan);
@@ -52,7 +83,7 @@ record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
   /** Lists the ids of those entities that were ever mended. */
   Listing.Builder readMended(String type, ByteString from, int limit) {
     ListingBuilder page = new ListingBuilder(limit);
-    Scan scan = new Scan(page.limit());
+    Scan scan = new Scan(overlay::scan, page.limit());
     scan.add(
         keys.stream(type + "|"),
         from,
@@ -71,8 +102,9 @@ record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
   }
 
   /** The ids in the keys of streams and of states. */
-  private final class Scan {
+  private static final class Scan {
     private final NavigableSet<byte[]> found = new TreeSet<>(Arrays::compareUnsigned);
+    private final Overlay.Scanner scanner;
     private final int limit;
     private byte @Nullable [] completeTo;
 
@@ -82,7 +114,8 @@ record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
     private int visited;
     private long visitedBytes;
 
-    private Scan(int limit) {
+    private Scan(Overlay.Scanner scanner, int limit) {
+      this.scanner = scanner;
       this.limit = limit;
     }
 
@@ -90,7 +123,7 @@ record EntityList(ShardKeys keys, Overlay overlay, Streams streams) {
       taken = 0;
       visited = 0;
       visitedBytes = 0;
-      overlay.scan(
+      scanner.scan(
           ByteString.copyFrom(prefix).concat(from).toByteArray(),
           prefix,
           (key, value) -> visit(Arrays.copyOfRange(key, prefix.length, key.length), value, exists));

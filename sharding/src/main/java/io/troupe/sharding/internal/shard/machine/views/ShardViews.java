@@ -359,7 +359,7 @@ public final class ShardViews {
   private Listing.Builder read(ReadEntities query) {
     return query.getOnlyMended()
         ? entities.readMended(query.getType(), query.getFrom(), query.getLimit())
-        : entities.read(query.getType(), query.getFrom(), query.getLimit());
+        : entities.query(query.getType(), query.getFrom(), query.getLimit());
   }
 
   private Listing.Builder read(ReadOutdated query) {

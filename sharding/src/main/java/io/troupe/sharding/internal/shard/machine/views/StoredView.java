@@ -268,7 +268,7 @@ final class StoredView {
   private void readDown(byte[] until, byte[] from, ListingBuilder page) {
     List<byte[]> positions = new ArrayList<>();
     overlay.scan(
-        afterAllWith(keys.reversed(until)),
+        ShardKeys.afterAllWith(keys.reversed(until)),
         keys.reversed(NO_BYTES),
         (key, none) -> {
           byte[] position = KeysOfView.inverted(KeysOfView.endOf(key));
@@ -285,17 +285,6 @@ final class StoredView {
         return;
       }
     }
-  }
-
-  /** Returns the first key after all that begin with a prefix. */
-  private static byte[] afterAllWith(byte[] prefix) {
-    int length = prefix.length;
-    while (prefix[length - 1] == (byte) 0xFF) {
-      length--;
-    }
-    byte[] next = Arrays.copyOf(prefix, length);
-    next[length - 1]++;
-    return next;
   }
 
   private static KeyedValue row(byte[] position, ByteBuffer value) {

@@ -62,6 +62,7 @@ import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import io.troupe.sharding.internal.shard.machine.ShardMemory;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -77,6 +78,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -112,9 +114,11 @@ final class MachineStore implements Destination, AutoCloseable {
     }
   }
 
+  /** Each step of a scan seems slow, so that the machine remembers many ranges. */
   private ShardMachine newMachine(int shard) {
+    AtomicLong nanos = new AtomicLong();
     return new ShardMachine(
-        database,
+        new ShardStorage(database, shard, () -> true, () -> nanos.addAndGet(1_000_000)),
         shard,
         shards(),
         Durability.atOpening(database, shard),
