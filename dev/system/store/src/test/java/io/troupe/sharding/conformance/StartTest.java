@@ -111,6 +111,10 @@ class StartTest extends Cases {
 
   @Case
   Object a_daemon_process_that_pekko_has_started_is_refused(Run run) {
+    return run.withoutSwitch(StartTest::startDaemonTwice);
+  }
+
+  private static Object startDaemonTwice(Run run) {
     ShardedDaemonProcess.get(run.system())
         .init(String.class, run.typeName(), 1, n -> Behaviors.empty());
     Throwable refusal =
