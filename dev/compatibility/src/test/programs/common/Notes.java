@@ -1,3 +1,4 @@
+import java.io.Serializable;
 import java.time.Duration;
 import java.util.Set;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -10,7 +11,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 
 /** A persistent actor that appends words, and replies with all of them. */
 final class Notes extends EventSourcedBehavior<Notes.Add, String, String> {
-  record Add(String word, ActorRef<String> replyTo) {}
+  record Add(String word, ActorRef<String> replyTo) implements Serializable {}
 
   Notes(PersistenceId id) {
     super(id);

@@ -113,12 +113,13 @@ final class Effects {
   }
 
   /**
-   * A receipt of level 4 tells another command from a repeat only while the command's class file
-   * has the same bytes, and these depend on the compiler. So only fresh data is sure to refuse it.
+   * From level 4 on, a receipt tells another command from a repeat only while the command's class
+   * file has the same bytes, and these depend on the compiler. So only fresh data is sure to refuse
+   * it.
    */
   private static boolean canCompareCommands(Path directory) throws IOException {
     Path stored = directory.resolve(COMMAND_CLASS);
-    return Systems.levelOf(directory, 1) != 4
+    return Systems.levelOf(directory, 1) < 4
         || (Files.exists(stored)
             && Arrays.equals(Files.readAllBytes(stored), classFileOfCommand()));
   }

@@ -1,6 +1,7 @@
 package io.troupe.compatibility.data;
 
 import static io.troupe.compatibility.data.Scenario.BACKUPS;
+import static io.troupe.compatibility.data.Scenario.CALLS;
 import static io.troupe.compatibility.data.Scenario.EFFECTS;
 import static io.troupe.compatibility.data.Scenario.ENCRYPTED;
 import static io.troupe.compatibility.data.Scenario.ENTITIES;
@@ -38,12 +39,18 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
   static final Release THIRD = new Release("2c5f7b03", 2, List.of(JOURNAL, GROUPS, BACKUPS));
   static final Release FOURTH =
       new Release("b4105cb2", 3, List.of(JOURNAL, GROUPS, BACKUPS, EFFECTS));
-  public static final Release LATEST =
+  static final Release FIFTH =
       new Release(
           "7ac2d377",
           4,
           List.of(JOURNAL, GROUPS, BACKUPS, EFFECTS, MENDS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS));
-  public static final List<Release> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, LATEST);
+  public static final Release LATEST =
+      new Release(
+          "4acb0f8b",
+          5,
+          List.of(
+              JOURNAL, GROUPS, BACKUPS, EFFECTS, MENDS, CALLS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS));
+  public static final List<Release> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, LATEST);
 
   private static final Path STORED = Path.of("src/test/resources/stored");
 

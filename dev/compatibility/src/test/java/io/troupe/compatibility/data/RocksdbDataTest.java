@@ -49,6 +49,17 @@ class RocksdbDataTest {
   }
 
   @Test
+  @Tag("ci")
+  void the_calls_and_the_mend_of_the_latest_release_go_on_after_a_change_to_rocksdb()
+      throws Exception {
+    Release.LATEST.unpack(Scenario.CALLS, NATIVE, directory);
+
+    Calls.checkNode(directory, NATIVE, "troupe.sharding.state.engine = rocksdb");
+
+    assertThat(StateDatabase.engineOf(directory.resolve("node-1/shards"))).isEqualTo("rocksdb");
+  }
+
+  @Test
   @NeedsBuiltReleases
   void a_release_without_rocksdb_refuses_it_and_has_all_data_after_the_change_back()
       throws Exception {

@@ -66,7 +66,7 @@ class RollingUpgradeTest {
       return List.of(
           Arguments.of(Release.LATEST, usual),
           Arguments.of(Release.LATEST, pureJava),
-          Arguments.of(Release.FOURTH, usual),
+          Arguments.of(Release.FIFTH, usual),
           Arguments.of(Release.FOURTH, pureJava));
     }
     return List.of(Arguments.of(Release.LATEST, mixed), Arguments.of(Release.SECOND, usual));

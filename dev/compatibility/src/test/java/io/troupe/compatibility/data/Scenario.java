@@ -74,6 +74,17 @@ enum Scenario {
       Mends.check(directory, engine);
     }
   },
+  CALLS {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      Calls.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      Calls.check(directory, engine);
+    }
+  },
   ENCRYPTED {
     @Override
     void write(Path directory, Engine engine, Random random) throws Exception {
@@ -126,7 +137,7 @@ enum Scenario {
   List<Engine> writers() {
     return switch (this) {
       case JOURNAL, GROUPS, ENTITIES, BACKUPS, EFFECTS -> List.of(Engine.values());
-      case MENDS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS -> List.of(Engine.NATIVE);
+      case MENDS, CALLS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS -> List.of(Engine.NATIVE);
     };
   }
 
