@@ -59,7 +59,7 @@ class CountersTest {
 
   @Test
   void on_troupe_all_counters_answer_soon_after_a_kill_and_have_lost_nothing() {
-    try (JvmGroup nodes = nodes(3, "-Dconfig.file=" + Path.of("on-troupe.conf").toAbsolutePath())) {
+    try (JvmGroup nodes = nodes(3, "-Dconfig.file=on-troupe.conf")) {
       nodes.startAll();
       askAll(2, "GET");
       List<Long> acknowledged = askAll(2, "POST");

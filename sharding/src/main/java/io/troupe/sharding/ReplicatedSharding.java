@@ -33,8 +33,8 @@ import scala.jdk.javaapi.FutureConverters;
  * ClusterSharding sharding = ReplicatedSharding.get(system);
  * }</pre>
  *
- * <p>With {@code include required("troupe-switch")} in the configuration, Pekko's own {@code
- * ClusterSharding.get} leads here too, and no line changes.
+ * <p>With {@code include required(classpath("troupe-switch.conf"))} in the configuration, Pekko's
+ * own {@code ClusterSharding.get} leads here too, and no line changes.
  *
  * <p>An entity whose {@code PersistenceId} is {@code PersistenceId.of(typeKey.name(), entityId)}
  * reads and writes on its own node; with any other id it works as well, over the network.

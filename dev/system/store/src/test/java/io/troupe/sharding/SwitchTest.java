@@ -12,7 +12,12 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
 import java.io.Serializable;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -41,6 +46,7 @@ import org.apache.pekko.persistence.Persistence;
 import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The switch's keys and refusals. The conformance suite shows how switched entities behave. */
 class SwitchTest {
@@ -151,6 +157,23 @@ class SwitchTest {
       assertThatThrownBy(() -> startClassic(node, "Cart")).hasMessageContaining("Crat");
       assertThatThrownBy(() -> startDaemon(node, "carts"))
           .hasMessageContaining("sharded-daemon-process-carts");
+    }
+  }
+
+  /** HOCON looks for an include without {@code classpath} beside the including resource. */
+  @Test
+  void the_include_of_the_readme_works_in_a_folder_of_the_class_path(@TempDir Path resources)
+      throws IOException {
+    Files.write(
+        Files.createDirectory(resources.resolve("config")).resolve("production.conf"),
+        Files.readAllLines(Path.of("../../../README.md")).stream()
+            .filter(line -> line.startsWith("include "))
+            .toList());
+
+    try (var loader = new URLClassLoader(new URL[] {resources.toUri().toURL()})) {
+      Config config = ConfigFactory.parseResources(loader, "config/production.conf");
+
+      assertThat(config.getBoolean("troupe.sharding.switch.enabled")).isTrue();
     }
   }
 
