@@ -12,7 +12,7 @@ public enum BackgroundWork {
   VIEWS(4),
   /** The start of a few remembered entities. */
   REMEMBERED_ENTITIES(1),
-  /** A few overdue timers, and retries of sends and timers that keep failing. */
+  /** A few timers that are overdue or part of a flood, and retries of sends and timers that keep failing. */
   DELIVERIES(1),
   /** A page of a backup or an export. */
   BACKUPS(1),

@@ -72,15 +72,14 @@ class UnaskedRecoveriesTest {
         });
   }
 
-  @Test
-  void overdue_timers_leave_permits_free_beside_callers() {
+  @ParameterizedTest @ValueSource(ints = {0, 10}) void a_flood_of_timers_leaves_permits_free_beside_callers_after_an_outage_of(int seconds) {
     run(
         "",
         world -> {
           startAll(world, "set");
           forgetRecoveries();
 
-          restartAllAfter(world, DELAY.multipliedBy(2));
+          restartAllAfter(world, Duration.ofSeconds(seconds));
           for (int round = 0; round < 400 && recovered.size() < ENTITIES; round++) {
             for (int node = 0; node < 3; node++) {
               world.life(node).part().tell(new ShardingEnvelope<>("other", "call"));

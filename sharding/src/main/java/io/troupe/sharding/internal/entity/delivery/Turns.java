@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * timers leaves room for other commands. If receivers must wait in line, the first {@link Arrival}
  * passes them.
  *
- * <p>Overdue timers, and deliveries that keep failing, are background work. They wait in lines of
+ * <p>Overdue timers, floods of timers, and deliveries that keep failing, are background work. They wait in lines of
  * their own, and begin in batches as the node's pace allows. Belongs to the {@link LeaderWork}.
  */
 final class Turns {
@@ -45,6 +45,9 @@ final class Turns {
   private static final long OVERDUE_MILLIS = 1_000;
 
   private static final int ATTEMPTS_IN_BATCH = 24;
+
+/** So many timers of idle receivers are under way without a turn. Further timers are a flood. */
+private static final int PROMPT_TIMERS = 24;
 
   /** The node's pace. */
   interface Background {
@@ -117,9 +120,7 @@ final class Turns {
       window.recent.remove(this);
       window.underWay--;
       receiver.underWay--;
-      receiver.hasHandledLast = isHandled;
-      lineUp(receiver);
-      onEnd.run();
+      receiver.hasHandledLast = isHandled; onEnd.run(); lineUp(receiver);
     }
   }
 
@@ -146,6 +147,7 @@ final class Turns {
   private final Background background;
   private boolean hasAlarm;
   private boolean awaitsTurn;
+private int promptTimers;
 
   /**
    * @param clock monotonic, in nanoseconds
@@ -223,7 +225,7 @@ final class Turns {
     }
     boolean isOverdue =
         receiver.name.kind() == DueKind.TIMERS
-            && next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS;
+            && (promptTimers >= PROMPT_TIMERS || next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS);
     return isOverdue ? overdue : idle;
   }
 
@@ -249,11 +251,13 @@ final class Turns {
     }
   }
 
-  /** A timer may have become overdue while it waited. */
+  /** A timer may have become overdue, or part of a flood, while it waited. */
   private void beginUnlessOverdue(Window window, Receiver receiver) {
-    if (windowOf(receiver).equals(overdue)) {
-      lineUp(receiver);
-    } else {
+    Window wanted = windowOf(receiver);
+if (wanted.equals(overdue)) { lineUp(receiver); } else if (wanted.equals(idle) && receiver.name.kind() == DueKind.TIMERS) {
+promptTimers++;
+beginIn(window, receiver).onEnd = () -> promptTimers--;
+} else {
       beginIn(window, receiver);
     }
   }
