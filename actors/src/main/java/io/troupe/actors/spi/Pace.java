@@ -36,7 +36,9 @@ import scala.concurrent.ExecutionContextExecutor;
  * Thread-safe.
  */
 public final class Pace {
-  static final int PARTS_OF_TURN = 8;
+  /** So many small steps share a turn. */
+  private static final int PARTS_OF_TURN = 8;
+
   static final int CALLS_FOR_TURN = 64;
 
   private static final int IDLE_TURNS_OF_CORE = 8;
@@ -57,22 +59,20 @@ public final class Pace {
 
   /** The steps of one kind. */
   private static final class Line {
-    private final int parts;
+
     private final Queue<Step> waiting = new ArrayDeque<>();
     private long usedNanos;
     private long begun;
-
-    private Line(BackgroundWork kind) {
-      this.parts = kind.partsOfStep();
-    }
   }
 
   private static final class Step {
     private final Line line;
+    private final int parts;
     private final CompletableFuture<Boolean> turn = new CompletableFuture<>();
     private long beganNanos;
 
-    private Step(Line line) {
+    private Step(Line line, int parts) {
+      this.parts = parts;
       this.line = line;
     }
   }
@@ -146,7 +146,16 @@ public final class Pace {
    */
   public <T> CompletionStage<T> run(
       BackgroundWork kind, Supplier<? extends CompletionStage<T>> step) {
-    Step own = new Step(lineOf(kind));
+    return queue(new Step(lineOf(kind), PARTS_OF_TURN), step);
+  }
+
+  /** Does the same for a step that concerns one entity and mostly waits. Several share a turn. */
+  public <T> CompletionStage<T> runSmall(
+      BackgroundWork kind, Supplier<? extends CompletionStage<T>> step) {
+    return queue(new Step(lineOf(kind), 1), step);
+  }
+
+  private <T> CompletionStage<T> queue(Step own, Supplier<? extends CompletionStage<T>> step) {
     CompletionStage<T> result =
         own.turn.thenCompose(turn -> step.get()).whenComplete((value, failure) -> end(own));
     List<Step> ready;
@@ -168,10 +177,19 @@ public final class Pace {
    * ends its turn by running the result.
    */
   public CompletionStage<Runnable> turn(BackgroundWork kind) {
+    return turnOf(new Step(lineOf(kind), PARTS_OF_TURN));
+  }
+
+  /** Does the same for a {@linkplain #runSmall small} step. */
+  public CompletionStage<Runnable> smallTurn(BackgroundWork kind) {
+    return turnOf(new Step(lineOf(kind), 1));
+  }
+
+  private CompletionStage<Runnable> turnOf(Step own) {
     CompletableFuture<Runnable> turn = new CompletableFuture<>();
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    run(
-        kind,
+    queue(
+        own,
         () -> {
           turn.complete(() -> ended.complete(true));
           return ended;
@@ -190,7 +208,7 @@ public final class Pace {
   }
 
   private synchronized Line lineOf(BackgroundWork kind) {
-    return lines.computeIfAbsent(kind, Line::new);
+    return lines.computeIfAbsent(kind, first -> new Line());
   }
 
   private void begin(Step step) {
@@ -212,11 +230,11 @@ public final class Pace {
     }
     long now = clock.getAsLong();
     long tookNanos = Math.min(now - step.beganNanos, SLOW_NANOS);
-    runningParts -= step.line.parts;
-    step.line.usedNanos += tookNanos * step.line.parts / PARTS_OF_TURN;
+    runningParts -= step.parts;
+    step.line.usedNanos += tookNanos * step.parts / PARTS_OF_TURN;
     if (hasCallers(now)) {
       long owedNanos = Math.max(pauseUntilNanos - now, step.beganNanos - now - SAVED_NANOS);
-      owedNanos += STRETCH * tookNanos * step.line.parts / busyParts;
+      owedNanos += STRETCH * tookNanos * step.parts / busyParts;
       pauseUntilNanos = now + Math.min(owedNanos, (STRETCH - 1) * SLOW_NANOS);
     }
   }
@@ -243,7 +261,7 @@ public final class Pace {
       Step step = next.waiting.remove();
       step.beganNanos = now;
       running.add(step);
-      runningParts += next.parts;
+      runningParts += step.parts;
       callsAtLastStep = seenCalls;
       floorNanos = next.usedNanos;
       next.usedNanos += LEAST_NANOS;

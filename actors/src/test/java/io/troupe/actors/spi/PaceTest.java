@@ -51,8 +51,8 @@ class PaceTest {
     work(VIEWS, 100, ofMillis(2));
     pass(ofSeconds(3));
 
-    assertThat(mostRunning).isEqualTo(4);
-    assertThat(pace.begun(VIEWS)).isBetween(1_980L, 2_020L);
+    assertThat(mostRunning).isEqualTo(8);
+    assertThat(pace.begun(VIEWS)).isBetween(3_960L, 4_040L);
   }
 
   @Test
@@ -111,10 +111,11 @@ class PaceTest {
     assertThat(pace.turn(QUERIES)).isNotCompleted();
   }
 
-  /** Starts workers, each of which makes one step after the other. */
+  /** Starts workers, each of which makes one step after the other. Those of views are small. */
   private void work(BackgroundWork kind, int workers, Duration length) {
     for (int i = 0; i < workers; i++) {
-      pace.run(kind, () -> step(length)).thenRun(() -> work(kind, 1, length));
+      (kind == VIEWS ? pace.runSmall(kind, () -> step(length)) : pace.run(kind, () -> step(length)))
+          .thenRun(() -> work(kind, 1, length));
     }
   }
 

@@ -23,7 +23,6 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -72,7 +71,9 @@ class UnaskedRecoveriesTest {
         });
   }
 
-  @ParameterizedTest @ValueSource(ints = {0, 10}) void a_flood_of_timers_leaves_permits_free_beside_callers_after_an_outage_of(int seconds) {
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10})
+  void a_flood_of_timers_leaves_permits_free_beside_callers_after_an_outage_of(int seconds) {
     run(
         "",
         world -> {

@@ -128,7 +128,10 @@ public final class FailureSearch {
                 .map(
                     id ->
                         limit.take(
-                            () -> steps.pace().run(BackgroundWork.SEARCHES, () -> tryTwice(id)))))
+                            () ->
+                                steps
+                                    .pace()
+                                    .runSmall(BackgroundWork.SEARCHES, () -> tryTwice(id)))))
         .thenCompose(
             all -> job.reportAsync(new Progress("trying entities", tried.addAndGet(all.size()), 0)))
         .thenApply(reported -> page.next().isPresent() && failing.size() < MAX_FOUND);

@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * timers leaves room for other commands. If receivers must wait in line, the first {@link Arrival}
  * passes them.
  *
- * <p>Overdue timers, floods of timers, and deliveries that keep failing, are background work. They wait in lines of
- * their own, and begin in batches as the node's pace allows. Belongs to the {@link LeaderWork}.
+ * <p>Overdue timers, floods of timers, and deliveries that keep failing, are background work. They
+ * wait in lines of their own, and begin in batches as the node's pace allows. Belongs to the {@link
+ * LeaderWork}.
  */
 final class Turns {
   /** The attempts that a node has under way for one receiver and one {@link DueKind}. */
@@ -46,8 +47,8 @@ final class Turns {
 
   private static final int ATTEMPTS_IN_BATCH = 24;
 
-/** So many timers of idle receivers are under way without a turn. Further timers are a flood. */
-private static final int PROMPT_TIMERS = 24;
+  /** So many timers of idle receivers are under way without a turn. Further timers are a flood. */
+  private static final int PROMPT_TIMERS = 24;
 
   /** The node's pace. */
   interface Background {
@@ -120,7 +121,9 @@ private static final int PROMPT_TIMERS = 24;
       window.recent.remove(this);
       window.underWay--;
       receiver.underWay--;
-      receiver.hasHandledLast = isHandled; onEnd.run(); lineUp(receiver);
+      receiver.hasHandledLast = isHandled;
+      onEnd.run();
+      lineUp(receiver);
     }
   }
 
@@ -147,7 +150,7 @@ private static final int PROMPT_TIMERS = 24;
   private final Background background;
   private boolean hasAlarm;
   private boolean awaitsTurn;
-private int promptTimers;
+  private int promptTimers;
 
   /**
    * @param clock monotonic, in nanoseconds
@@ -225,7 +228,8 @@ private int promptTimers;
     }
     boolean isOverdue =
         receiver.name.kind() == DueKind.TIMERS
-            && (promptTimers >= PROMPT_TIMERS || next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS);
+            && (promptTimers >= PROMPT_TIMERS
+                || next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS);
     return isOverdue ? overdue : idle;
   }
 
@@ -254,10 +258,12 @@ private int promptTimers;
   /** A timer may have become overdue, or part of a flood, while it waited. */
   private void beginUnlessOverdue(Window window, Receiver receiver) {
     Window wanted = windowOf(receiver);
-if (wanted.equals(overdue)) { lineUp(receiver); } else if (wanted.equals(idle) && receiver.name.kind() == DueKind.TIMERS) {
-promptTimers++;
-beginIn(window, receiver).onEnd = () -> promptTimers--;
-} else {
+    if (wanted.equals(overdue)) {
+      lineUp(receiver);
+    } else if (wanted.equals(idle) && receiver.name.kind() == DueKind.TIMERS) {
+      promptTimers++;
+      beginIn(window, receiver).onEnd = () -> promptTimers--;
+    } else {
       beginIn(window, receiver);
     }
   }

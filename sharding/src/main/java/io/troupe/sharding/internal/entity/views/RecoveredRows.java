@@ -46,7 +46,7 @@ record RecoveredRows(
     return limit
         .take(
             () ->
-                pace.run(
+                pace.runSmall(
                     BackgroundWork.VIEWS,
                     () -> recover(id, entityId, storesFor(marked), namesLongIds)))
         .handleAsync(

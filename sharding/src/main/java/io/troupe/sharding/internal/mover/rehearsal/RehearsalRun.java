@@ -173,7 +173,7 @@ public final class RehearsalRun {
   private CompletableFuture<Recovered> recover(String id, TrialRecovery.Stores stores) {
     return ReplicaHost.get(system)
         .pace()
-        .run(
+        .runSmall(
             BackgroundWork.SEARCHES,
             () -> TrialRecovery.run(system, id, () -> plan.behaviorOf(id), stores))
         .toCompletableFuture();

@@ -24,6 +24,7 @@ public final class OrderedTasks implements AutoCloseable {
   private static final int THREADS = 16;
   private static final int MAX_WAITING_BYTES = Heap.ofJvm().budget(16 << 20);
   private static final int MIN_TASK_BYTES = 32 << 10;
+  private static final int SMALL_TASK_BYTES = 16 << 10;
 
   private final ExecutorService threads =
       Executors.newFixedThreadPool(THREADS, Blocking::newThread);
@@ -61,7 +62,7 @@ public final class OrderedTasks implements AutoCloseable {
     CompletableFuture.allOf(earlier)
         .thenRunAsync(
             () -> {
-              run(task);
+              run(task, /* isSmall= */ bytes < SMALL_TASK_BYTES);
               synchronized (newest) {
                 keys.forEach(key -> newest.remove(key, ended));
               }
@@ -71,10 +72,12 @@ public final class OrderedTasks implements AutoCloseable {
             threads);
   }
 
-  private void run(Runnable task) {
+  private void run(Runnable task, boolean isSmall) {
     try {
       if (failure.get() == null) {
-        Runnable endTurn = Blocking.await(pace.turn(BackgroundWork.COPIES));
+        Runnable endTurn =
+            Blocking.await(
+                isSmall ? pace.smallTurn(BackgroundWork.COPIES) : pace.turn(BackgroundWork.COPIES));
         try {
           if (failure.get() == null) {
             task.run();
