@@ -43,12 +43,12 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Measures the CPU of small reads beside large and deleted values, on one node with 31 shards.
- * {@code -Dtroupe.percent=10} takes a tenth of the data.
+ * {@code -Dtests.percent=10} takes a tenth of the data.
  */
 @Tag("soak")
 @Isolated
 class SmallReadsTest {
-  private static final int PERCENT = Integer.getInteger("troupe.percent", 100);
+  private static final int PERCENT = Integer.getInteger("tests.percent", 100);
   private static final String SETTINGS =
       "troupe.sharding { shards = 31, state.write-buffer-size = 64 MiB }";
   private static final Duration PATIENCE = Duration.ofMinutes(1);
