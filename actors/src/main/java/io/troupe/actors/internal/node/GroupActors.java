@@ -18,7 +18,6 @@ import io.troupe.actors.internal.group.replica.ReplicaActor;
 import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
 import io.troupe.actors.internal.transport.Gateway;
-import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -50,7 +49,7 @@ final class GroupActors {
   private final Surroundings surroundings;
   private final NodeResources resources;
 
-  GroupActors(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler, Pace pace) {
+  GroupActors(TroupeSettings settings, Surroundings surroundings, Scheduler scheduler) {
     this.surroundings = surroundings;
     BudgetSettings budget = settings.budget();
     this.resources =
@@ -60,7 +59,6 @@ final class GroupActors {
             new ByteBudget(budget.snapshotBytes()),
             new CatchUpPermits(),
             new CopyWindows(budget.heap()),
-            pace,
             new Deadlines(scheduler, surroundings::nanoTime),
             new ElectionStagger(surroundings.nanoTime()));
   }

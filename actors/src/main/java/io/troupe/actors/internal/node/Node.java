@@ -100,7 +100,7 @@ public final class Node implements ReplicaHost, Extension {
     this.scheduler = RealTime.schedulerOf(system);
     this.pace =
         Pace.of(surroundings, scheduler, system.dispatchers().lookup(TroupeDispatcher.SELECTOR));
-    GroupActors actors = new GroupActors(settings, surroundings, scheduler, pace);
+    GroupActors actors = new GroupActors(settings, surroundings, scheduler);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.modules().forEach(module -> module.attach(system, this));

@@ -44,7 +44,10 @@ public final class BackgroundRecoveries {
   /** One batch at most of each host. */
   private final Queue<Runnable> waiting = new ArrayDeque<>();
 
-  /** How many more remembered entities may recover. A quarter of the permits stays for callers. */
+  /**
+   * The number of further remembered entities that may recover. A quarter of the permits stays for
+   * callers.
+   */
   private int room;
 
   BackgroundRecoveries(Pace pace, RecoveryPermits permits, Steps steps) {

@@ -117,6 +117,7 @@ public final class StoreNode implements Extension {
     this.database =
         new ShardDatabase(
             host.surroundings(),
+            host.pace(),
             host.directory("shards"),
             settings,
             host.compatibility()::level,

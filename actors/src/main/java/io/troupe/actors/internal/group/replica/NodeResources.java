@@ -5,7 +5,6 @@ import io.troupe.actors.internal.group.Deadlines;
 import io.troupe.actors.internal.group.ElectionStagger;
 import io.troupe.actors.internal.group.log.LogBudget;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
-import io.troupe.actors.spi.Pace;
 
 /**
  * The limits and timers that all replicas of a node share.
@@ -17,6 +16,5 @@ public record NodeResources(
     ByteBudget snapshotBytes,
     CatchUpPermits catchUps,
     CopyWindows copies,
-    Pace pace,
     Deadlines deadlines,
     ElectionStagger elections) {}

@@ -97,12 +97,7 @@ public final class ReplicaActor {
         new ReplicaData(
             log,
             ReplicaSnapshots.open(
-                actor,
-                context,
-                directory,
-                setup.node().snapshotBytes(),
-                setup.node().pace(),
-                log::forgetUpTo),
+                actor, context, directory, setup.node().snapshotBytes(), log::forgetUpTo),
             ReplicaMachine.start(actor, context, setup.group()),
             setup.node().catchUps().newPermit());
   }

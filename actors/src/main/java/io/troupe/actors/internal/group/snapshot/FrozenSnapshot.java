@@ -1,7 +1,6 @@
 package io.troupe.actors.internal.group.snapshot;
 
 import io.troupe.actors.FrozenState;
-import io.troupe.actors.spi.Pace;
 import io.troupe.protocols.LogPosition;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -22,7 +21,6 @@ final class FrozenSnapshot implements Closeable {
 
   private final LogPosition position;
   private final FrozenState state;
-  private final Optional<Pace> pace;
   private final long length;
   private final int checksum;
   private boolean isUsed = true;
@@ -32,10 +30,9 @@ final class FrozenSnapshot implements Closeable {
    *
    * @param position the name of the snapshot; the state may be a later one
    */
-  FrozenSnapshot(LogPosition position, FrozenState state, Optional<Pace> pace) throws IOException {
+  FrozenSnapshot(LogPosition position, FrozenState state) throws IOException {
     this.position = position;
     this.state = state;
-    this.pace = pace;
     CRC32C crc = new CRC32C();
     long read = 0;
     try (InputStream in = newStream()) {
@@ -51,7 +48,7 @@ final class FrozenSnapshot implements Closeable {
 
   private InputStream newStream() throws IOException {
     InputStream header = new ByteArrayInputStream(SnapshotFiles.header(position));
-    return new SequenceInputStream(header, PacedStream.toSend(state.newStream(), pace));
+    return new SequenceInputStream(header, state.newStream());
   }
 
   /** Returns whether nothing was read since this was last asked. */

@@ -4,9 +4,7 @@ import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.spi.Pace;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -40,7 +38,6 @@ public final class ReplicaSnapshots {
       GroupContext context,
       Path directory,
       ByteBudget budget,
-      Pace pace,
       LongConsumer onCompacted) {
     SnapshotActor.Setup setup =
         new SnapshotActor.Setup(
@@ -49,8 +46,6 @@ public final class ReplicaSnapshots {
             context.settings().snapshotChunkBytes(),
             context.settings().raft().maxInflightBytes(),
             budget,
-            // A simulation has one thread.
-            context.surroundings().hasRealDisk() ? Optional.of(pace) : Optional.empty(),
             onCompacted,
             new AtomicLong(),
             replica.getSelf());

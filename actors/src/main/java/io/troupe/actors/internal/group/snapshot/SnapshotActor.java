@@ -2,7 +2,6 @@ package io.troupe.actors.internal.group.snapshot;
 
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.CorruptFileException;
 import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.DurableFile;
@@ -15,7 +14,6 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.SnapshotFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +52,6 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
    * @param chunkBytes of a snapshot in one message
    * @param windowBytes of a snapshot on their way to one follower
    * @param budget for all snapshots that this node sends
-   * @param pace for reading and installing a state on disk; empty if no thread may wait
    * @param onCompacted is told up to which index the log is not read any more; may block
    * @param prunedBefore is set to an index before which there is no snapshot file
    */
@@ -64,7 +61,6 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       int chunkBytes,
       long windowBytes,
       ByteBudget budget,
-      Optional<Pace> pace,
       LongConsumer onCompacted,
       AtomicLong prunedBefore,
       ActorRef<ReplicaCommand> replica) {}
@@ -149,9 +145,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private Behavior<SnapshotCommand> onFrozen(SnapshotCommand.Frozen command) {
     isFreezing = false;
     try {
-      frozen.put(
-          command.position(),
-          new FrozenSnapshot(command.position(), command.state(), setup.pace()));
+      frozen.put(command.position(), new FrozenSnapshot(command.position(), command.state()));
       watch();
     } catch (OutOfMemoryError memory) {
       throw memory;
@@ -282,11 +276,8 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
       return this;
     }
-    // A state in memory is also restored at each start, when its callers wait for it.
-    Optional<Pace> pace = freezeState == null ? Optional.empty() : setup.pace();
-    try (DurableFile file = opened;
-        InputStream state = PacedStream.toInstall(files.machineState(file, position), pace)) {
-      command.machine().restore(state);
+    try (DurableFile file = opened) {
+      command.machine().restore(files.machineState(file, position));
       command.onRestored().run();
     } catch (OutOfMemoryError memory) {
       throw memory;

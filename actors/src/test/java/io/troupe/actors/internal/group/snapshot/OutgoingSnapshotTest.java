@@ -12,7 +12,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The snapshots that a node sends share a budget, here of 16 chunks. */
@@ -60,8 +59,7 @@ class OutgoingSnapshotTest {
 
   private OutgoingSnapshot begin() throws IOException {
     FrozenSnapshot state =
-        new FrozenSnapshot(
-            POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]), Optional.empty());
+        new FrozenSnapshot(POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]));
     return new OutgoingSnapshot(POSITION, state.newSource(), budget);
   }
 

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.group.ReplicaCommand;
-import io.troupe.actors.spi.BackgroundWork;
-import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.DurableFile;
 import io.troupe.protocols.Bytes;
 import io.troupe.protocols.GroupId;
@@ -21,16 +19,12 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftInput.SnapshotChunkStored;
 import io.troupe.protocols.raft.RaftMessage.InstallSnapshot;
 import io.troupe.protocols.raft.SnapshotFile;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -49,8 +43,6 @@ class SnapshotActorTest {
   private final ByteBudget budget = new ByteBudget(8 * CHUNK_BYTES);
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   private final TestProbe<ReplicaCommand> replica = kit.createTestProbe(ReplicaCommand.class);
-
-  private final Pace pace = new Pace(2, () -> 0, (delay, alarm) -> {}, Runnable::run);
 
   @TempDir Path directory;
 
@@ -94,32 +86,6 @@ class SnapshotActorTest {
     assertThat(offsetsSent(snapshots, 64, 1)).containsExactly(64L);
     assertThat(offsetsSent(snapshots, 128, 3)).containsExactly(128L, 192L, 256L);
     replica.expectNoMessage(Duration.ZERO);
-  }
-
-  @Test
-  void each_piece_of_a_state_on_disk_is_read_in_a_turn() {
-    ActorRef<SnapshotCommand> snapshots = spawn("");
-    byte[] state = new byte[4 * PacedStream.PIECE_BYTES];
-    pace.noteCall();
-
-    snapshots.tell(new SnapshotCommand.Frozen(POSITION, () -> new ByteArrayInputStream(state)));
-    read(snapshots, 0);
-
-    // Four pieces and the end for the checksum, and then the first piece.
-    assertThat(pace.begun(BackgroundWork.REPLICAS)).isEqualTo(6);
-  }
-
-  @Test
-  void the_turn_of_a_piece_lasts_while_the_piece_is_installed() throws IOException {
-    pace.noteCall();
-    CompletionStage<Runnable> other;
-    try (InputStream state =
-        PacedStream.toInstall(new ByteArrayInputStream(new byte[] {7}), Optional.of(pace))) {
-      assertThat(state.read()).isEqualTo(7);
-      other = pace.turn(BackgroundWork.QUERIES);
-      assertThat(other).isNotDone();
-    }
-    assertThat(other).isDone();
   }
 
   private List<Long> offsetsSent(ActorRef<SnapshotCommand> snapshots, long held, int chunks) {
@@ -254,7 +220,6 @@ class SnapshotActorTest {
             CHUNK_BYTES,
             windowBytes,
             budget,
-            Optional.of(pace),
             index -> {},
             new AtomicLong(),
             replica.getRef());

@@ -106,7 +106,7 @@ public final class PluginIds {
     return List.copyOf(problems.values());
   }
 
-  /** Which id starts first differs from node to node, so Troupe's own always counts as first. */
+  /** The id that starts first differs from node to node, so Troupe's own always counts as first. */
   private static void requireOwnId(Kind kind, String id) {
     if (!id.equals(kind.ownId)) {
       throw new TroupeConfigurationException(describe(kind.ownId, id));

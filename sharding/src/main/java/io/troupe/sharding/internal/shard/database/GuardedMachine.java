@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.database;
 
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.FrozenState;
+import io.troupe.actors.spi.Pace;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -11,6 +12,7 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -22,9 +24,19 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   private final Opening opening;
   private final int shard;
   private final ShardMachine machine;
+  private final Optional<Pace> pace;
   private volatile Consumer<RuntimeException> onFailure = failed -> {};
 
-  GuardedMachine(ShardDatabase database, Opening opening, int shard, ShardMachine machine) {
+  /**
+   * @param pace for sending and installing the state; empty if no thread may wait
+   */
+  GuardedMachine(
+      ShardDatabase database,
+      Opening opening,
+      int shard,
+      ShardMachine machine,
+      Optional<Pace> pace) {
+    this.pace = pace;
     this.database = database;
     this.opening = opening;
     this.shard = shard;
@@ -85,7 +97,9 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
         shard,
         true,
         () -> {
-          machine.restore(snapshot);
+          try (InputStream paced = PacedStream.toInstall(snapshot, pace)) {
+            machine.restore(paced);
+          }
           return true;
         });
   }
@@ -96,7 +110,7 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
     return new FrozenState() {
       @Override
       public InputStream newStream() throws IOException {
-        return new GuardedStream(frozen.newStream());
+        return PacedStream.toSend(new GuardedStream(frozen.newStream()), pace);
       }
 
       @Override

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.database;
 
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.DirectoryAnchor;
@@ -61,6 +62,7 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   private final Surroundings surroundings;
+  private final Pace pace;
   private final Path directory;
   private final StoreSettings settings;
   private final IntSupplier level;
@@ -100,12 +102,14 @@ public final class ShardDatabase implements AutoCloseable {
    */
   public ShardDatabase(
       Surroundings surroundings,
+      Pace pace,
       Path directory,
       StoreSettings settings,
       IntSupplier level,
       boolean hasOtherReplicas) {
     this.level = level;
     this.surroundings = surroundings;
+    this.pace = pace;
     this.directory = directory;
     this.settings = settings;
     this.hasOtherReplicas = hasOtherReplicas;
@@ -223,7 +227,9 @@ public final class ShardDatabase implements AutoCloseable {
     }
     ShardMachine machine =
         guarded(now, shard, true, () -> create.apply(storageOf(now, shard), now.durability(shard)));
-    return new GuardedMachine(this, now, shard, machine);
+    // A simulation has one thread, which must not wait for a turn.
+    return new GuardedMachine(
+        this, now, shard, machine, Optional.of(pace).filter(real -> surroundings.hasRealDisk()));
   }
 
   /** On RocksDB, large values do not slow their neighbours, and so stay in their places. */

@@ -57,8 +57,8 @@ final class LargeValues {
   private final BooleanSupplier isAllowed;
 
   /**
-   * How many listed keys have each hash, or more. It spares most writes a look at the list. Empty
-   * until the shard has a large value.
+   * The number of listed keys with each hash, or more. It spares most writes a look at the list.
+   * Empty until the shard has a large value.
    */
   private byte[] counts = NO_BYTES;
 

@@ -35,7 +35,7 @@ final class SparseRanges {
   /** Of all ranges together. */
   static final int MAX_BYTES = 16 << 10;
 
-  /** What an entry counts for that the engine returns, and that stands for a deleted one. */
+  /** The cost of an entry that the engine returns, and that stands for a deleted one. */
   private static final long DELETED_NANOS = 5_000;
 
   /** A range begins so many keys early: a scan must meet one of its keys to notice the range. */

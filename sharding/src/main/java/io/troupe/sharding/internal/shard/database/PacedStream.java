@@ -1,4 +1,4 @@
-package io.troupe.actors.internal.group.snapshot;
+package io.troupe.sharding.internal.shard.database;
 
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
@@ -14,8 +14,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Reads the snapshot of a state on disk in pieces, each in a turn of the node's {@link Pace}.
- * Blocks while it waits for a turn; one thread at a time.
+ * Reads the snapshot of a shard in pieces, each in a turn of the node's {@link Pace}. Blocks while
+ * it waits for a turn; one thread at a time.
  */
 final class PacedStream extends ChunkStream {
   static final int PIECE_BYTES = 256 << 10;
