@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.junit.jupiter.api.Test;
 
-/** After an outage, callers do not wait behind asks that have timed out long ago. */
+/** After an outage, callers need not wait behind asks that have timed out long ago. */
 class HeldAsksTest {
   private static final int SECONDS = 20;
   private static final int ASKS_PER_SECOND = 28;
@@ -21,7 +21,7 @@ class HeldAsksTest {
 
   @Test
   void only_the_asks_of_the_last_seconds_run_and_no_other_message_is_lost() {
-    outlastOutage("");
+    outlastOutage("troupe.sharding.entities.drop-timed-out-asks = on");
 
     assertThat(count("short")).isBetween((long) ASKS_PER_SECOND, 5L * ASKS_PER_SECOND);
     assertThat(count("patient")).isEqualTo(SECONDS);
@@ -31,8 +31,8 @@ class HeldAsksTest {
   }
 
   @Test
-  void all_run_if_hopeless_asks_are_not_refused() {
-    outlastOutage("troupe.sharding.entities.refuse-hopeless-asks = off");
+  void all_run_by_default() {
+    outlastOutage("");
 
     assertThat(count("short")).isEqualTo(SECONDS * ASKS_PER_SECOND);
   }

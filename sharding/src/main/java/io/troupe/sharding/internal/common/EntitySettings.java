@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param stopTimeout how long an entity may take to stop when its shard is handed over
  * @param passivationTimeout after which an entity that is being passivated is stopped by force
  * @param refusesHopelessAsks whether asks that would time out in an overload fail at once
+ * @param dropsTimedOutAsks whether plain asks that have timed out in an outage are dropped
  * @param interruptsAsks whether a plain ask fails at once when its node has died
  * @param keyRetention how long the receipt of a caller's key is kept
  * @param overdueAfter how long a send or a timer may be due before health names it
@@ -30,6 +31,7 @@ public record EntitySettings(
     Duration stopTimeout,
     Optional<Duration> passivationTimeout,
     boolean refusesHopelessAsks,
+    boolean dropsTimedOutAsks,
     boolean interruptsAsks,
     Duration keyRetention,
     Duration overdueAfter,
@@ -56,6 +58,10 @@ public record EntitySettings(
         leases || underLease.isEmpty(),
         "entities.under-lease",
         "turn " + store.pathOf("raft.leases") + " on, on all nodes, or leave the list empty");
+    store.require(
+        !store.flag("entities.drop-timed-out-asks") || store.flag("entities.interrupt-asks"),
+        "entities.drop-timed-out-asks",
+        "turn it off, or turn troupe.sharding.entities.interrupt-asks on");
     return new EntitySettings(
         store
             .heapFor("entities.max-held-messages")
@@ -68,6 +74,7 @@ public record EntitySettings(
                 store.duration(
                     "entities.passivation-timeout", Duration.ofSeconds(1), Duration.ofDays(366))),
         store.flag("entities.refuse-hopeless-asks"),
+        store.flag("entities.drop-timed-out-asks"),
         store.flag("entities.interrupt-asks"),
         store.duration("entities.key-retention", RowLimits.SHORT_RETENTION, Duration.ofDays(366)),
         store.duration("entities.overdue-after", Duration.ofSeconds(1), Duration.ofDays(366)),

@@ -436,7 +436,7 @@ public final class Regions implements Extension {
                     maxHeld,
                     settings.maxHeldTime(),
                     settings.interruptsAsks(),
-                    settings.refusesHopelessAsks())),
+                    settings.dropsTimedOutAsks())),
             actorName(type),
             ShardingDispatcher.SELECTOR);
     transport.add(type, region);
