@@ -5,17 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.sharding.plugin.ReplicatedStateStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
 
@@ -36,20 +42,13 @@ class LongQueriesTest {
           }
           List<Long> news = read(world, journal(world).eventsByTag("new", Offset.noOffset()));
           world.pass(Duration.ofSeconds(1));
-          world.tell("a", "call");
-          Pace pace = ReplicaHost.get(world.life(0).system()).pace();
-          for (int turn = 0; turn < 20; turn++) {
-            pace.turn(BackgroundWork.QUERIES); // each is used for as long as it may be
-          }
+          takeAllTurns(world);
 
           List<Long> replay = read(world, journal(world).eventsByTag("old", Offset.noOffset()));
-          write(world, "new", "new", 0, 1);
-          for (int call = 0; call < 10; call++) {
-            world.tell("a", "call");
-            world.pass(Duration.ofMillis(100));
-          }
+          write(world, "new", "new", 0, 1_000); // several pages
+          callForOneSecond(world);
 
-          assertThat(news).hasSize(1);
+          assertThat(news.size()).isEqualTo(1_000);
           assertThat(replay.size()).isLessThan(200);
           world.await("the replay does not end", () -> replay.size() == 4_000);
           assertThat(replay).isSorted().doesNotHaveDuplicates();
@@ -75,6 +74,76 @@ class LongQueriesTest {
           // passed it.
           assertThat(current).isLessThanOrEqualTo(live + 3 * SHARDS);
         });
+  }
+
+  @Test
+  void the_first_query_of_states_on_a_node_waits_for_no_turn() {
+    StoreSteps.run(
+        3,
+        SETTINGS,
+        world -> {
+          writeStates(world, 1, 1);
+          takeAllTurns(world);
+
+          List<Object> found = new ArrayList<>();
+          states(world)
+              .changes("all", Offset.noOffset())
+              .runForeach(found::add, world.life(0).system());
+          callForOneSecond(world);
+
+          assertThat(found).hasSize(1);
+        });
+  }
+
+  @Test
+  void a_current_query_gives_all_of_a_few_hundred_states_that_change_while_it_runs() {
+    StoreSteps.run(
+        3,
+        SETTINGS,
+        world -> {
+          writeStates(world, 300, 1);
+          CompletableFuture<Boolean> changed = new CompletableFuture<>();
+          CompletionStage<Integer> count =
+              states(world)
+                  .currentChanges("all", Offset.noOffset())
+                  .mapAsync(1, state -> changed)
+                  .runFold(0, (sum, state) -> sum + 1, world.life(0).system());
+          world.await("the query gives nothing", () -> changed.getNumberOfDependents() > 0);
+
+          writeStates(world, 300, 2);
+          changed.complete(true);
+
+          assertThat(Stores.get(world, count)).isEqualTo(300);
+        });
+  }
+
+  private static void takeAllTurns(StoreWorld world) {
+    world.tell("a", "call");
+    Pace pace = ReplicaHost.get(world.life(0).system()).pace();
+    for (int turn = 0; turn < 20; turn++) {
+      pace.turn(BackgroundWork.QUERIES); // each is used for as long as it may be
+    }
+  }
+
+  private static void callForOneSecond(StoreWorld world) {
+    for (int call = 0; call < 10; call++) {
+      world.tell("a", "call");
+      world.pass(Duration.ofMillis(100));
+    }
+  }
+
+  private static ReplicatedStateStore states(StoreWorld world) {
+    return DurableStateStoreRegistry.get(world.life(0).system())
+        .getDurableStateStoreFor(ReplicatedStateStore.class, ReplicatedStateStore.IDENTIFIER);
+  }
+
+  private static void writeStates(StoreWorld world, int count, long revision) {
+    Stores.get(
+        world,
+        Stages.all(
+            IntStream.range(0, count)
+                .mapToObj(
+                    id -> states(world).upsertObject("state" + id, revision, "value", "all"))));
   }
 
   private static long pagesOf(StoreWorld world, Source<EventEnvelope, ?> query) {

@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -38,7 +39,7 @@ final class OffsetReader {
     private final ShardCursor cursor;
     private final PacedPages pages;
     private final Deque<Item> items = new ArrayDeque<>();
-    private int limit = ITEMS_OF_FIRST_PAGE;
+    private int limit = itemsOfFirstPage();
 
     /** If the last page was full, the shard may have items up to this offset. */
     private long moreUpTo;
@@ -84,8 +85,13 @@ final class OffsetReader {
       long to,
       Optional<Subscription> live) {
     this.which = which.toBuilder().setTo(to).build();
-    this.inputs = cursors.stream().map(Input::new).toList();
     this.live = live;
+    this.inputs = cursors.stream().map(Input::new).toList();
+  }
+
+  /** A query that ends misses each state that changes before it is read, so it reads early. */
+  private int itemsOfFirstPage() {
+    return which.getOfStates() && live.isEmpty() ? PageBuilder.MAX_ITEMS : ITEMS_OF_FIRST_PAGE;
   }
 
   /** Returns all that was acknowledged before the stream began, after an offset. */

@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.store.IndexStates;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadStateIds;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.Optional;
@@ -74,26 +75,32 @@ public final class StateQueries {
 
   private static CompletionStage<Done> index(Shard shard) {
     CompletableFuture<Done> done = new CompletableFuture<>();
-    indexNext(shard, done);
+    // A caller may wait for the first step, which is the only one unless the store is old.
+    indexAfter(
+        shard
+            .await(Feature.ID_AND_STATE_QUERIES, "this query needs")
+            .thenCompose(level -> shard.write(INDEX_STATES)),
+        shard,
+        done);
     return done;
   }
 
   /** All steps complete the same future: a chain of them would overflow the stack. */
-  private static void indexNext(Shard shard, CompletableFuture<Done> done) {
-    shard
-        .await(Feature.ID_AND_STATE_QUERIES, "this query needs")
-        .thenCompose(
-            level -> shard.pace().run(BackgroundWork.QUERIES, () -> shard.write(INDEX_STATES)))
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure != null) {
-                done.completeExceptionally(failure);
-              } else if (reply.getDone().getNewest() > 0) {
-                done.complete(Done.getInstance());
-              } else {
-                indexNext(shard, done);
-              }
-            });
+  private static void indexAfter(
+      CompletionStage<Reply> step, Shard shard, CompletableFuture<Done> done) {
+    step.whenComplete(
+        (reply, failure) -> {
+          if (failure != null) {
+            done.completeExceptionally(failure);
+          } else if (reply.getDone().getNewest() > 0) {
+            done.complete(Done.getInstance());
+          } else {
+            indexAfter(
+                shard.pace().run(BackgroundWork.QUERIES, () -> shard.write(INDEX_STATES)),
+                shard,
+                done);
+          }
+        });
   }
 
   private DurableStateChange<Object> change(Item item) {
