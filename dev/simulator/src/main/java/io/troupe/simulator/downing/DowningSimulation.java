@@ -2,7 +2,6 @@ package io.troupe.simulator.downing;
 
 import static io.troupe.simulator.downing.DowningWorld.DOWN_AFTER;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.InvariantViolation;
@@ -50,7 +49,8 @@ public final class DowningSimulation {
             members,
             pick(members, random.nextInt(2)),
             Math.max(
-                2 + random.nextInt(4), ofPorts.nextBoolean() ? Feature.WITHOUT_ARTERY.level() : 0),
+                2 + random.nextInt(4),
+                ofPorts.nextBoolean() ? DowningWorld.LEVEL_WITHOUT_ARTERY : 0),
             random.nextBoolean());
     story.add(setup + ", ring " + voters + ", shards " + shards);
     this.world = new DowningWorld(Letters.placement(voters, shards, Map.of()), setup);

@@ -1,6 +1,5 @@
 package io.troupe.simulator.downing;
 
-import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.downing.Downing;
 import io.troupe.sharding.internal.cluster.downing.Ending;
@@ -27,6 +26,9 @@ import java.util.stream.Collectors;
  * of health take Artery, and from level 5 also Troupe's own port.
  */
 final class DowningWorld {
+  /** The released level of {@code Feature.WITHOUT_ARTERY}. This simulation knows no actors. */
+  static final int LEVEL_WITHOUT_ARTERY = 5;
+
   static final int DOWN_AFTER = 8;
 
   /** Health forgets an answer after so many rounds. */
@@ -317,7 +319,7 @@ final class DowningWorld {
 
   /** Returns whether reports can take Troupe's own port. */
   boolean hasOwnPort() {
-    return setup.hasDirectPort() && Feature.WITHOUT_ARTERY.isIn(setup.level());
+    return setup.hasDirectPort() && setup.level() >= LEVEL_WITHOUT_ARTERY;
   }
 
   /** Returns the nodes with replicas that a node hears, itself included. */
