@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads what all shards have under one tag, or in some slices, in the order of offsets. An item is
@@ -77,7 +78,7 @@ final class OffsetReader {
 
   private final ReadByOffset which;
   private final List<Input> inputs;
-  private final Optional<Subscription> live;
+  private final @Nullable Subscription live;
 
   private OffsetReader(
       Collection<? extends ShardCursor> cursors,
@@ -85,13 +86,13 @@ final class OffsetReader {
       long to,
       Optional<Subscription> live) {
     this.which = which.toBuilder().setTo(to).build();
-    this.live = live;
+    this.live = live.orElse(null);
     this.inputs = cursors.stream().map(Input::new).toList();
   }
 
   /** A query that ends misses each state that changes before it is read, so it reads early. */
   private int itemsOfFirstPage() {
-    return which.getOfStates() && live.isEmpty() ? PageBuilder.MAX_ITEMS : ITEMS_OF_FIRST_PAGE;
+    return (which.getOfStates() && live == null) ? PageBuilder.MAX_ITEMS : ITEMS_OF_FIRST_PAGE;
   }
 
   /** Returns all that was acknowledged before the stream began, after an offset. */
@@ -119,7 +120,8 @@ final class OffsetReader {
 
   /** Makes one step: gives items, or reads, or waits until one of these is possible. */
   private CompletionStage<Batch<OffsetReader>> next() {
-    Optional<CompletionStage<Done>> change = live.map(Subscription::nextChange);
+    Optional<CompletionStage<Done>> change =
+        Optional.ofNullable(live).map(Subscription::nextChange);
     List<Item> ready = takeReady();
     if (!ready.isEmpty()) {
       return CompletableFuture.completedStage(new Batch<>(ready, Optional.of(this)));

@@ -12,8 +12,8 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A shard's machine, bound to one {@link Opening} of the database. It tells the {@link
@@ -24,18 +24,18 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   private final Opening opening;
   private final int shard;
   private final ShardMachine machine;
-  private final Optional<Pace> pace;
+  private final @Nullable Pace pace;
   private volatile Consumer<RuntimeException> onFailure = failed -> {};
 
   /**
-   * @param pace for sending and installing the state; empty if no thread may wait
+   * @param pace for sending and installing the state; null if no thread may wait
    */
   GuardedMachine(
       ShardDatabase database,
       Opening opening,
       int shard,
       ShardMachine machine,
-      Optional<Pace> pace) {
+      @Nullable Pace pace) {
     this.pace = pace;
     this.database = database;
     this.opening = opening;

@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.nio.ByteBuffer;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the snapshot of a shard in pieces, each in a turn of the node's {@link Pace}. Blocks while
@@ -35,15 +35,15 @@ final class PacedStream extends ChunkStream {
   }
 
   /** Returns a stream for the sender, whose work is to read a piece. */
-  static InputStream toSend(InputStream in, Optional<Pace> pace) {
-    return pace.isEmpty() ? in : new PacedStream(in, pace.get(), /* keepsTurn= */ false);
+  static InputStream toSend(InputStream in, @Nullable Pace pace) {
+    return pace == null ? in : new PacedStream(in, pace, /* keepsTurn= */ false);
   }
 
   /**
    * Returns a stream for the receiver, whose turn lasts until it wants the next piece, or closes.
    */
-  static InputStream toInstall(InputStream in, Optional<Pace> pace) {
-    return pace.isEmpty() ? in : new PacedStream(in, pace.get(), /* keepsTurn= */ true);
+  static InputStream toInstall(InputStream in, @Nullable Pace pace) {
+    return pace == null ? in : new PacedStream(in, pace, /* keepsTurn= */ true);
   }
 
   @Override

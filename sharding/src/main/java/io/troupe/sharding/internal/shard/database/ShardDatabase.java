@@ -228,8 +228,7 @@ public final class ShardDatabase implements AutoCloseable {
     ShardMachine machine =
         guarded(now, shard, true, () -> create.apply(storageOf(now, shard), now.durability(shard)));
     // A simulation has one thread, which must not wait for a turn.
-    return new GuardedMachine(
-        this, now, shard, machine, Optional.of(pace).filter(real -> surroundings.hasRealDisk()));
+    return new GuardedMachine(this, now, shard, machine, surroundings.hasRealDisk() ? pace : null);
   }
 
   /** On RocksDB, large values do not slow their neighbours, and so stay in their places. */

@@ -8,7 +8,6 @@ import io.troupe.actors.spi.Pace;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ class PacedStreamTest {
     byte[] state = new byte[4 * PacedStream.PIECE_BYTES];
     new Random(1).nextBytes(state);
 
-    try (InputStream in = PacedStream.toSend(new ByteArrayInputStream(state), Optional.of(pace))) {
+    try (InputStream in = PacedStream.toSend(new ByteArrayInputStream(state), pace)) {
       assertThat(in.readNBytes(state.length - 1))
           .hasSize(state.length - 1)
           .startsWith(state[0])
@@ -35,8 +34,7 @@ class PacedStreamTest {
     pace.noteCall();
     CompletionStage<Runnable> next;
 
-    try (InputStream in =
-        PacedStream.toInstall(new ByteArrayInputStream(new byte[] {7}), Optional.of(pace))) {
+    try (InputStream in = PacedStream.toInstall(new ByteArrayInputStream(new byte[] {7}), pace)) {
       assertThat(in.read()).isEqualTo(7);
       next = pace.turn(QUERIES);
       assertThat(next).isNotCompleted();
