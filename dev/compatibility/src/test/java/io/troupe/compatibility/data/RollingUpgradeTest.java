@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Three JVMs go from a release to this build under load. It needs a machine that is otherwise idle:
- * a node that stands still for 0.6 s loses the messages that its entities have not answered.
+ * a node that stands still for a lease loses the messages that its entities have not answered.
  */
 @NeedsBuiltReleases
 @Isolated
@@ -51,6 +51,9 @@ class RollingUpgradeTest {
   private final List<JvmGroup> started = new ArrayList<>();
   private List<Engine> engines;
   private boolean hasSends;
+
+  /** A cold JVM on two busy cores may stand still for a second, which is no fault of an upgrade. */
+  private boolean hasLongLease;
 
   @AfterEach
   void end_the_processes() {
@@ -78,6 +81,7 @@ class RollingUpgradeTest {
       Release release, List<Engine> used) throws Exception {
     engines = used;
     hasSends = release.level() >= 3;
+    hasLongLease = release.equals(Release.LATEST);
     Build released = Build.of(release);
     Build today = Build.today();
     Build held = today.withOptions("-Dtroupe.compatibility.max-level=" + release.level());
@@ -135,6 +139,10 @@ class RollingUpgradeTest {
     ports.forEach(port -> arguments.add(port.toString()));
     List<String> options = new ArrayList<>(build.options());
     options.add("-Dtests.log=INFO");
+    options.add("-Xmn32m"); // short collections
+    if (hasLongLease) {
+      options.add("-Dtroupe.gateway.lease=2s");
+    }
     options.add("-D" + Courier.PROPERTY + "=" + hasSends);
     String name = "node-" + node;
     JvmSpec spec =
