@@ -59,6 +59,8 @@ class BreakpointTest {
     try (JvmGroup group = JvmGroup.of(List.of(spec))) {
       group.startAll();
       JvmProcess jvm = group.member("debugged");
+      awaitFile(jvm, directory.resolve("started"));
+      awaitFile(jvm, directory.resolve("spread"));
       awaitFile(jvm, directory.resolve("reached"));
 
       jvm.pause();
@@ -94,7 +96,10 @@ class BreakpointTest {
               .onStart(system -> init(system, directory))
               .start();
       ActorSystem<?> node = cluster.system();
+      // On busy cores, these steps together take longer than one wait.
+      Files.writeString(directory.resolve("started"), "yes");
       Waiting.until("the leaders are spread", () -> areLeadersSpread(node));
+      Files.writeString(directory.resolve("spread"), "yes");
       Accounts.deposit(node, "anna", 1);
 
       CompletableFuture<Long> held = deposit(node, AMOUNT_THAT_BREAKS);
