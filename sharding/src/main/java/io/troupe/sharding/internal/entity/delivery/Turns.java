@@ -45,7 +45,7 @@ final class Turns {
   /** A timer that is later than this is overdue. */
   private static final long OVERDUE_MILLIS = 1_000;
 
-  private static final int ATTEMPTS_IN_BATCH = 24;
+  private static final int ATTEMPTS_IN_BATCH = 10;
 
   /** So many timers of idle receivers are under way without a turn. Further timers are a flood. */
   private static final int PROMPT_TIMERS = 24;
@@ -98,6 +98,9 @@ final class Turns {
     private Receiver(ReceiverQueue.Name name) {
       this.name = name;
     }
+
+/** The first retry of a delivery counts as a timer. */
+private boolean isTimed() {return name.kind() == DueKind.TIMERS || name.kind() == DueKind.FAILED;}
   }
 
   /** An attempt that is under way. */
@@ -226,8 +229,7 @@ final class Turns {
     } else if (receiver.underWay > 0) {
       return busy;
     }
-    boolean isOverdue =
-        receiver.name.kind() == DueKind.TIMERS
+    boolean isOverdue = receiver.isTimed()
             && (promptTimers >= PROMPT_TIMERS
                 || next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS);
     return isOverdue ? overdue : idle;
@@ -260,7 +262,7 @@ final class Turns {
     Window wanted = windowOf(receiver);
     if (wanted.equals(overdue)) {
       lineUp(receiver);
-    } else if (wanted.equals(idle) && receiver.name.kind() == DueKind.TIMERS) {
+    } else if (wanted.equals(idle) && receiver.isTimed()) {
       promptTimers++;
       beginIn(window, receiver).onEnd = () -> promptTimers--;
     } else {
