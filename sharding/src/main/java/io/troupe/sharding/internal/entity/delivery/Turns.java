@@ -99,8 +99,10 @@ final class Turns {
       this.name = name;
     }
 
-/** The first retry of a delivery counts as a timer. */
-private boolean isTimed() {return name.kind() == DueKind.TIMERS || name.kind() == DueKind.FAILED;}
+    /** The first retry of a delivery counts as a timer. */
+    private boolean isTimed() {
+      return name.kind() == DueKind.TIMERS || name.kind() == DueKind.FAILED;
+    }
   }
 
   /** An attempt that is under way. */
@@ -229,7 +231,8 @@ private boolean isTimed() {return name.kind() == DueKind.TIMERS || name.kind() =
     } else if (receiver.underWay > 0) {
       return busy;
     }
-    boolean isOverdue = receiver.isTimed()
+    boolean isOverdue =
+        receiver.isTimed()
             && (promptTimers >= PROMPT_TIMERS
                 || next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS);
     return isOverdue ? overdue : idle;
