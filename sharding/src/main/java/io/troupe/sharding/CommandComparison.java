@@ -2,7 +2,7 @@ package io.troupe.sharding;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.troupe.sharding.internal.entity.once.CommandDigests;
+import io.troupe.sharding.internal.entity.comparison.CommandDigests;
 import io.troupe.sharding.internal.entity.once.GivenKey;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.spi.DerivedKeys;

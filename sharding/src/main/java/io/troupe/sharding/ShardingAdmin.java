@@ -6,9 +6,10 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.MemberJobs;
 import io.troupe.sharding.internal.admin.job.JobRunner;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
-import io.troupe.sharding.internal.data.DataJobs;
 import io.troupe.sharding.internal.mover.export.Scope;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.operator.DeliveryDrop;
+import io.troupe.sharding.internal.operator.OperatorJobs;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.Requester;
@@ -61,18 +62,18 @@ public final class ShardingAdmin implements Extension {
       };
 
   /** The most sends and timers for one call of {@link #dropDeliveries}. */
-  public static final int MAX_DROPS = 250;
+  public static final int MAX_DROPS = DeliveryDrop.MAX_NAMES;
 
   private final StoreNode store;
   private final MemberJobs members;
-  private final DataJobs data;
+  private final OperatorJobs data;
   private final boolean pausesCalls;
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
     JobRunner runner = new JobRunner(system, store.run(), store.shards().placed());
     this.members = new MemberJobs(system, runner);
-    this.data = new DataJobs(system, runner);
+    this.data = new OperatorJobs(system, runner);
     this.pausesCalls = false;
   }
 

@@ -1,6 +1,6 @@
 package io.troupe.sharding.spi;
 
-import io.troupe.sharding.internal.data.StuckSearch;
+import io.troupe.sharding.internal.operator.StuckSearch;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import java.util.List;
 import java.util.Optional;

@@ -249,7 +249,7 @@ final class ReleaseMain {
             shard ->
                 shard
                     .link()
-                    .watchMends(
+                    .watchEntities(
                         id -> {
                           if (left.decrementAndGet() == 0) {
                             Runtime.getRuntime().halt(137);

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.pekko.GatedMailbox;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.machine.ReplicaLink.EntityWatcher;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorRef;
@@ -108,9 +108,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private final RememberedEntities remembered;
   private final DroppedMessages dropped;
   private final Measurements.OfType measured;
-  private final BiConsumer<String, String> erasureWatcher;
-  private final Consumer<String> mendWatcher;
-  private final Consumer<String> snapshotWatcher;
+  private final EntityWatcher entityWatcher;
   private final Consumer<String> holdWatcher;
   private final RestingEntities resting;
   private final KeyedCommands keyed;
@@ -164,13 +162,24 @@ final class HostActor implements ConfirmationRounds.Host {
     this.remembered = new RememberedEntities(setup.shard(), setup.type().name(), setup.term());
     this.measured = setup.run().measurements().ofType(setup.type().name());
     this.dropped = DroppedMessages.of(setup.type().name(), context, measured);
-    this.mendWatcher = watcherOfIds(self, this::onMended);
-    this.snapshotWatcher = watcherOfIds(self, entities::renew);
     this.holdWatcher = watcherOfIds(self, resting::update);
-    this.erasureWatcher =
-        (type, entityId) -> {
-          if (type.equals(setup.type().name())) {
-            self.tell(new Task(() -> onErased(entityId)), self);
+    this.entityWatcher =
+        new EntityWatcher() {
+          @Override
+          public void onErased(String type, String entityId) {
+            if (type.equals(setup.type().name())) {
+              self.tell(new Task(() -> HostActor.this.onErased(entityId)), self);
+            }
+          }
+
+          @Override
+          public void onMended(String persistenceId) {
+            watcherOfIds(self, HostActor.this::onMended).accept(persistenceId);
+          }
+
+          @Override
+          public void onSnapshot(String persistenceId) {
+            watcherOfIds(self, entities::renew).accept(persistenceId);
           }
         };
   }
@@ -193,9 +202,7 @@ final class HostActor implements ConfirmationRounds.Host {
   private Behavior<Object> start() {
     ActorRef self = classic.self();
     setup.lease().whenEnded(() -> self.tell(new LeaseEnded(), self));
-    setup.shard().link().watchErasures(erasureWatcher);
-    setup.shard().link().watchMends(mendWatcher);
-    setup.shard().link().watchSnapshots(snapshotWatcher);
+    setup.shard().link().watchEntities(entityWatcher);
     setup.shard().link().entityHolds().watch(holdWatcher);
     setup.settings().idle().ifPresent(this::passivateIdle);
     if (setup.settings().remembersEntities()) {
@@ -523,9 +530,7 @@ final class HostActor implements ConfirmationRounds.Host {
 
   private void onPostStop() {
     starts.end();
-    setup.shard().link().unwatchErasures(erasureWatcher);
-    setup.shard().link().unwatchMends(mendWatcher);
-    setup.shard().link().unwatchSnapshots(snapshotWatcher);
+    setup.shard().link().unwatchEntities(entityWatcher);
     setup.shard().link().entityHolds().unwatch(holdWatcher);
     dropped.report();
     failures.removeAll();

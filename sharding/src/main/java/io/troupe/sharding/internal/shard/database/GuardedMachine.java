@@ -54,11 +54,18 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
     return database.guarded(opening, shard, true, () -> machine.apply(command, index));
   }
 
-  /** The only replica goes on with what it can read: only who asks for the rest is told. */
+  /**
+   * The only replica goes on with what it can read: only who asks for the rest is told. The request
+   * to free space travels as a query, because it must stay out of the log.
+   */
   @Override
   public Reply query(Query query) {
     try {
-      return database.guarded(opening, shard, false, () -> machine.query(query));
+      return database.guarded(
+          opening,
+          shard,
+          false,
+          () -> query.hasFreeSpace() ? machine.freeSpace() : machine.query(query));
     } catch (JournalException failed) {
       boolean goesOn = database.isOnlyCopy(shard) && opening.failure().isEmpty();
       throw goesOn ? new IllegalStateException(failed.getMessage(), failed) : failed;

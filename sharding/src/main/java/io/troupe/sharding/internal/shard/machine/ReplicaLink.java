@@ -12,7 +12,6 @@ import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -39,6 +38,19 @@ public final class ReplicaLink {
       long checkpointIndex,
       long checkpointDigest) {}
 
+  /**
+   * Is told of changes that an entity has not made, on the replica's thread. Must return at once.
+   */
+  public interface EntityWatcher {
+    default void onErased(String type, String entityId) {}
+
+    /** The entity is mended, or another actor has cut its history. */
+    void onMended(String persistenceId);
+
+    /** An entity with views has got a snapshot from another actor. */
+    default void onSnapshot(String persistenceId) {}
+  }
+
   private final LargeItems largeItems;
   private final OffsetClock offsetClock;
   private final HeldLeases leases;
@@ -49,11 +61,10 @@ public final class ReplicaLink {
   private volatile @Nullable Consumer<ChangedTopics> watcher;
 
   /** One for each entity type, while this node leads the shard. */
-  private final Set<BiConsumer<String, String>> erasureWatchers = new CopyOnWriteArraySet<>();
+  private final Set<EntityWatcher> entityWatchers = new CopyOnWriteArraySet<>();
 
   private final ErasedTraces erasedTraces = new ErasedTraces();
-  private final Set<Consumer<String>> mendWatchers = new CopyOnWriteArraySet<>();
-  private final Set<Consumer<String>> snapshotWatchers = new CopyOnWriteArraySet<>();
+
   private volatile WaitingDeliveries deliveries = WaitingDeliveries.NONE;
   private volatile long oldestWait = WaitingDeliveries.NEVER;
   private volatile Supplier<Optional<Delivery>> oldestDelivery = Optional::empty;
@@ -83,61 +94,16 @@ public final class ReplicaLink {
     this.watcher = watcher;
   }
 
-  /**
-   * Adds one who is told, on the replica's thread, of each entity that is erased.
-   *
-   * @param watcher gets the type and the id, and must return at once
-   */
-  public void watchErasures(BiConsumer<String, String> watcher) {
-    erasureWatchers.add(watcher);
+  public void watchEntities(EntityWatcher added) {
+    entityWatchers.add(added);
   }
 
-  public void unwatchErasures(BiConsumer<String, String> watcher) {
-    erasureWatchers.remove(watcher);
+  public void unwatchEntities(EntityWatcher removed) {
+    entityWatchers.remove(removed);
   }
 
   public ErasedTraces erasedTraces() {
     return erasedTraces;
-  }
-
-  void erased(String type, String entityId) {
-    erasureWatchers.forEach(each -> each.accept(type, entityId));
-  }
-
-  /**
-   * Adds one who is told, on the replica's thread, of each entity that is mended, or whose history
-   * another actor has cut.
-   *
-   * @param watcher gets the persistence id, and must return at once
-   */
-  public void watchMends(Consumer<String> watcher) {
-    mendWatchers.add(watcher);
-  }
-
-  public void unwatchMends(Consumer<String> watcher) {
-    mendWatchers.remove(watcher);
-  }
-
-  void mended(String persistenceId) {
-    mendWatchers.forEach(each -> each.accept(persistenceId));
-  }
-
-  /**
-   * Adds one who is told, on the replica's thread, of each entity with views that gets a snapshot
-   * from another actor.
-   *
-   * @param watcher gets the persistence id, and must return at once
-   */
-  public void watchSnapshots(Consumer<String> watcher) {
-    snapshotWatchers.add(watcher);
-  }
-
-  public void unwatchSnapshots(Consumer<String> watcher) {
-    snapshotWatchers.remove(watcher);
-  }
-
-  void gotSnapshot(String persistenceId) {
-    snapshotWatchers.forEach(each -> each.accept(persistenceId));
   }
 
   /** Returns the sends and timers that wait in this node's replica. */
@@ -217,6 +183,10 @@ public final class ReplicaLink {
 
   boolean isWatched() {
     return watcher != null;
+  }
+
+  void announce(Consumer<EntityWatcher> change) {
+    entityWatchers.forEach(change);
   }
 
   void announce(ChangedTopics changes) {

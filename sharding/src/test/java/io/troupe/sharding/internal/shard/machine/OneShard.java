@@ -4,7 +4,6 @@ import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.TestEngine;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.EventRecord;
-import io.troupe.sharding.internal.proto.store.FreeSpace;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -167,7 +166,7 @@ public final class OneShard implements AutoCloseable {
   public int freeSpace() {
     int steps = 0;
     for (; status().hasSpaceToFree(); steps++) {
-      read(Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()));
+      machine.freeSpace();
     }
     return steps;
   }

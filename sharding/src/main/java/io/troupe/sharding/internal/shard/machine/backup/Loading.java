@@ -63,7 +63,7 @@ public final class Loading {
 
   /** Returns whether a query must wait. */
   public boolean defers(Query query) {
-    return isLoading() && !query.hasLoadStatus() && !query.hasFreeSpace() && !query.hasCalls();
+    return isLoading() && !query.hasLoadStatus() && !query.hasCalls();
   }
 
   /** Returns whether a restore has begun, and has not opened the shard yet. */

@@ -40,7 +40,6 @@ import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.CutStep;
-import io.troupe.sharding.internal.proto.store.FreeSpace;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -286,7 +285,7 @@ final class MachineStore implements Destination, AutoCloseable {
   void freeSpace() {
     for (int shard = 0; shard < shards(); shard++) {
       while (links.get(shard).status().hasSpaceToFree()) {
-        read(shard, Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()));
+        machines.get(shard).freeSpace();
       }
     }
   }

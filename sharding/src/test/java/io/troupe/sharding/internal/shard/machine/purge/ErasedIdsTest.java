@@ -9,7 +9,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.FrozenState;
-import io.troupe.sharding.internal.proto.store.FreeSpace;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadIds;
@@ -55,7 +54,7 @@ class ErasedIdsTest {
 
     assertThat(shard.events(ID)).isEmpty();
     assertThat(shard.offsets("red", 0)).hasSize(2);
-    shard.read(Query.newBuilder().setFreeSpace(FreeSpace.getDefaultInstance()));
+    shard.machine().freeSpace();
     shard.machine().durableIndex();
     shard.restartMachine();
     assertThat(shard.status().hasErasedEvents()).isTrue();

@@ -1,0 +1,103 @@
+package io.troupe.sharding.internal.entity.comparison;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads those fields of a user's object that {@link CommandValues} compares. */
+final class ComparedFields {
+  /**
+   * @param inGetters the stores by which getters may put a default in place of null
+   */
+  private record Compared(Field field, FieldKind kind, List<FieldStore> inGetters) {
+    boolean isLikeNull(@Nullable Object value) {
+      return value != null
+          && !inGetters.isEmpty()
+          && (isEmpty(value)
+              || inGetters.stream()
+                  .allMatch(it -> it.defaultOf(field.getType()).equals(Optional.of(value))));
+    }
+  }
+
+  private static final ClassValue<List<Compared>> FIELDS =
+      new ClassValue<>() {
+        @Override
+        protected List<Compared> computeValue(Class<?> type) {
+          return fieldsOf(type);
+        }
+      };
+
+  private ComparedFields() {}
+
+  /** Returns the values of an object's fields, in an order that is the same in every JVM. */
+  static List<@Nullable Object> valuesOf(Object owner, FirstValues.OfKey first) {
+    List<@Nullable Object> values = new ArrayList<>();
+    for (Compared each : FIELDS.get(owner.getClass())) {
+      Object value = CommandFields.read(each.field(), owner);
+      if (isOfProtobuf(each.field())) {
+        Optional<String> text = CommandFields.protobufText(each.field(), value);
+        values.add(text.isPresent() ? text.get() : value);
+      } else {
+        if (each.kind() == FieldKind.SELF_SET) {
+          value = first.of(owner, each.field(), value);
+        }
+        values.add(each.isLikeNull(value) ? null : value);
+      }
+    }
+    return values;
+  }
+
+  private static boolean isEmpty(Object value) {
+    return (value instanceof Collection<?> collection && collection.isEmpty())
+        || (value instanceof Map<?, ?> map && map.isEmpty());
+  }
+
+  /** The getters of such a field turn its bytes into a text, and back. */
+  private static boolean isOfProtobuf(Field field) {
+    return field.getType() == Object.class && field.getName().endsWith("_");
+  }
+
+  /** Returns the entries of a map in a protobuf message, which keeps them in volatile fields. */
+  static Optional<Object> protobufMap(Object value) {
+    if (!value.getClass().getName().endsWith("protobuf.MapField")) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(value.getClass().getMethod("getMap").invoke(value));
+    } catch (ReflectiveOperationException otherVersion) {
+      return Optional.of(Map.of());
+    }
+  }
+
+  private static List<Compared> fieldsOf(Class<?> type) {
+    List<Field> fields = new ArrayList<>();
+    for (Class<?> each = type;
+        each != null && !CommandFields.isOfLibrary(each);
+        each = each.getSuperclass()) {
+      Arrays.stream(each.getDeclaredFields())
+          .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+          .filter(field -> !field.isSynthetic() && field.trySetAccessible())
+          .sorted(Comparator.comparing(Field::getName))
+          .forEach(fields::add);
+    }
+    ClassCode code = new ClassCode(type);
+    return fields.stream()
+        .map(
+            field ->
+                new Compared(
+                    field,
+                    FieldKind.of(field, code),
+                    code.storesOf(field).stream()
+                        .filter(it -> code.isGetter(it.method()))
+                        .toList()))
+        .filter(it -> it.kind() != FieldKind.CACHE || isOfProtobuf(it.field()))
+        .toList();
+  }
+}

@@ -1,0 +1,422 @@
+package io.troupe.sharding.internal.mend;
+
+import static java.util.concurrent.CompletableFuture.completedStage;
+
+import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.backup.saved.SavedEntity;
+import io.troupe.sharding.internal.mend.TrialStates.State;
+import io.troupe.sharding.internal.proto.store.MendEntity;
+import io.troupe.sharding.internal.proto.store.MendRecord;
+import io.troupe.sharding.internal.proto.store.MendStatus;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides what a request does to one entity. Changes nothing. A stage fails with a {@link Refusal}
+ * if the entity cannot have that mend.
+ */
+final class EntityPlan {
+  /** The decision for an entity that is not refused. */
+  sealed interface Outcome {}
+
+  record Unchanged(String why) implements Outcome {}
+
+  /**
+   * A mend that is ready for its shard.
+   *
+   * @param change has only its oneof, and the place of its snapshot
+   * @param rewind present if writes of the entity will no longer count
+   */
+  record Planned(
+      MendEntity.Builder change, State before, State after, String note, Optional<Rewind> rewind)
+      implements Outcome {
+    private Planned as(Rewind undone) {
+      return new Planned(change, before, after, note, Optional.of(undone));
+    }
+  }
+
+  /**
+   * The moment to which an entity goes back.
+   *
+   * @param to its last event at that moment; 0 for a durable state
+   * @param backedUp the entity at that moment, if a backup has it
+   */
+  record Rewind(long to, Optional<SavedEntity> backedUp) {}
+
+  private final TrialStates trials;
+  private final StoredEntity stored;
+  private final MendStatus status;
+  private final MendRequest request;
+  private final @Nullable BackedUpEntities backup;
+
+  EntityPlan(TrialStates trials, MendRequest request, Optional<BackedUpEntities> backup) {
+    this.trials = trials;
+    this.stored = trials.stored();
+    this.status = stored.status();
+    this.request = request;
+    this.backup = backup.orElse(null);
+  }
+
+  CompletionStage<Outcome> decide() {
+    boolean isEmpty = stored.newest() == 0 && status.getState().getRevision() == 0;
+    if (status.getWasErased() && (isEmpty || backup != null)) {
+      throw new Refusal("it was erased, and no mend brings erased data back");
+    } else if (isEmpty) {
+      throw new Refusal(
+          "no event and no durable state is stored under TYPE|ID: check the type and the id. An"
+              + " entity with another persistence id cannot be mended");
+    } else if (isRepeat() && (request instanceof MendRequest.Undo || trials.behavior().isEmpty())) {
+      return completedStage(repeated());
+    } else if (request instanceof MendRequest.Undo && status.getLast().getMend() == 0) {
+      return unchanged("this store has no mend of it to undo");
+    }
+    Snapshot present = stored.newestSnapshot();
+    if (!isRepeat()) {
+      return decide(present);
+    } else if (!(request instanceof MendRequest.DropSnapshots)) {
+      return repeatedOr(() -> decide(present));
+    }
+    return decide(present) // the entity may have new wrong snapshots
+        .exceptionallyCompose(
+            failure ->
+                Stages.causeOf(failure) instanceof Refusal
+                    ? repeatedOr(() -> CompletableFuture.failedStage(failure))
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  /** A repeat has nothing to do only while the entity recovers with its mend. */
+  private CompletionStage<Outcome> repeatedOr(Supplier<CompletionStage<Outcome>> otherwise) {
+    return trials
+        .present()
+        .thenCompose(
+            state ->
+                state.hasFailed() || stored.newestSnapshot().getMendedAt() < stored.mendedAt()
+                    ? otherwise.get()
+                    : completedStage(repeated()));
+  }
+
+  private boolean isRepeat() {
+    return status.getLast().getRequest().equals(request.text());
+  }
+
+  private Outcome repeated() {
+    return new Unchanged("its last mend was this one: " + request.text());
+  }
+
+  /** Most entities of a search for wrong snapshots need no recovery. */
+  private CompletionStage<Outcome> decide(Snapshot present) {
+    if (request instanceof MendRequest.DropSnapshots drop
+        && stored.newest() > 0
+        && !isSince(present, drop.since())) {
+      return unchanged("this store has no snapshot of it since " + drop.since());
+    }
+    return trials
+        .isDurable(/* needsSnapshots= */ !(request instanceof MendRequest.Undo))
+        .thenCompose(isDurable -> isDurable ? ofState() : ofEvents(present));
+  }
+
+  private static boolean isSince(Snapshot snapshot, Instant time) {
+    return snapshot.hasState()
+        && !Instant.ofEpochMilli(snapshot.getTimestamp())
+            .isBefore(time.truncatedTo(ChronoUnit.MILLIS));
+  }
+
+  private CompletionStage<Outcome> ofState() {
+    long revision = status.getState().getRevision();
+    if (request instanceof MendRequest.Undo && status.getLast().hasState()) {
+      StateRecord saved = status.getLast().getState();
+      long later = revision - saved.getRevision() - 1;
+      return replaceState(
+              MendEntity.newBuilder().setUndo(true),
+              saved,
+              undoNote() + (later > 0 ? "; the revisions after that mend are lost: " + later : ""))
+          .thenApply(Outcome.class::cast);
+    } else if (backup == null) {
+      throw new Refusal(
+          "it has a durable state, and neither events nor snapshots: mend it from a backup");
+    }
+    SavedEntity saved = inBackup(it -> it.state().getRevision());
+    StateRecord good = saved.state();
+    return replaceState(
+            MendEntity.newBuilder().setState(good),
+            good,
+            "revision %d from %s becomes revision %d"
+                .formatted(good.getRevision(), backupName(), revision + 1))
+        .thenApply(planned -> planned.as(new Rewind(0, Optional.of(saved))));
+  }
+
+  private CompletionStage<Planned> replaceState(
+      MendEntity.Builder change, StateRecord state, String note) {
+    return trials
+        .of(status.getState())
+        .thenCompose(
+            before -> trials.of(state).thenApply(after -> planned(change, before, after, note)));
+  }
+
+  private CompletionStage<Outcome> ofEvents(Snapshot present) {
+    if (stored.newest() == 0
+        || (request instanceof MendRequest.Undo && !status.getLast().hasDropFrom())) {
+      throw new Refusal(
+          "the store has a durable state of it, but its behavior is event sourced: deploy the"
+              + " behavior that has written it");
+    } else if (request instanceof MendRequest.DropSnapshots drop) {
+      return dropSnapshots(present, drop.since());
+    } else if (request instanceof MendRequest.ToEvent to) {
+      return toEvent(present, to.sequenceNr());
+    } else if (request instanceof MendRequest.Undo) {
+      return undo(present);
+    }
+    SavedEntity saved = inBackup(SavedEntity::highest);
+    return saveSnapshot(
+        present,
+        trials.of(saved),
+        new Rewind(saved.highest(), Optional.of(saved)),
+        "the state is from " + backupName() + ", and ");
+  }
+
+  /**
+   * Returns the newest snapshot that a drop leaves. The snapshot of a mend stays, however young.
+   */
+  private CompletionStage<Snapshot> keptBy(Snapshot present, Instant since) {
+    long mendedAt = present.getMendedAt();
+    return stored
+        .snapshot(
+            present.getSequenceNr(), since.isAfter(Instant.EPOCH) ? since.toEpochMilli() - 1 : -1)
+        .thenCompose(
+            older ->
+                older.getMendedAt() < mendedAt
+                    ? stored.snapshot(mendedAt, Long.MAX_VALUE)
+                    : completedStage(older));
+  }
+
+  private CompletionStage<Outcome> dropSnapshots(Snapshot present, Instant since) {
+    return keptBy(present, since)
+        .thenCompose(
+            kept -> {
+              if (kept.equals(present)) {
+                return keepSnapshotOfMend(present);
+              }
+              requireReplay(kept, stored.newest());
+              long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
+              String note =
+                  kept.hasState()
+                      ? "its snapshots after event %d are dropped".formatted(from - 1)
+                      : "all its snapshots are dropped";
+              return replaceSnapshot(MendEntity.newBuilder().setDropFrom(from), present, kept, note)
+                  .thenApply(Outcome.class::cast);
+            })
+        .thenApplyAsync(
+            outcome ->
+                outcome instanceof Planned it && trials.areSame(it.before(), it.after())
+                    ? new Unchanged("its snapshot gives the same state as its events")
+                    : outcome,
+            trials.setup().usersCode());
+  }
+
+  private CompletionStage<Outcome> keepSnapshotOfMend(Snapshot present) {
+    return trials
+        .reads(present)
+        .thenApply(
+            isRead -> {
+              if (!isRead) {
+                throw new Refusal(
+                    "it cannot read the snapshot of its mend at event %d: repeat that mend, which `troupe entity TYPE ID` shows"
+                        .formatted(present.getMendedAt()));
+              }
+              return new Unchanged("its newest snapshot is that of a mend");
+            });
+  }
+
+  private CompletionStage<Outcome> toEvent(Snapshot present, long number) {
+    if (number > stored.newest()) {
+      throw new Refusal(
+          "it has no event %d: its last event is %d".formatted(number, stored.newest()));
+    }
+    CompletionStage<State> good =
+        stored
+            .snapshot(number, Long.MAX_VALUE)
+            .thenCompose(
+                start ->
+                    trials
+                        .reads(start)
+                        .thenApply(isRead -> isRead ? start : without(start, number)))
+            .thenCompose(
+                start -> {
+                  requireReplay(start, number);
+                  return trials.of(start, number);
+                });
+    return saveSnapshot(present, good, new Rewind(number, Optional.empty()), "");
+  }
+
+  /** Returns no snapshot in place of an unreadable one, unless that has a mend. */
+  private static Snapshot without(Snapshot unreadable, long to) {
+    requireKeepsMend(unreadable.getMendedAt(), Snapshot.getDefaultInstance(), to);
+    return Snapshot.getDefaultInstance();
+  }
+
+  private static String eventsAfter(long number, long last) {
+    long first = number + 1;
+    if (first > last) {
+      return "it has no later event";
+    }
+    return first == last
+        ? "event %d no longer counts for its state; queries and projections still get it"
+            .formatted(first)
+        : "the events %d to %d no longer count for its state; queries and projections still get them"
+            .formatted(first, last);
+  }
+
+  private CompletionStage<Outcome> undo(Snapshot present) {
+    MendRecord last = status.getLast();
+    CompletionStage<Snapshot> old =
+        last.getSnapshotsCount() > 0
+            ? completedStage(last.getSnapshots(0))
+            : stored.snapshot(last.getDropFrom() - 1, Long.MAX_VALUE);
+    return old.thenCompose(
+            start -> {
+              requireEvents(start, stored.newest());
+              return replaceSnapshot(
+                  MendEntity.newBuilder().setUndo(true), present, start, undoNote());
+            })
+        .thenApply(Outcome.class::cast);
+  }
+
+  private String undoNote() {
+    return "undoes the mend '" + status.getLast().getRequest() + "'";
+  }
+
+  /** The state after the mend is recovered from the new snapshot's bytes, as the entity will do. */
+  private CompletionStage<Outcome> saveSnapshot(
+      Snapshot present, CompletionStage<State> good, Rewind rewind, String origin) {
+    return good.thenApplyAsync(trials::asSnapshot, trials.setup().usersCode())
+        .thenCompose(
+            state ->
+                replacesLostMend(present, rewind)
+                    .thenCompose(
+                        isAgain -> {
+                          long at = isAgain ? stored.mendedAt() : stored.newest();
+                          Snapshot next =
+                              Snapshot.newBuilder()
+                                  .setSequenceNr(at)
+                                  .setMendedAt(at)
+                                  .setState(state)
+                                  .build();
+                          String note =
+                              origin
+                                  + eventsAfter(rewind.to(), at)
+                                  + (isAgain
+                                      ? "; this replaces its lost mend, and later events count"
+                                      : "");
+                          return replaceSnapshot(changeTo(next), present, next, note)
+                              .thenApply(planned -> isAgain ? planned : planned.as(rewind));
+                        }));
+  }
+
+  /**
+   * Returns whether the entity cannot read its mend any more. A new mend then takes the place of
+   * that one, so that the entity keeps what it has written since.
+   */
+  private CompletionStage<Boolean> replacesLostMend(Snapshot present, Rewind rewind) {
+    long mendedAt = stored.mendedAt();
+    if (rewind.to() >= mendedAt || status.getDeletedTo() > mendedAt) {
+      return completedStage(false);
+    }
+    return present.getMendedAt() < mendedAt
+        ? completedStage(true)
+        : trials.reads(present).thenApply(isRead -> !isRead);
+  }
+
+  private MendEntity.Builder changeTo(Snapshot next) {
+    MendEntity.Builder change = MendEntity.newBuilder().setSnapshot(next.getState());
+    if (next.getSequenceNr() == stored.newest()) {
+      return change;
+    } else if (!stored.shard().supports(Feature.MEND_HOLDS)) {
+      throw new Refusal(
+          "it has written since its lost mend, and to keep those events needs compatibility level"
+              + " 5: upgrade all nodes");
+    }
+    return change.setSnapshotAt(next.getSequenceNr());
+  }
+
+  private CompletionStage<Planned> replaceSnapshot(
+      MendEntity.Builder change, Snapshot present, Snapshot next, String note) {
+    return trials
+        .of(present, stored.newest())
+        .thenCompose(
+            before ->
+                trials
+                    .of(next, stored.newest())
+                    .thenApply(after -> planned(change, before, after, note)));
+  }
+
+  /** Only an undo may leave an entity that cannot recover. */
+  private static Planned planned(
+      MendEntity.Builder change, State before, State after, String note) {
+    return change.hasUndo() && after.hasFailed()
+        ? new Planned(
+            change,
+            before,
+            after,
+            note + "; views of its type cannot be read until it recovers",
+            Optional.empty())
+        : new Planned(change, before, after.orRefuse(), note, Optional.empty());
+  }
+
+  /**
+   * Refuses unless a snapshot and the events up to a number give a state that the entity has had.
+   */
+  private void requireReplay(Snapshot start, long to) {
+    requireKeepsMend(stored.mendedAt(), start, to);
+    status
+        .getLast()
+        .getSnapshotsList()
+        .forEach(saved -> requireKeepsMend(saved.getMendedAt(), start, to));
+    requireEvents(start, to);
+  }
+
+  private static void requireKeepsMend(long mendedAt, Snapshot start, long to) {
+    if (mendedAt > start.getMendedAt() && mendedAt <= to) {
+      throw new Refusal(
+          "its snapshots hold a mend at event %d, and without them the bad events would count again: choose a later time or event, or undo that mend"
+              .formatted(mendedAt));
+    }
+  }
+
+  private void requireEvents(Snapshot start, long to) {
+    if (start.getSequenceNr() < Math.min(to, status.getDeletedTo())) {
+      throw new Refusal(
+          "its events %d to %d are deleted, so that state cannot be replayed: mend it from a backup"
+              .formatted(start.getSequenceNr() + 1, status.getDeletedTo()));
+    }
+  }
+
+  private SavedEntity inBackup(ToLongFunction<SavedEntity> number) {
+    SavedEntity saved =
+        Objects.requireNonNull(Objects.requireNonNull(backup).byId().get(stored.id()));
+    if (number.applyAsLong(saved) == 0) {
+      throw new Refusal("it is not in " + backupName() + ": choose a later backup");
+    }
+    return saved;
+  }
+
+  private String backupName() {
+    Backup chosen = Objects.requireNonNull(backup).backup();
+    return "backup " + chosen.id() + " of " + chosen.time();
+  }
+
+  private static CompletionStage<Outcome> unchanged(String why) {
+    return completedStage(new Unchanged(why));
+  }
+}

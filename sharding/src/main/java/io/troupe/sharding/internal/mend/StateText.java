@@ -1,0 +1,65 @@
+package io.troupe.sharding.internal.mend;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
+
+/** Shows states to an operator. */
+final class StateText {
+  static final int MAX_CHARACTERS = 1_000;
+  private static final int BEFORE_DIFFERENCE = 200;
+  private static final int MAX_DEPTH = 3;
+  private static final int MAX_ITEMS = 100;
+
+  private StateText() {}
+
+  /** Returns a state's {@code toString}, or its fields if its class has none. Runs users' code. */
+  static String of(@Nullable Object state) {
+    try {
+      return of(state, MAX_DEPTH);
+    } catch (Exception | LinkageError | StackOverflowError e) {
+      return "a state that cannot be shown: " + e;
+    }
+  }
+
+  private static String of(@Nullable Object value, int depth) throws ReflectiveOperationException {
+    if (value == null
+        || value.getClass().getMethod("toString").getDeclaringClass() != Object.class) {
+      return String.valueOf(value);
+    } else if (depth == 0) {
+      return "...";
+    }
+    StringJoiner parts = new StringJoiner(", ", value.getClass().getSimpleName() + "[", "]");
+    for (int at = 0;
+        value.getClass().isArray() && at < Array.getLength(value) && at <= MAX_ITEMS;
+        at++) {
+      parts.add(at == MAX_ITEMS ? "..." : of(Array.get(value, at), depth - 1));
+    }
+    for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())
+            && !field.isSynthetic()
+            && field.trySetAccessible()) {
+          parts.add(field.getName() + "=" + of(field.get(value), depth - 1));
+        }
+      }
+    }
+    return parts.toString();
+  }
+
+  /** Cuts a long text down to the part in which it first differs from another. */
+  static String shortened(String text, String other) {
+    if (text.length() <= MAX_CHARACTERS) {
+      return text;
+    }
+    int[] own = text.codePoints().toArray();
+    int from = Math.max(0, Arrays.mismatch(own, other.codePoints().toArray()) - BEFORE_DIFFERENCE);
+    int count = Math.min(MAX_CHARACTERS, own.length - from);
+    return (from > 0 ? "..." : "")
+        + new String(own, from, count)
+        + (from + count < own.length ? "..." : "");
+  }
+}

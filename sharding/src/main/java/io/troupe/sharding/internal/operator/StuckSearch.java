@@ -1,0 +1,235 @@
+package io.troupe.sharding.internal.operator;
+
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Feature;
+import io.troupe.sharding.internal.common.EntitySettings;
+import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.rows.Deliveries;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.DeliveryId;
+import io.troupe.sharding.internal.proto.rows.DueDeliveries;
+import io.troupe.sharding.internal.proto.rows.DueOrder;
+import io.troupe.sharding.internal.proto.rows.ReadDue;
+import io.troupe.sharding.internal.proto.rows.ReadStuck;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
+import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import io.troupe.sharding.spi.DeliveryFilter;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * Finds one page of the store's stuck sends and timers. It reads each shard until that shard can
+ * add nothing to the page, and keeps only the page. If the time ends before, the page ends where
+ * the slowest shard is. Thread-safe.
+ */
+public final class StuckSearch {
+  private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+  private static final Pattern PLACE = Pattern.compile("([0-9]{1,19})-([0-9]{1,19})");
+
+  /** A page, with the commands as they are stored. */
+  public record Found(
+      List<Delivery> items, boolean hasMore, Optional<String> next, List<Integer> silentShards) {}
+
+  /** One index of one shard. */
+  private record Source(Shard shard, DueOrder index) {
+    DuePlace placeOf(Delivery delivery) {
+      return index == DueOrder.FAILING ? DuePlace.firstOf(delivery) : DuePlace.of(delivery);
+    }
+  }
+
+  private final List<Source> sources;
+  private final DeliveryFilter filter;
+  private final int limit;
+  private final long dueBy;
+  private final boolean hasPages;
+
+  /** The page, and the first of the next. */
+  private final NavigableMap<DuePlace, Delivery> oldest = new TreeMap<>();
+
+  /** For each source that has answered, the first place that is not read. */
+  private final Map<Source, DuePlace> unread = new HashMap<>();
+
+  private boolean isCutShort;
+  private boolean isOver;
+
+  private StuckSearch(Shards shards, DeliveryFilter filter, int limit, long dueBy) {
+    this.filter = filter;
+    this.limit = limit;
+    this.dueBy = dueBy;
+    this.hasPages = shards.all().get(0).supports(Feature.DELIVERY_PAGES);
+    // What fails for the first time enters the last index, so that index is asked last.
+    List<DueOrder> indexes =
+        hasPages
+            ? List.of(DueOrder.UNTRIED, DueOrder.TIMED, DueOrder.FAILING)
+            : List.of(DueOrder.FAILING);
+    this.sources =
+        shards.all().stream()
+            .flatMap(shard -> indexes.stream().map(index -> new Source(shard, index)))
+            .toList();
+  }
+
+  /**
+   * Begins a search. The result completes on an internal thread.
+   *
+   * @param from the {@code next} of an earlier page
+   * @return empty while this node does not know the shards, and until a restore is complete
+   * @throws IllegalArgumentException if the limit is below 1, or no page has given {@code from}
+   * @throws IllegalStateException if the store's compatibility level is too low
+   */
+  public static Optional<CompletionStage<Found>> begin(
+      ActorSystem<?> system, DeliveryFilter filter, Optional<String> from, int limit) {
+    if (limit < 1) {
+      throw new IllegalArgumentException("the limit is " + limit + ": give 1 or more");
+    }
+    DuePlace start = from.map(StuckSearch::placeOf).orElse(DuePlace.BEFORE_ALL);
+    StoreNode store = StoreNode.get(system);
+    Shards shards = store.shards().open().toCompletableFuture().getNow(null);
+    if (shards == null) {
+      return Optional.empty();
+    } else if (!shards.all().get(0).supports(Feature.ROWS)) {
+      throw new IllegalStateException(RowLimits.NO_DELIVERIES_BELOW_LEVEL);
+    }
+    long overdueMillis = EntitySettings.read(system.settings().config()).overdueAfter().toMillis();
+    long dueBy = Math.max(0, store.run().currentMillis() - overdueMillis);
+    StuckSearch search = new StuckSearch(shards, filter, limit, dueBy);
+    if (!search.hasPages && (from.isPresent() || !filter.equals(DeliveryFilter.ALL))) {
+      throw new IllegalStateException(
+          Feature.DELIVERY_PAGES.refusal("filters and pages of sends and timers need"));
+    }
+    CompletableFuture<?>[] reads =
+        search.sources.stream()
+            .map(it -> search.hasPages ? search.read(it, start, limit) : search.readOldest(it))
+            .map(CompletionStage::toCompletableFuture)
+            .toArray(CompletableFuture<?>[]::new);
+    return Optional.of(
+        Steps.of(system)
+            .atMost(MAX_WAIT, CompletableFuture.allOf(reads))
+            .thenApply(waited -> search.end()));
+  }
+
+  private static DuePlace placeOf(String text) {
+    Matcher parts = PLACE.matcher(text);
+    if (parts.matches()) {
+      long time = Long.parseUnsignedLong(parts.group(1));
+      long number = Long.parseUnsignedLong(parts.group(2));
+      if (time >= 0 && number >= 0) {
+        return new DuePlace(time, number);
+      }
+    }
+    throw new IllegalArgumentException("to go on, give the \"next\" of an earlier page");
+  }
+
+  private CompletionStage<Boolean> read(Source source, DuePlace from, int count) {
+    return page(source, from, count).thenCompose(first -> goOn(source, first));
+  }
+
+  private long lastTime(Source source) {
+    return source.index() == DueOrder.FAILING ? Long.MAX_VALUE : dueBy;
+  }
+
+  private CompletionStage<DueDeliveries> page(Source source, DuePlace from, int count) {
+    ReadDue.Builder query = ReadDue.newBuilder().setNow(lastTime(source)).setLimit(count);
+    query.getRangeBuilder().setIndex(source.index()).setTime(from.time()).setNumber(from.number());
+    return source.shard().readRows(Query.newBuilder().setDue(query)).thenApply(Reply::getDue);
+  }
+
+  private CompletionStage<Boolean> goOn(Source source, DueDeliveries page) {
+    DuePlace next =
+        page.hasNextDue() && page.getNextDue() <= lastTime(source)
+            ? after(source, page)
+            : DuePlace.AFTER_ALL;
+    return add(source, page.getDeliveriesList(), next)
+        ? source
+            .shard()
+            .pace()
+            .run(BackgroundWork.SEARCHES, () -> page(source, next, PageBuilder.MAX_ITEMS))
+            .thenCompose(more -> goOn(source, more))
+        : CompletableFuture.completedStage(true);
+  }
+
+  private static DuePlace after(Source source, DueDeliveries page) {
+    DuePlace last = source.placeOf(page.getDeliveries(page.getDeliveriesCount() - 1));
+    return new DuePlace(last.time(), last.number() + 1);
+  }
+
+  /** Below the level of pages, a shard gives only its oldest, from all its indexes together. */
+  private CompletionStage<Boolean> readOldest(Source source) {
+    ReadStuck.Builder query = ReadStuck.newBuilder().setDueBy(dueBy).setLimit(limit);
+    return source
+        .shard()
+        .readRows(Query.newBuilder().setStuck(query))
+        .thenApply(reply -> addOldest(source, reply.getDeliveries()));
+  }
+
+  private synchronized boolean addOldest(Source source, Deliveries answer) {
+    isCutShort |= !answer.getIsEnd();
+    return add(source, answer.getDeliveriesList(), DuePlace.AFTER_ALL);
+  }
+
+  /**
+   * Returns whether the source must be read on. A delivery that has failed is in two indexes, and
+   * counts only at its first place.
+   */
+  private synchronized boolean add(Source source, List<Delivery> deliveries, DuePlace next) {
+    for (Delivery delivery : deliveries) {
+      DuePlace place = DuePlace.firstOf(delivery);
+      if (place.equals(source.placeOf(delivery)) && fits(delivery)) {
+        oldest.put(place, delivery);
+      }
+      if (oldest.size() - 1 > limit) {
+        oldest.pollLastEntry();
+      }
+    }
+    unread.put(source, next);
+    return !isOver && next.isBefore(afterPage());
+  }
+
+  private DuePlace afterPage() {
+    return oldest.size() > limit ? oldest.lastKey() : DuePlace.AFTER_ALL;
+  }
+
+  private boolean fits(Delivery delivery) {
+    DeliveryId id = delivery.getId();
+    String receiver = id.hasReceiver() ? id.getReceiver() : id.getPersistenceId();
+    DeliveryFilter.Kind kind = id.hasTimer() ? DeliveryFilter.Kind.TIMER : DeliveryFilter.Kind.SEND;
+    kind = delivery.hasCall() ? DeliveryFilter.Kind.CALL : kind;
+    return filter.type().map(EntityTypes.of(receiver)::equals).orElse(true)
+        && filter.receiver().map(receiver::equals).orElse(true)
+        && filter.sender().map(id.getPersistenceId()::equals).orElse(true)
+        && filter.kind().map(kind::equals).orElse(true)
+        && filter.call().map(delivery.getCall().getKind()::equals).orElse(true)
+        && filter.cause().map(delivery.getLastFailure()::contains).orElse(true);
+  }
+
+  private synchronized Found end() {
+    isOver = true;
+    DuePlace until = unread.values().stream().reduce(afterPage(), DuePlace::min);
+    boolean goesOn = until.isBefore(DuePlace.AFTER_ALL);
+    return new Found(
+        List.copyOf(oldest.headMap(until).values()),
+        goesOn || isCutShort,
+        Optional.of(until.time() + "-" + until.number()).filter(text -> goesOn && hasPages),
+        sources.stream()
+            .filter(it -> !unread.containsKey(it))
+            .map(it -> it.shard().number())
+            .distinct()
+            .toList());
+  }
+}

@@ -1,0 +1,172 @@
+package io.troupe.sharding.internal.shard.machine;
+
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.shard.machine.backup.Holds;
+import io.troupe.sharding.internal.shard.machine.backup.LoadedRecords;
+import io.troupe.sharding.internal.shard.machine.backup.Loading;
+import io.troupe.sharding.internal.shard.machine.purge.DeletedEventsPurge;
+import io.troupe.sharding.internal.shard.machine.purge.ErasedEventsPurge;
+import io.troupe.sharding.internal.shard.machine.purge.ErasedIds;
+import io.troupe.sharding.internal.shard.machine.purge.FreedSpace;
+import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
+import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.records.Events;
+import io.troupe.sharding.internal.shard.machine.records.Mends;
+import io.troupe.sharding.internal.shard.machine.records.OffsetIndex;
+import io.troupe.sharding.internal.shard.machine.records.RecentChanges;
+import io.troupe.sharding.internal.shard.machine.records.Remembered;
+import io.troupe.sharding.internal.shard.machine.records.Reservation;
+import io.troupe.sharding.internal.shard.machine.records.ShardReader;
+import io.troupe.sharding.internal.shard.machine.records.Snapshots;
+import io.troupe.sharding.internal.shard.machine.records.StateIndex;
+import io.troupe.sharding.internal.shard.machine.records.States;
+import io.troupe.sharding.internal.shard.machine.records.Streams;
+import io.troupe.sharding.internal.shard.machine.records.Uploads;
+import io.troupe.sharding.internal.shard.machine.rows.RowFilters;
+import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
+import io.troupe.sharding.internal.shard.machine.storage.Digest;
+import io.troupe.sharding.internal.shard.machine.storage.Overlay;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.views.ShardViews;
+
+/** Makes the parts of a shard's state, and connects them. Belongs to the replica's thread. */
+final class ShardParts {
+  final ShardKeys keys;
+  final Overlay overlay;
+  final Counters counters;
+  final Reservation reservation;
+  final Streams streams;
+  final OffsetIndex offsetIndex;
+  final RecentChanges recent;
+  final ChangeIndex changes;
+  final Holds holds;
+  final Events events;
+  final Snapshots snapshots;
+  final States states;
+  final Mends mends;
+  final RowFilters filters;
+  final ShardRows rows;
+  final ShardViews views;
+  final Remembered remembered;
+  final Uploads uploads;
+  final FreedSpace space;
+  final DeletedEventsPurge purge;
+  final ErasedEventsPurge erasedEvents;
+  final ErasedIds erasedIds;
+  final Loading loading;
+  final ShardReader reader;
+  final Transfer transfer;
+  final Sessions sessions;
+  final Digest digest;
+
+  /**
+   * @param write writes what was applied to the database
+   */
+  ShardParts(
+      StateDatabase database,
+      int shard,
+      int shards,
+      ShardMemory memory,
+      ReplicaLink link,
+      Runnable write) {
+    this.keys = new ShardKeys(shard);
+    this.overlay = new Overlay(database);
+    this.counters = new Counters(keys, shards, overlay);
+    this.streams = new Streams(keys, database, overlay, counters, memory::cacheBytes);
+    this.offsetIndex = new OffsetIndex(keys, shards, overlay, database, counters);
+    this.digest = new Digest(keys, overlay);
+    this.sessions = new Sessions(keys, overlay);
+    this.reservation = new Reservation(keys, shards, overlay, counters);
+    this.recent = new RecentChanges(counters, shards, memory.heap());
+    StateIndex stateIndex = new StateIndex(keys, overlay, database);
+    this.changes = new ChangeIndex(keys, overlay);
+    this.holds = new Holds(keys, overlay, counters, changes, link.cuts());
+    this.events =
+        new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
+    this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
+    this.states =
+        new States(
+            keys,
+            overlay,
+            events,
+            digest,
+            counters,
+            stateIndex,
+            recent,
+            changes,
+            link.leases()::onStored);
+    this.mends = new Mends(keys, overlay, digest, events, snapshots, states, link.entityHolds());
+    this.views = new ShardViews(keys, overlay, digest, streams);
+    this.filters = new RowFilters(database, overlay, memory.filters());
+    this.rows =
+        new ShardRows(
+            keys,
+            shards,
+            overlay,
+            counters,
+            digest,
+            streams,
+            changes,
+            views,
+            link.dueFeed(),
+            filters);
+    this.remembered = new Remembered(keys, overlay, changes);
+    this.uploads = new Uploads(keys, overlay);
+    this.space = new FreedSpace(keys, database, overlay, digest);
+    this.purge = new DeletedEventsPurge(keys, database, overlay, events, offsetIndex, space);
+    this.loading =
+        new Loading(
+            keys,
+            overlay,
+            counters,
+            digest,
+            recent,
+            new LoadedRecords(
+                keys,
+                overlay,
+                counters,
+                digest,
+                events,
+                offsetIndex,
+                stateIndex,
+                purge,
+                streams,
+                rows));
+    this.erasedEvents = new ErasedEventsPurge(keys, database, overlay, offsetIndex);
+    this.erasedIds =
+        new ErasedIds(
+            keys, overlay, events, snapshots, states, rows, uploads, erasedEvents, changes);
+    this.reader =
+        new ShardReader(
+            keys,
+            database,
+            overlay,
+            write,
+            events,
+            streams,
+            counters,
+            offsetIndex,
+            stateIndex,
+            mends);
+    this.transfer = new Transfer(keys, database);
+  }
+
+  /** Has each part take from the database what it keeps in memory, too. */
+  void read() {
+    counters.read();
+    streams.reset();
+    offsetIndex.reset();
+    recent.stop();
+    reservation.read();
+    loading.read();
+    sessions.read();
+    events.read();
+    digest.read();
+    space.read();
+    erasedEvents.read();
+    changes.read();
+    holds.read();
+    rows.read();
+    views.read();
+  }
+}
