@@ -141,6 +141,8 @@ public enum Feature {
   SHORT_PAGES(6),
   /** On LevelDB, a replica stores large values apart from its other keys. */
   LARGE_VALUES_APART(6),
+  /** Snapshots list the events that mends have taken back. */
+  LISTED_MENDS(6),
   ;
 
   private final int level;

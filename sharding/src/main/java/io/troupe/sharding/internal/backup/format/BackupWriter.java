@@ -61,6 +61,7 @@ public final class BackupWriter {
             .setParent(parent.map(Manifests::hash).orElse(ByteString.EMPTY))
             .setHasDigests(parent.filter(Manifest::getHasDigests).isPresent())
             .setHasCalls(parent.filter(Manifest::getHasCalls).isPresent())
+            .setNeedsLevel6(parent.filter(Manifest::getNeedsLevel6).isPresent())
             .setHasRows(buildsOnRows)
             .setAttempt(attempt.name());
   }
@@ -218,6 +219,7 @@ public final class BackupWriter {
     private boolean hasRows;
     private boolean hasDigests;
     private boolean hasCalls;
+    private boolean needsLevel6;
 
     private Pending(boolean hasErasures) {
       this.hasErasures = hasErasures;
@@ -239,6 +241,7 @@ public final class BackupWriter {
       hasRows |= RowRecords.includes(record);
       hasDigests |= RowRecords.needsLevel4(record);
       hasCalls |= RowRecords.isCall(record);
+      needsLevel6 |= RowRecords.needsLevel6(record);
     }
 
     private void store() throws IOException {
@@ -246,7 +249,8 @@ public final class BackupWriter {
         return;
       }
       int checksum =
-          Envelope.writeAround(object, bytes, Envelope.versionOf(hasRows, hasDigests, hasCalls));
+          Envelope.writeAround(
+              object, bytes, Envelope.versionOf(hasRows, hasDigests, hasCalls, needsLevel6));
       int length = Envelope.OWN_BYTES + bytes;
       String name = attempt.piece(manifest.getPiecesCount());
       if (!create(name, object, length)) {
@@ -261,11 +265,13 @@ public final class BackupWriter {
       manifest.setHasRows(manifest.getHasRows() || hasRows);
       manifest.setHasDigests(manifest.getHasDigests() || hasDigests);
       manifest.setHasCalls(manifest.getHasCalls() || hasCalls);
+      manifest.setNeedsLevel6(manifest.getNeedsLevel6() || needsLevel6);
       bytes = 0;
       count = 0;
       hasRows = false;
       hasDigests = false;
       hasCalls = false;
+      needsLevel6 = false;
     }
   }
 }

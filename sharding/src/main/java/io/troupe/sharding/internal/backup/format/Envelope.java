@@ -28,14 +28,19 @@ final class Envelope {
   /** As {@link #VERSION_OF_ROWS}, for calls: an earlier release would take them for timers. */
   private static final int VERSION_OF_CALLS = 5;
 
+  /** Likewise for the fields of compatibility level 6, which an earlier release would lose. */
+  private static final int VERSION_OF_LEVEL_6 = 6;
+
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
   static final int OWN_BYTES = HEADER_BYTES + Integer.BYTES;
 
   private Envelope() {}
 
-  static int versionOf(boolean hasRows, boolean hasDigests, boolean hasCalls) {
-    if (hasCalls) {
+  static int versionOf(boolean hasRows, boolean hasDigests, boolean hasCalls, boolean needsLevel6) {
+    if (needsLevel6) {
+      return VERSION_OF_LEVEL_6;
+    } else if (hasCalls) {
       return VERSION_OF_CALLS;
     }
     return hasDigests ? VERSION_OF_DIGESTS : hasRows ? VERSION_OF_ROWS : FIRST_VERSION;
@@ -44,7 +49,11 @@ final class Envelope {
   static byte[] wrap(Manifest manifest) throws IOException {
     return wrap(
         manifest,
-        versionOf(manifest.getHasRows(), manifest.getHasDigests(), manifest.getHasCalls()));
+        versionOf(
+            manifest.getHasRows(),
+            manifest.getHasDigests(),
+            manifest.getHasCalls(),
+            manifest.getNeedsLevel6()));
   }
 
   static byte[] wrap(MessageLite content, int version) throws IOException {
@@ -95,7 +104,7 @@ final class Envelope {
   }
 
   static void requireKnown(String name, int version) throws UnreadableBackupException {
-    if (version < FIRST_VERSION || version > VERSION_OF_CALLS) {
+    if (version < FIRST_VERSION || version > VERSION_OF_LEVEL_6) {
       throw new UnreadableBackupException(
           name,
           "has format "
@@ -103,7 +112,7 @@ final class Envelope {
               + ", but this release reads formats "
               + FIRST_VERSION
               + " to "
-              + VERSION_OF_CALLS
+              + VERSION_OF_LEVEL_6
               + ": use the release of Troupe that wrote it, or a later one");
     }
   }

@@ -119,6 +119,7 @@ public final class Restore {
   private void requireRows(Manifest backup) {
     Feature needed = backup.getHasDigests() ? Feature.COMMAND_DIGESTS : Feature.ROWS;
     needed = backup.getHasCalls() ? Feature.CALLS : needed;
+    needed = backup.getNeedsLevel6() ? Feature.LISTED_MENDS : needed;
     if (!needed.isIn(destination.level())) {
       throw new Refusal(
           needed.refusal(

@@ -9,17 +9,23 @@ import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads what {@link ExportWriter} has written, or somebody has edited, and checks all of it. */
 public final class ExportReader {
+  private static final Pattern MEND = Pattern.compile("(?:to (\\d{1,18}) )?at (\\d{1,18})");
+
   /** Leaves room to count on. */
   private static final long MAX_NUMBER = Long.MAX_VALUE / 2;
 
@@ -209,7 +215,27 @@ public final class ExportReader {
     if (fields.has("mendedAt")) {
       snapshot.setMendedAt(fields.number("mendedAt", 1, snapshot.getSequenceNr()));
     }
+    addMends(fields.texts("mends"), snapshot);
     return SavedSnapshot.newBuilder().setPersistenceId(id(fields)).setSnapshot(snapshot).build();
+  }
+
+  private static void addMends(List<String> texts, Snapshot.Builder snapshot) {
+    long last = 0;
+    for (String text : texts) {
+      Matcher numbers = MEND.matcher(text);
+      if (!numbers.matches()) {
+        throw JsonFields.wrong("mends", "must have texts such as \"to 2 at 3\"");
+      }
+      ListedMend.Builder mend = snapshot.addMendsBuilder().setAt(Long.parseLong(numbers.group(2)));
+      Optional.ofNullable(numbers.group(1)).map(Long::parseLong).ifPresent(mend::setTo);
+      if (mend.getTo() < last || mend.getAt() < mend.getTo()) {
+        throw JsonFields.wrong("mends", "must have its numbers in rising order");
+      }
+      last = mend.getAt();
+    }
+    if (!texts.isEmpty() && last != snapshot.getMendedAt()) {
+      throw JsonFields.wrong("mends", "must end at mendedAt");
+    }
   }
 
   private static DurableState state(JsonFields fields) {

@@ -26,10 +26,10 @@ final class ExportWriter {
   static final String FORMAT = "troupe-export";
 
   /**
-   * That of a file with calls. Digests of commands and mends need version 3, and other keys, sends
-   * or timers version 2.
+   * That of a file with fields of compatibility level 6. Calls need version 4. Digests of commands
+   * and mends need version 3, and other keys, sends or timers version 2.
    */
-  static final int VERSION = 4;
+  static final int VERSION = 5;
 
   static final String END = "end";
 
@@ -40,6 +40,7 @@ final class ExportWriter {
   private final Map<LineKind, Long> counts = new EnumMap<>(LineKind.class);
   private @Nullable String openHistory;
   private boolean needsLevel4;
+  private boolean needsLevel6;
 
   /** Writes the first line. */
   ExportWriter(OutputStream out) throws IOException {
@@ -57,7 +58,9 @@ final class ExportWriter {
             .text("format", FORMAT)
             .number(
                 "version",
-                count(LineKind.CALL) > 0 ? VERSION : needsLevel4 ? 3 : hasRows() ? 2 : 1);
+                needsLevel6
+                    ? VERSION
+                    : count(LineKind.CALL) > 0 ? 4 : needsLevel4 ? 3 : hasRows() ? 2 : 1);
     return (line + "\n").getBytes(UTF_8);
   }
 
@@ -85,6 +88,7 @@ final class ExportWriter {
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     }
     needsLevel4 |= RowRecords.needsLevel4(record);
+    needsLevel6 |= RowRecords.needsLevel6(record);
     openHistory = record.hasHistory() ? record.getHistory().getPersistenceId() : null;
   }
 
@@ -129,6 +133,13 @@ final class ExportWriter {
             .verbatim("payload", Payloads.write(snapshot.getState()));
     if (snapshot.getMendedAt() > 0) {
       line.number("mendedAt", snapshot.getMendedAt());
+    }
+    if (snapshot.getMendsCount() > 0) {
+      line.texts(
+          "mends",
+          snapshot.getMendsList().stream()
+              .map(it -> (it.hasTo() ? "to " + it.getTo() + " " : "") + "at " + it.getAt())
+              .toList());
     }
     return snapshot.hasMetadata()
         ? line.verbatim("metadata", Payloads.write(snapshot.getMetadata()))

@@ -132,6 +132,28 @@ class RowsFormatTest {
   }
 
   @Test
+  void a_chain_has_format_6_from_its_first_list_of_mends_on() throws IOException {
+    BackupRecord.Builder mended = BackupRecord.newBuilder();
+    mended
+        .getSnapshotBuilder()
+        .setPersistenceId("a|1")
+        .getSnapshotBuilder()
+        .setSequenceNr(3)
+        .setMendedAt(3)
+        .addMendsBuilder()
+        .setTo(2)
+        .setAt(3);
+
+    Manifest first = increment(backups.full(1), List.of(mended.build()));
+    Manifest later = backups.increment(first, 3);
+
+    assertObjectsAre(GOLDEN.resolveSibling("backup-6-mends.txt"));
+    assertThat(formatOf(backups.piece(first))).isEqualTo(6);
+    assertThat(formatOf(backups.manifest(later))).isEqualTo(6);
+    assertThat(new Catalog(backups.target).records(first, 0)).containsExactly(mended.build());
+  }
+
+  @Test
   void a_chain_has_format_5_from_its_first_call_on() throws IOException {
     BackupRecord.Builder call = waiting(TIMER).toBuilder();
     call.getDeliveryBuilder().getCallBuilder().setKind("charge").setKey("k").setAwaitsOutcome(true);

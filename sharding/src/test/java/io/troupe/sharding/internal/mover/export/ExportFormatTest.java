@@ -94,6 +94,16 @@ class ExportFormatTest {
   }
 
   @Test
+  void a_list_of_mends_is_read_and_written_as_ever_and_a_wrong_one_is_named() throws IOException {
+    String file = Files.readString(WITH_ROWS.resolveSibling("export-5-mends.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    requireRefusal(file.replace("at 3", "3").getBytes(UTF_8), "must have texts such as");
+    requireRefusal(file.replace("to 5", "to 2").getBytes(UTF_8), "rising order");
+    requireRefusal(file.replace("at 6", "at 7").getBytes(UTF_8), "must end at mendedAt");
+  }
+
+  @Test
   void a_file_of_version_3_is_read_and_written_as_ever_and_a_wrong_digest_is_named()
       throws IOException {
     String file = Files.readString(WITH_ROWS.resolveSibling("export-3.jsonl"));
@@ -164,7 +174,7 @@ class ExportFormatTest {
       delimiter = ';',
       textBlock =
           """
-          "version":1; "version":5; line 1: version 5 is of a later release
+          "version":1; "version":6; line 1: version 6 is of a later release
           troupe-export; other; line 1: this is not how an export
           "deletedTo":2; "deletedTo":7; line 2: the field "deletedTo" must be a whole number from 0 to 6
           "tags":["carts","red"]; "tag":["carts"]; line 3: the field "tag" is not known here

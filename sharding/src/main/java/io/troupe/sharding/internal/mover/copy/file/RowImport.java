@@ -93,6 +93,7 @@ public final class RowImport implements Closeable {
   private boolean hasDeliveries;
   private boolean needsLevel4;
   private boolean hasCalls;
+  private boolean needsLevel6;
 
   /** The file's tally for the id whose sends and timers are being held. */
   private Tally inFile = new Tally();
@@ -114,6 +115,7 @@ public final class RowImport implements Closeable {
   public void add(BackupRecord record) throws IOException {
     needsLevel4 |= RowRecords.needsLevel4(record);
     hasCalls |= RowRecords.isCall(record);
+    needsLevel6 |= RowRecords.needsLevel6(record);
     if (record.hasReceipt()) {
       keys.add(record);
 
@@ -130,7 +132,9 @@ public final class RowImport implements Closeable {
 
   /** Refuses rows that some nodes would not understand. */
   public void requireLevel() {
-    if (hasCalls) {
+    if (needsLevel6) {
+      store.require(Feature.LISTED_MENDS);
+    } else if (hasCalls) {
       store.require(Feature.CALLS);
     } else if (needsLevel4 || hasDeliveries || keys.count() > 0) {
       store.require(needsLevel4 ? Feature.COMMAND_DIGESTS : Feature.ROWS);

@@ -29,6 +29,11 @@ public final class RowRecords {
     return record.getDelivery().hasCall();
   }
 
+  /** Returns whether a record needs format 6 of backups, version 5 of exports, and level 6. */
+  public static boolean needsLevel6(BackupRecord record) {
+    return record.getSnapshot().getSnapshot().getMendsCount() > 0;
+  }
+
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */
   public static boolean isWellFormed(BackupRecord record) {
     if (record.hasReceipt()) {
