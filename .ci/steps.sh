@@ -51,7 +51,7 @@ note_missing_steps() {
   done
 }
 
-# Prints the output of each step, that of failed steps last, and then the times. Exits with the result.
+# Prints the output of each step, that of failed steps last, the failed tests and the times. Exits with the result.
 finish() {
   local name
   for name in $(awk '$2 == "passed" { print $1 }' "$logs/summary") $(awk '$2 == "FAILED" { print $1 }' "$logs/summary"); do
@@ -59,6 +59,10 @@ finish() {
     cat "$logs/$name.log"
   done
   note_missing_steps
+  if has_failed; then
+    printf '\n===== the failed tests =====\n'
+    grep -ahE -A 4 -e '-- Time elapsed: .* <<< (FAILURE|ERROR)!' "$logs"/*.log | cut -c 1-400 || true
+  fi
   printf '\n===== the steps =====\n'
   cat "$logs/summary"
   printf 'All took %d:%02d.\n' $((SECONDS / 60)) $((SECONDS % 60))

@@ -27,8 +27,10 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** A JVM with a debugger's agent stands still while an entity has a command, as at a breakpoint. */
+@Isolated // a cold JVM with that agent needs the cores to start its nodes in time
 class BreakpointTest {
   private static final String AGENT =
       "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:0";
