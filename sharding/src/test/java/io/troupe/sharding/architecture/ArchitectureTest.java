@@ -84,6 +84,21 @@ class ArchitectureTest {
         .check(SHARDING);
   }
 
+  /** Pekko's log of dead letters throws if a null is piped to an actor that has stopped. */
+  @Test
+  void no_stage_without_a_value_is_piped_to_an_actor() {
+    assertThat(
+            BOTH.stream()
+                .flatMap(type -> type.getMethodCallsFromSelf().stream())
+                .filter(call -> call.getName().equals("pipeToSelf"))
+                .flatMap(pipe -> pipe.getOrigin().getMethodCallsFromSelf().stream())
+                .flatMap(call -> call.getTarget().resolveMember().stream())
+                .filter(called -> called.getFullName().startsWith("io.troupe."))
+                .map(called -> called.getReturnType().getName() + " " + called.getFullName()))
+        .isNotEmpty()
+        .noneMatch(called -> called.contains("<java.lang.Void>"));
+  }
+
   /** The runner of jobs writes the audit lines. */
   @Test
   void each_call_of_the_admin_api_is_audited_unless_it_neither_changes_nor_shows_data() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import org.apache.pekko.Done;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,7 +35,7 @@ final class Turn {
   private final LongSupplier clock;
   private final Runner self;
   private final long sinceNanos;
-  private final CompletableFuture<Void> granted = new CompletableFuture<>();
+  private final CompletableFuture<Done> granted = new CompletableFuture<>();
   private final CompletableFuture<Void> ended = new CompletableFuture<>();
   private final CompletableFuture<Void> released = new CompletableFuture<>();
   private final Map<Runner, Long> removedSinceNanos = new HashMap<>();
@@ -51,7 +52,7 @@ final class Turn {
   }
 
   /** Completes when the worker may start. */
-  CompletionStage<Void> granted() {
+  CompletionStage<Done> granted() {
     return granted;
   }
 
@@ -97,7 +98,7 @@ final class Turn {
     if (listed.isEmpty()) {
       return runners.add(self).thenApply(added -> true);
     }
-    granted.complete(null);
+    granted.complete(Done.getInstance());
     return CompletableFuture.completedStage(true);
   }
 
