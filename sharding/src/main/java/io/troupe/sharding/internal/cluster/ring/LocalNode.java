@@ -122,10 +122,11 @@ public final class LocalNode {
     }
   }
 
-  /** Returns whether this node is a founding node that knows no store. */
+  /** Returns whether this node is a founding node that knows no store, and may found one. */
   public static boolean isAboutToFound(ActorSystem<?> system, Joined self) {
     return self.temporaryFounder().isPresent()
         || (!new RingFile(ReplicaHost.get(system)).exists()
+            && mayFound(system.settings().config(), Instant.now())
             && RingSettings.read(system.settings().config(), self, hasNetwork(system))
                 .nodes()
                 .contains(self.node()));
@@ -144,7 +145,8 @@ public final class LocalNode {
 
   /** Returns whether a configuration allows a node to found a store. */
   public static boolean mayFound(Config config, Instant now) {
-    return now.isBefore(RingSettings.mayFoundUntil(StoreSettings.section(config)));
+    return now.isBefore(RingSettings.mayFoundUntil(StoreSettings.section(config)))
+        && config.getBoolean("troupe.raft.begin-groups");
   }
 
   /** Returns the data directory of a node with a network, if it holds shards. */

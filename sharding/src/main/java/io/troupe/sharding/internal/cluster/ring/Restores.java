@@ -80,7 +80,6 @@ public final class Restores implements Extension {
     try {
       if (!address.hasGlobalScope()
           || !isAwaited(config)
-          || !config.getBoolean("troupe.raft.begin-groups")
           || !LocalNode.mayFound(config, Instant.now())) {
         return List.of();
       }
