@@ -248,6 +248,9 @@ public final class BusyBenchmark extends NodesBenchmark {
     long own = cluster.cpuNanos(staying) - cpuBefore;
     double coreNanos = Runtime.getRuntime().availableProcessors() * (double) used.wallNanos();
 
+    if (work == Work.REFILL) {
+      cluster.settle(); // the callers also meet the hand-overs to the cold node
+    }
     Map<Figure, Double> figures = BusyReport.figuresOf(Share.sum(cluster.askAll(Step.OFFER)));
     if (work == Work.LIVE) {
       report.addLags(Share.sum(cluster.askAll(Step.LAGS)));

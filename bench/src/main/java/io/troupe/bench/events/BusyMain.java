@@ -75,10 +75,13 @@ final class BusyMain implements ForkedJvm.Program {
     this.node = node;
     this.directory = directory;
     String copies =
-        "%s { fsync = off, dir = \"%s\" }"
+        "%s = ${troupe.persistence.leveldb.journal} { fsync = off, dir = \"%s\" }"
             .formatted(PastJobs.OTHER_JOURNAL, directory.resolve("copy"));
     this.own = new Application(Store.TROUPE, node.number(), port, settings + copies);
     ActorSystem<?> system = own.system(0);
+    if (!system.settings().config().getBoolean("troupe.persistence.leveldb.journal.fsync")) {
+      throw new IllegalStateException("this benchmark needs fsync on");
+    }
     this.admin = ShardingAdmin.get(system);
     this.past = new PastJobs(own, node.entities());
     this.replay = new SliceProjection(system, PastJobs.TYPE.name());

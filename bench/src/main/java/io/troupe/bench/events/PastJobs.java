@@ -28,8 +28,8 @@ final class PastJobs {
   static final EntityTypeKey<Account.Command> TYPE =
       EntityTypeKey.create(Account.Command.class, "Old");
 
-  /** The plugin into which a copy goes. */
-  static final String OTHER_JOURNAL = "troupe.persistence.leveldb.journal";
+  /** The plugin into which a copy goes. It has its own id, so that the nodes keep their fsync. */
+  static final String OTHER_JOURNAL = "bench.copy-journal";
 
   private static final View<Long> VIEW = View.of("by-text", Long.class);
   private static final int LAST_SLICE = 1023;
