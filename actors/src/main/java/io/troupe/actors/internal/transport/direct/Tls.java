@@ -1,10 +1,13 @@
 package io.troupe.actors.internal.transport.direct;
 
 import com.typesafe.config.Config;
+import io.troupe.actors.internal.common.TroupeDispatcher;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
@@ -15,7 +18,11 @@ final class Tls {
 
   private final SSLEngineProvider engines;
 
-  private Tls(SSLEngineProvider engines) {
+  /** A handshake takes a cold JVM so long that it would hold up the beats on Netty's thread. */
+  private final Executor handshakes;
+
+  private Tls(SSLEngineProvider engines, Executor handshakes) {
+    this.handshakes = handshakes;
     this.engines = engines;
   }
 
@@ -31,7 +38,8 @@ final class Tls {
                 .setup()
                 .get(SSLEngineProviderSetup.class)
                 .map(setup -> setup.sslEngineProvider().apply(system))
-                .orElseGet(() -> configured(system))));
+                .orElseGet(() -> configured(system)),
+            Adapter.toTyped(system).dispatchers().lookup(TroupeDispatcher.IO)));
   }
 
   static boolean isOn(Config system) {
@@ -56,11 +64,11 @@ final class Tls {
   }
 
   SslHandler client(String host, int port) {
-    return new SslHandler(engines.createClientSSLEngine(host, port));
+    return new SslHandler(engines.createClientSSLEngine(host, port), handshakes);
   }
 
   SslHandler server(String host, int port) {
-    return new SslHandler(engines.createServerSSLEngine(host, port));
+    return new SslHandler(engines.createServerSSLEngine(host, port), handshakes);
   }
 
   /** Returns whether the node at {@code host}, to which this one has connected, may be trusted. */

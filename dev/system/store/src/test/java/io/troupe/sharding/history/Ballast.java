@@ -69,6 +69,5 @@ final class Ballast {
       }
     }
     answers.forEach(answer -> answer.toCompletableFuture().join());
-    entities.forEach(entity -> entity.tell(new Message.Stop()));
   }
 }

@@ -227,6 +227,22 @@ class CostTest {
     assertThat(shard.read(query)).isEqualTo(full.toBuilder().clearItems().build());
   }
 
+  /** A query asks all shards for such a page at once, and heartbeats wait behind the answers. */
+  @Test
+  void a_page_with_a_small_limit_has_few_bytes_but_its_first_item_whole() {
+    for (int id = 0; id < 16; id++) {
+      write(putState("t|" + id, 1, 1, "x".repeat(20_000)));
+    }
+    ReadByOffset.Builder states = ReadByOffset.newBuilder().setOfStates(true).setTo(Long.MAX_VALUE);
+    states.getSlicesBuilder().setEntityType("t").setMax(1_023);
+
+    Page page = shard.read(Query.newBuilder().setByOffset(states.setLimit(16)));
+
+    assertThat(page.getItemsCount()).isOne();
+    assertThat(page.getItems(0).getBytes().size()).isEqualTo(page.getItems(0).getTotalBytes());
+    assertThat(page.getIsEnd()).isFalse();
+  }
+
   @Test
   void writes_cost_as_before_after_a_clock_was_a_day_ahead() {
     Command.Builder ahead = WRITER.append("a", 1, 1, "red").toBuilder();

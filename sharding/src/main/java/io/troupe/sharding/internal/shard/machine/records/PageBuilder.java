@@ -21,6 +21,9 @@ public final class PageBuilder {
   /** Items of a page, however small they are. */
   public static final int MAX_ITEMS = 2_000;
 
+  /** A page with a limit has so many bytes for each item, unless its first item needs more. */
+  private static final int BYTES_FOR_ITEM = 1 << 10;
+
   /** A piece has so many bytes even beside the longest id. */
   private static final int MIN_PIECE_BYTES = 64 << 10;
 
@@ -73,7 +76,7 @@ public final class PageBuilder {
             .setOffset(offset)
             .setTotalBytes(value.remaining());
     int itemBytes = overheadOf(item) + value.remaining();
-    boolean fits = page.getItemsCount() < MAX_ITEMS && bytes + itemBytes <= MAX_BYTES;
+    boolean fits = page.getItemsCount() < MAX_ITEMS && bytes + itemBytes <= maxBytes();
     if (page.getItemsCount() == 0 && (!fits || query.getSkip() > 0)) {
       CRC32C checksum = new CRC32C();
       checksum.update(value.duplicate());
@@ -85,6 +88,12 @@ public final class PageBuilder {
       bytes += itemBytes;
     }
     return fits;
+  }
+
+  private int maxBytes() {
+    return page.getItemsCount() == 0
+        ? MAX_BYTES
+        : Math.min(MAX_BYTES, itemsFor(query.getByOffset()) * BYTES_FOR_ITEM);
   }
 
   /** An item is kept from its second piece on: until then, its reader may wait for its turn. */
