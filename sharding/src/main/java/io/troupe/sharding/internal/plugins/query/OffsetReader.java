@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.plugins.query;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.plugins.query.BatchSource.Batch;
 import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadByOffset;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -56,12 +57,13 @@ final class OffsetReader {
 
     private CompletionStage<Done> read() {
       Query next = cursor.shard().pageOf(which.toBuilder().setAfter(cursor.completeTo()), limit);
-      limit = ITEMS_OF_PAGE;
+
       return pages
           .read(() -> cursor.read(next))
           .thenApply(
               page -> {
                 items.addAll(page.getItemsList());
+                limit = itemsAfter(page);
                 moreUpTo = page.getIsEnd() ? 0 : Math.min(page.getPassed(), which.getTo());
                 return Done.getInstance();
               });
@@ -93,6 +95,15 @@ final class OffsetReader {
   /** A query that ends misses each state that changes before it is read, so it reads early. */
   private int itemsOfFirstPage() {
     return (which.getOfStates() && live == null) ? PageBuilder.MAX_ITEMS : ITEMS_OF_FIRST_PAGE;
+  }
+
+  /**
+   * At the end of the log, too, all shards may be asked at once, and all may have much: after a
+   * pause, or on a node that catches up.
+   */
+  private static int itemsAfter(Page page) {
+    int likely = Math.max(ITEMS_OF_FIRST_PAGE, 4 * page.getItemsCount());
+    return page.getIsEnd() ? Math.min(likely, ITEMS_OF_PAGE) : ITEMS_OF_PAGE;
   }
 
   /** Returns all that was acknowledged before the stream began, after an offset. */
