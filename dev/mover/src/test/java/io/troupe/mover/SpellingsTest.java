@@ -158,6 +158,29 @@ class SpellingsTest {
   }
 
   @Test
+  void the_database_says_which_of_many_names_are_the_same() throws SQLException {
+    try (BothStores stores = onMariaDb("")) {
+      stores.execute(
+          "alter table event_tag modify tag varchar(255) collate utf8mb4_uca1400_ai_ci; alter table"
+              + " event_journal modify persistence_id varchar(255) collate utf8mb4_uca1400_ai_ci"
+              + " not null; alter table snapshot modify persistence_id varchar(255) collate"
+              + " latin1_swedish_ci not null");
+      stores.database().add("CENTS|anna", 1, 3);
+      stores.execute(
+          "insert into event_tag select 1, concat('tag', seq) from seq_1_to_500;"
+              + " insert into event_tag values (1, 'Łódź'), (2, 'Lodz')");
+
+      assertSays("\"Lodz\" and \"Łódź\"", refusal(stores.admin().copyFrom(EVENTS, step -> {})));
+
+      List.of("Łódź", "Lodz", "Ærø", "aero", "other")
+          .forEach(name -> stores.troupe().add("CENTS|" + name, 1));
+      Copied copied = out(stores, EVENTS);
+      assertRefuses(copied, "CENTS|Łódź", "CENTS|Lodz", "CENTS|Ærø", "CENTS|aero");
+      assertEquals(1, copied.events());
+    }
+  }
+
+  @Test
   void ids_that_the_destination_takes_for_one_are_refused_before_either_is_written()
       throws SQLException {
     try (BothStores stores = onMariaDb("")) {

@@ -1,38 +1,34 @@
 package io.troupe.sharding.internal.mover.tables;
 
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules of a column that takes different names for the same one, as those of MySQL, MariaDB and
  * SQL Server do by default. The database itself decides each case. Thread-safe; methods may block.
  */
 public final class Collation {
-  /** Bounds the queries for one name. */
-  private static final int MAX_COMPARISONS = 100;
-
-  private static final Pattern MARKS = Pattern.compile("[\\p{M}\\p{Cf}\\p{Cc}]");
-
-  /** Some collations take all of these for one character, and others take "ss" or "s" for "ß". */
-  private static final Pattern RARE = Pattern.compile("[\\x{10000}-\\x{10FFFF}]");
-
-  private static final Pattern DOUBLE_S = Pattern.compile("ss+");
+  /** A query has up to so many names, and as many bounds. */
+  public static final int BATCH = 64;
 
   private enum Difference {
     CASE("case", "a", "A"),
     ACCENTS("accents", "e", "é"),
-    PADDING("trailing spaces", "a", "a ");
+    PADDING("trailing spaces", "a", "a "),
+    FORMS("the forms of Unicode", "é", "e\u0301"),
+    INVISIBLES("invisible characters", "ab", "a\u0001b");
 
     private final String words;
     private final String one;
@@ -83,34 +79,54 @@ public final class Collation {
     }
   }
 
-  /** Returns a text that is equal for the names that the column is likely to take for the same. */
-  public String outlineOf(String name) {
-    String outline = name;
-    if (ignored.contains(Difference.CASE)) {
-      outline = outline.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT);
+  private List<Set<String>> sort(List<String> names) {
+    try {
+      return column.sort(names);
+    } catch (IllegalStateException e) {
+      List<String> storable = names.stream().filter(it -> areSame(it, it)).toList();
+      return storable.isEmpty() ? List.of() : column.sort(storable);
     }
-    if (ignored.contains(Difference.CASE) || ignored.contains(Difference.ACCENTS)) {
-      outline = MARKS.matcher(Normalizer.normalize(outline, Normalizer.Form.NFKD)).replaceAll("");
-      outline = DOUBLE_S.matcher(RARE.matcher(outline).replaceAll("?")).replaceAll("s");
-    }
-    return outline.stripTrailing();
   }
 
-  /** Returns the groups of two or more names that the column takes for one. */
-  public List<Set<String>> groupsAmong(Collection<String> names) {
-    Map<String, List<TreeSet<String>>> byOutline = new TreeMap<>();
-    for (String name : Set.copyOf(names)) {
-      List<TreeSet<String>> groups =
-          byOutline.computeIfAbsent(outlineOf(name), outline -> new ArrayList<>());
-      groups.stream()
-          .limit(MAX_COMPARISONS)
-          .filter(group -> areSame(group.first(), name))
-          .findFirst()
-          .ifPresentOrElse(group -> group.add(name), () -> groups.add(new TreeSet<>(Set.of(name))));
+  /**
+   * Gives each name the number of its part, so that names which the column takes for one get the
+   * same number. The parts are odd for names that equal a bound, and even between the bounds.
+   *
+   * @param bounds at most {@link #BATCH}
+   */
+  public void divide(List<String> names, List<String> bounds, ObjIntConsumer<String> each) {
+    for (int from = 0; from < names.size(); from += BATCH) {
+      List<String> batch = names.subList(from, Math.min(names.size(), from + BATCH));
+      int passed = 0;
+      for (Set<String> same :
+          sort(Stream.concat(bounds.stream(), batch.stream()).distinct().toList())) {
+        int part = Collections.disjoint(same, bounds) ? 2 * passed : 2 * passed++ + 1;
+        same.stream().filter(batch::contains).forEach(name -> each.accept(name, part));
+      }
     }
-    return byOutline.values().stream()
-        .<Set<String>>flatMap(List::stream)
-        .filter(group -> group.size() > 1)
+  }
+
+  /**
+   * Returns the groups of two or more names that the column takes for one, by a sample sort in
+   * which the database compares.
+   */
+  public List<Set<String>> groupsAmong(Collection<String> names) {
+    List<String> mixed = new ArrayList<>(new TreeSet<>(names));
+    Collections.shuffle(mixed, new Random(0));
+    Map<Integer, Set<String>> parts = new TreeMap<>();
+    if (mixed.size() > 1) {
+      divide(
+          mixed,
+          mixed.subList(0, Math.min(mixed.size(), BATCH)),
+          (name, part) -> parts.computeIfAbsent(part, any -> new TreeSet<>()).add(name));
+    }
+    return parts.entrySet().stream()
+        .filter(it -> it.getValue().size() > 1)
+        .flatMap(
+            it ->
+                it.getKey() % 2 == 1
+                    ? Stream.of(it.getValue())
+                    : groupsAmong(it.getValue()).stream())
         .toList();
   }
 }

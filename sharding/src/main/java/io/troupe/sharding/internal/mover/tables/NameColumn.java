@@ -1,8 +1,13 @@
 package io.troupe.sharding.internal.mover.tables;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A column of persistence ids or tags. Its statements are the same in all databases. Thread-safe;
@@ -46,6 +51,34 @@ public final class NameColumn {
         },
         values);
     return found;
+  }
+
+  /**
+   * Returns some names in the column's order, as groups of those that it takes for one. The NULL of
+   * an empty result gives each name the column's collation.
+   */
+  List<Set<String>> sort(List<String> names) {
+    String rows =
+        IntStream.range(0, names.size())
+            .mapToObj(
+                it ->
+                    "SELECT COALESCE(MAX(%s), ?) AS n, %s AS i FROM {table} e WHERE 1 = 0"
+                        .formatted(column, it))
+            .collect(Collectors.joining(" UNION ALL ", " FROM (", ") g "));
+    Set<Long> firsts = new HashSet<>();
+    table.query(
+        "SELECT MIN(i)" + rows + "GROUP BY n", row -> firsts.add(row.number(1)), names.toArray());
+    List<Set<String>> groups = new ArrayList<>();
+    table.query(
+        "SELECT i" + rows + "ORDER BY n, i",
+        row -> {
+          if (firsts.contains(row.number(1))) {
+            groups.add(new TreeSet<>());
+          }
+          groups.get(groups.size() - 1).add(names.get((int) row.number(1)));
+        },
+        names.toArray());
+    return groups;
   }
 
   /** Compares two names as the column does. The NULL of an empty result has its collation. */

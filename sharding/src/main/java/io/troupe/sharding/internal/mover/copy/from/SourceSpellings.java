@@ -9,13 +9,15 @@ import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.mover.tables.Collation;
 import io.troupe.sharding.internal.mover.tables.Collations;
 import io.troupe.sharding.internal.proto.export.StagedId;
-import java.util.BitSet;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * Refuses the ids that a source takes for one entity, and Troupe for several. An id is copied only
@@ -23,7 +25,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class SourceSpellings {
   private static final int MAX_TYPES = 1_000;
-  private static final int OUTLINE_BITS = 1 << 24;
 
   private final CopySource source;
   private final Collations collations;
@@ -33,8 +34,8 @@ final class SourceSpellings {
   /** One id of each type that is not chosen. */
   private final Map<String, String> ofOtherTypes = new HashMap<>();
 
-  /** Hashes the outlines of the ids that are new here, and have older events than the changes. */
-  private final BitSet renamed = new BitSet();
+  /** The first of the ids that are new here, and have older events than the changes. */
+  private final List<String> renamed = new ArrayList<>();
 
   private final AtomicBoolean hasRefused = new AtomicBoolean();
 
@@ -68,7 +69,7 @@ final class SourceSpellings {
   }
 
   private static boolean areSameType(Collation collation, String one, String other) {
-    return !collation.groupsAmong(Set.of(one + "|", other + "|")).isEmpty();
+    return collation.areSame(one + "|", other + "|");
   }
 
   /**
@@ -96,16 +97,14 @@ final class SourceSpellings {
         && stored == 0
         && wanted.getIsJournalRead()
         && !wanted.getChangedList().contains(1L)) {
-      collations.eventIds().ifPresent(it -> noteRenamed(bitOf(it, id)));
+      collations.eventIds().ifPresent(it -> noteRenamed(id));
     }
   }
 
-  private synchronized void noteRenamed(int bit) {
-    renamed.set(bit);
-  }
-
-  private static int bitOf(Collation collation, String id) {
-    return Math.floorMod(collation.outlineOf(id).hashCode(), OUTLINE_BITS);
+  private synchronized void noteRenamed(String id) {
+    if (renamed.size() <= Collation.BATCH) {
+      renamed.add(id);
+    }
   }
 
   /**
@@ -117,12 +116,33 @@ final class SourceSpellings {
       return;
     }
     Collation ids = collations.eventIds().orElseThrow();
+    List<String> batch = new ArrayList<>();
     store.listEvents(
         id -> {
-          if (types.includes(id) && renamed.get(bitOf(ids, id))) {
-            refusals.unlessRefused(id, () -> requireOnly(id, ids.column().spellingsOf(id)));
+          if (types.includes(id) && batch.add(id) && batch.size() == Collation.BATCH) {
+            checkReplaced(ids, batch);
           }
         });
+    checkReplaced(ids, batch);
+  }
+
+  /** Empties the batch. If not all new ids are noted, each id is looked up. */
+  private void checkReplaced(Collation ids, List<String> batch) {
+    Consumer<String> lookUp =
+        id -> refusals.unlessRefused(id, () -> requireOnly(id, ids.column().spellingsOf(id)));
+    if (renamed.size() > Collation.BATCH) {
+      batch.forEach(lookUp);
+    } else {
+      ids.divide(
+          batch,
+          renamed,
+          (id, part) -> {
+            if (part % 2 == 1) {
+              lookUp.accept(id);
+            }
+          });
+    }
+    batch.clear();
   }
 
   private static Set<String> spellingsIn(Optional<Collation> collation, String id) {

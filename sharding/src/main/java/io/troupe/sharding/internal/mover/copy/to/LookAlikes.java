@@ -21,10 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Finds the ids and tags of the store that the destination would take for one, before anything is
- * written. The ids are sorted on disk by their outlines. Not thread-safe.
+ * written. The ids are sorted on disk into parts that fit into memory. Not thread-safe.
  */
 public final class LookAlikes implements Closeable {
   private static final int MEMORY_BYTES = 4 << 20;
@@ -62,9 +63,16 @@ public final class LookAlikes implements Closeable {
       return;
     }
     String id = Scope.idOf(record);
+    add(
+        ids.computeIfAbsent(
+            collation.get(), it -> new DiskSorter(staging.directory(), MEMORY_BYTES)),
+        HASH.keyOf(id),
+        id);
+  }
+
+  private void add(DiskSorter sorter, long key, String id) {
     try {
-      ids.computeIfAbsent(collation.get(), it -> new DiskSorter(staging.directory(), MEMORY_BYTES))
-          .add(HASH.keyOf(collation.get().outlineOf(id)), id.getBytes(UTF_8));
+      sorter.add(key, id.getBytes(UTF_8));
     } catch (IOException e) {
       throw staging.spool().noRoom(e);
     }
@@ -76,21 +84,37 @@ public final class LookAlikes implements Closeable {
     warnings.addAll(check(ofEvents, collations.eventTags()));
     warnings.addAll(check(ofStates, collations.stateTags()));
     for (Map.Entry<Collation, DiskSorter> sorted : ids.entrySet()) {
-      Set<String> alike = new HashSet<>();
-      long[] last = {0};
-      sorted
-          .getValue()
-          .drain(
-              (hash, id) -> {
-                if (hash != last[0]) {
-                  refuse(sorted.getKey(), alike, refusals);
-                  last[0] = hash;
-                }
-                alike.add(new String(id, UTF_8));
-              });
-      refuse(sorted.getKey(), alike, refusals);
+      try (DiskSorter parts = new DiskSorter(staging.directory(), MEMORY_BYTES)) {
+        Collation collation = sorted.getKey();
+        List<String> bounds = new ArrayList<>();
+        inRuns(
+            sorted.getValue(),
+            batch -> {
+              if (bounds.isEmpty()) { // the order of the hashes makes these a random sample
+                bounds.addAll(batch);
+              }
+              collation.divide(batch, bounds, (id, part) -> add(parts, part, id));
+            });
+        inRuns(parts, part -> refuse(collation, part, refusals));
+      }
     }
     return warnings;
+  }
+
+  /** Passes on a batch of different ids at once, but all of one key together. */
+  private static void inRuns(DiskSorter sorter, Consumer<List<String>> each) throws IOException {
+    Set<String> run = new HashSet<>();
+    long[] last = {0};
+    sorter.drain(
+        (key, id) -> {
+          if (key != last[0] && run.size() >= Collation.BATCH) {
+            each.accept(List.copyOf(run));
+            run.clear();
+          }
+          last[0] = key;
+          run.add(new String(id, UTF_8));
+        });
+    each.accept(List.copyOf(run));
   }
 
   private static List<String> check(TagSpellings tags, Optional<Collation> there) {
@@ -98,11 +122,10 @@ public final class LookAlikes implements Closeable {
     return tags.requireOneOfEach();
   }
 
-  private static void refuse(Collation collation, Set<String> alike, Refusals refusals) {
+  private static void refuse(Collation collation, List<String> alike, Refusals refusals) {
     for (Set<String> group : collation.groupsAmong(alike)) {
       group.forEach(id -> refusals.add(id, Printable.of(reasonFor(group))));
     }
-    alike.clear();
   }
 
   static String reasonFor(Set<String> spellings) {
