@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -49,20 +50,22 @@ final class IdFile {
   private record Ids(List<String> all, String header) {}
 
   List<String> persistenceIds(Path file, Consumer<String> notices) throws CommandFailure {
-    return read(file, id -> id.contains("|"), notices).all();
+    return read(file, Optional.empty(), notices).all();
   }
 
   /** Returns the ids of a type's entities. The file may have them with {@code TYPE|} before. */
   List<String> entityIds(Path file, String type, Consumer<String> notices) throws CommandFailure {
     String prefix = type + "|";
     Predicate<String> hasType = id -> id.startsWith(prefix);
-    Ids ids = read(file, hasType, notices);
+    Ids ids = read(file, Optional.of(type), notices);
     List<String> others = ids.all().stream().filter(hasType.negate()).toList();
     if (ids.header().startsWith("entity") && !others.isEmpty()) {
       return ids.all();
     }
     boolean hasOtherTypes =
-        ids.header().startsWith("persistence") && column == null && !others.isEmpty();
+        ids.header().startsWith("persistence")
+            && !others.isEmpty()
+            && (column == null || others.size() < ids.all().size());
     if (hasOtherTypes && others.size() == ids.all().size()) {
       throw CommandFailure.usage(
           "%s has no persistence id that begins with %s. Check the type; if '%s' is the id of an entity, add --ids-column %s"
@@ -79,7 +82,7 @@ final class IdFile {
         .toList();
   }
 
-  private Ids read(Path file, Predicate<String> isPersistenceId, Consumer<String> notices)
+  private Ids read(Path file, Optional<String> type, Consumer<String> notices)
       throws CommandFailure {
     if (form != null && (column != null || !List.of("lines", "list").contains(form))) {
       throw CommandFailure.usage("give one of --ids-as lines, --ids-as list and --ids-column");
@@ -90,7 +93,7 @@ final class IdFile {
     String where = "in " + file + ", ";
     Ids ids;
     try {
-      ids = idsIn(text, isPersistenceId, notice -> notices.accept(where + notice));
+      ids = idsIn(text, type, notice -> notices.accept(where + notice));
     } catch (CommandFailure e) {
       throw CommandFailure.usage(where + e.getMessage());
     }
@@ -100,11 +103,13 @@ final class IdFile {
     return new Ids(ids.all().stream().distinct().toList(), ids.header());
   }
 
-  private Ids idsIn(String text, Predicate<String> isPersistenceId, Consumer<String> notices)
+  private Ids idsIn(String text, Optional<String> type, Consumer<String> notices)
       throws CommandFailure {
     if ("lines".equals(form)) {
       return new Ids(text.lines().filter(line -> !line.isEmpty()).toList(), "");
     }
+    Predicate<String> isPersistenceId =
+        id -> type.isPresent() ? id.startsWith(type.get() + "|") : id.contains("|");
     IdLayout layout = new IdLayout(text, isPersistenceId, notices);
     if (form != null) {
       return new Ids(idsIn(layout.list()), "");
@@ -116,7 +121,16 @@ final class IdFile {
     }
     found.requireWholeRows();
     if (column == null) {
+      // Any text could be the id of an entity, but not a persistence id.
+      boolean wantsPersistenceIds =
+          found.name().startsWith("persistence")
+              || (type.isEmpty()
+                  && found.cells().stream().map(Cell::value).allMatch(isPersistenceId));
+      found.requireNoOtherWith(wantsPersistenceIds ? isPersistenceId : any -> true);
       found.requireSameQuotes();
+    }
+    if (type.isPresent()) {
+      found = found.ofType(type.get(), notices);
     }
     return new Ids(idsIn(found.cells()), found.name());
   }

@@ -77,14 +77,7 @@ final class IdLayout {
     Optional<Integer> named = columnOf(header.get(), HEADERS);
     IdColumn column =
         new IdColumn(header, rows, named.isPresent() ? named.get() : unnamed(header.get(), rows));
-    List<Integer> others = withPersistenceIds(rows);
-    if (!column.name().contains("entity")
-        && !others.isEmpty()
-        && !others.contains(column.index())) {
-      throw CommandFailure.usage(
-          "the columns %d and %d may both have the ids: name one with --ids-column"
-              .formatted(column.index() + 1, others.get(0) + 1));
-    }
+
     requireSureOf(header.get(), column.name());
     return column;
   }

@@ -87,8 +87,6 @@ class IdFileTest {
         "Cart|anna\nSmith, John",
         "```text\nanna\nSmith, John\n```\n",
         "Failing carts\n\nID\nanna\nSmith, John\n",
-        "Failing carts;\nid;cents\nanna;1,5\nSmith, John;2\nTotal;3,5\n",
-        "cents,entity id\n1,anna\n2,\"Smith, John\"\nTotal,\n",
         "persistence_id\n\"Cart|anna\"\n\"Order|bob\"\n\"carl\"\n\"Cart|Smith, John\"\n"
       })
   void a_mend_gets_the_same_entities_from_each_form(String text) throws Exception {
@@ -100,6 +98,21 @@ class IdFileTest {
         arguments("Smith, John\n", "--ids-as lines", List.of("Smith, John")),
         arguments("Cart|1,2\nCart|3,4\n", "--ids-as lines", List.of("1,2", "3,4")),
         arguments("anna, bob, carl", "--ids-as list", List.of("anna", "bob", "carl")),
+        arguments("type;id\nCart;12\nLedger;7\n", "--ids-column id", List.of("12")),
+        arguments("Cart;12\nLedger;7\n", "--ids-column 2", List.of("12")),
+        arguments("key;entity_id\nCart|12;12\nLedger|7;7\n", "--ids-column 2", List.of("12")),
+        arguments("ID;Cart ID;Note\n1;12;wrong\n", "--ids-column cart_id", List.of("12")),
+        arguments("ID;Korb\n1;12\n", "--ids-column Korb", List.of("12")),
+        arguments("cart;parent\n12;Cart|1\n", "--ids-column cart", List.of("12")),
+        arguments("persistence_id;parent\nCart|12;Cart|1\n7;\n", "--ids-column 1", List.of("12")),
+        arguments(
+            "Failing carts;\nid;cents\nanna;1,5\nSmith, John;2\nTotal;3,5\n",
+            "--ids-column id",
+            List.of("anna", "Smith, John")),
+        arguments(
+            "cents,entity id\n1,anna\n2,\"Smith, John\"\nTotal,\n",
+            "--ids-column entity_id",
+            List.of("anna", "Smith, John")),
         arguments("1,anna\n2,bob\n", "--ids-column 2", List.of("anna", "bob")),
         arguments("cart,n\nanna,1\n", "--ids-column cart", List.of("anna")),
         arguments("id,cart\n1,Cart|anna\n", "--ids-column cart", List.of("anna")),
@@ -108,7 +121,8 @@ class IdFileTest {
         arguments("\"a\"\nb\n", "--ids-as lines", List.of("\"a\"", "b")),
         arguments("\"a\nb\"\n", "--ids-as lines", List.of("\"a", "b\"")),
         arguments("anna\nTotal\n", "--ids-last-row id", List.of("anna", "Total")),
-        arguments("id,n\nanna,3\nTotal,3\n", "--ids-last-row totals", List.of("anna")));
+        arguments(
+            "id,n\nanna,3\nTotal,3\n", "--ids-last-row totals --ids-column id", List.of("anna")));
   }
 
   @ParameterizedTest
@@ -117,6 +131,12 @@ class IdFileTest {
       String text, String option, List<String> ids) throws Exception {
     assertThatThrownBy(() -> carts(text)).hasMessageContaining(option.split(" ", -1)[0]);
     assertThat(carts(text, option.split(" ", -1))).isEqualTo(ids);
+  }
+
+  @Test
+  void a_table_of_another_type_is_refused_also_with_its_column_named() {
+    assertThatThrownBy(() -> carts("type;id\nLedger;7\n", "--ids-column", "id"))
+        .hasMessageContaining("no row has the type Cart");
   }
 
   @Test
