@@ -1,5 +1,6 @@
 package bank;
 
+import static io.troupe.sharding.CommandComparison.byFingerprint;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -73,7 +74,7 @@ class WalletTest {
 
   private CompletionStage<String> transfer(String key, String from, String to, long cents) {
     return sharding
-        .entityRefOnce(Wallet.TYPE, from, key)
+        .entityRefOnce(Wallet.TYPE, from, key, byFingerprint(cents + " to " + to))
         .askWithStatus(replyTo -> new Transfer(to, cents, replyTo), TIMEOUT);
   }
 

@@ -1,5 +1,7 @@
 package seats;
 
+import static io.troupe.sharding.CommandComparison.byFingerprint;
+
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
@@ -19,13 +21,13 @@ record BoxOffice(ActorSystem<?> system) {
 
   CompletionStage<String> hold(String key, String seat, String customer, int seconds) {
     return ReplicatedSharding.get(system)
-        .entityRefOnce(Seat.TYPE, seat, key)
+        .entityRefOnce(Seat.TYPE, seat, key, byFingerprint("hold " + seconds + " " + customer))
         .askWithStatus(replyTo -> new Seat.Hold(customer, seconds, replyTo), TIMEOUT);
   }
 
   CompletionStage<String> buy(String key, String seat, String customer) {
     return ReplicatedSharding.get(system)
-        .entityRefOnce(Seat.TYPE, seat, key)
+        .entityRefOnce(Seat.TYPE, seat, key, byFingerprint("buy " + customer))
         .askWithStatus(replyTo -> new Seat.Buy(customer, replyTo), TIMEOUT);
   }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.troupe.sharding.AskFailure;
+import io.troupe.sharding.CommandComparison;
 import io.troupe.sharding.KeyReusedException;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ViewKey;
@@ -124,7 +125,7 @@ final class Api implements Http.Routes {
   private CompletionStage<Item.Stock> restock(Product product, Request request) throws IOException {
     int quantity = quantity(request.json(), 1, 1_000);
     return sharding
-        .entityRefOnce(Item.TYPE, product.sku(), key(request))
+        .entityRefOnce(Item.TYPE, product.sku(), key(request), fingerprint(request))
         .ask(replyTo -> new Item.Restock(quantity, replyTo), TIMEOUT);
   }
 
@@ -164,8 +165,14 @@ final class Api implements Http.Routes {
       Request request,
       Function<ActorRef<StatusReply<CartState>>, Cart.Command> command) {
     return sharding
-        .entityRefOnce(Cart.TYPE, id, key(request))
+        .entityRefOnce(Cart.TYPE, id, key(request), fingerprint(request))
         .askWithStatus(command::apply, TIMEOUT);
+  }
+
+  /** A repeat has the same route and the same body. */
+  private static CommandComparison fingerprint(Request request) {
+    return CommandComparison.byFingerprint(
+        request.route() + " " + new String(request.body(), UTF_8));
   }
 
   private static String key(Request request) {

@@ -1,5 +1,6 @@
 package wallets
 
+import io.troupe.sharding.CommandComparison.byFingerprint
 import io.troupe.sharding.{CallPolicy, DurableCall, ReplicatedSharding, Views}
 import org.apache.pekko.actor.typed.ActorSystem
 import org.apache.pekko.cluster.sharding.typed.scaladsl.Entity
@@ -23,15 +24,21 @@ final class Wallets(system: ActorSystem[_]) {
 
   /** Returns the new balance. A repeat with the same key gets the first reply. */
   def payIn(key: String, id: String, cents: Long): Future[Long] =
-    sharding.entityRefOnce(Wallet.TypeKey, id, key).askWithStatus(Wallet.PayIn(cents, _))
+    sharding
+      .entityRefOnce(Wallet.TypeKey, id, key, byFingerprint(s"pay in $cents"))
+      .askWithStatus(Wallet.PayIn(cents, _))
 
   /** Returns the sender's new balance. The receiver gets the money a moment later. */
   def transfer(key: String, from: String, to: String, cents: Long): Future[Long] =
-    sharding.entityRefOnce(Wallet.TypeKey, from, key).askWithStatus(Wallet.Transfer(to, cents, _))
+    sharding
+      .entityRefOnce(Wallet.TypeKey, from, key, byFingerprint(s"transfer $cents to $to"))
+      .askWithStatus(Wallet.Transfer(to, cents, _))
 
   /** Returns the new balance. The money comes back if the bank refuses it. */
   def payOut(key: String, id: String, iban: String, cents: Long): Future[Long] =
-    sharding.entityRefOnce(Wallet.TypeKey, id, key).askWithStatus(Wallet.PayOut(iban, cents, _))
+    sharding
+      .entityRefOnce(Wallet.TypeKey, id, key, byFingerprint(s"pay out $cents to $iban"))
+      .askWithStatus(Wallet.PayOut(iban, cents, _))
 
   /** Stands in for a request to a bank, which would get the key. */
   private def remit(remittance: Wallet.Remittance, key: String): Future[Unit] =

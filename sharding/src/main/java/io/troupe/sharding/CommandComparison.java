@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.entity.comparison.CommandDigests;
 import io.troupe.sharding.internal.entity.once.GivenKey;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.spi.DerivedKeys;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,9 +35,22 @@ public final class CommandComparison {
    * that the object has filled by itself since the first ask makes no difference. If a release has
    * removed a class of the first command, or has changed its fields or its code, the second command
    * counts as a repeat.
+   *
+   * <p>Dates and some other objects are left out, too. The log names each {@link #fieldsLeftOut
+   * such field} once for each class of commands. Prefer {@link #byFingerprint(String)}, which is
+   * exact.
    */
   public static CommandComparison byFields() {
     return BY_FIELDS;
+  }
+
+  /**
+   * Returns the fields of a command that {@link #byFields} leaves out, wholly or in part, such as
+   * {@code shop.Book.day}. They are sorted, and actor references are not among them. For a test,
+   * give each field a value: a null or an empty list is always compared.
+   */
+  public static List<String> fieldsLeftOut(Object command) {
+    return CommandDigests.fieldsLeftOut(Objects.requireNonNull(command, "command"));
   }
 
   /**

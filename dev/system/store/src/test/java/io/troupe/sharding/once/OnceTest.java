@@ -171,7 +171,8 @@ class OnceTest {
     get(ask("node-1", "b", "k", Command.of("30")));
 
     assertThat(failureOf(ask("node-2", "b", "k", Command.of("300"))))
-        .isInstanceOf(KeyReusedException.class);
+        .isInstanceOf(KeyReusedException.class)
+        .hasMessageContainingAll("The first command stands", "byFingerprint");
     assertThat(get(ask("node-2", "b2", "k", Command.of("300")))).containsExactly("300");
     assertThat(eventsOf("b")).containsExactly("30");
   }

@@ -1,5 +1,7 @@
 package io.troupe.sharding.recipes;
 
+import static io.troupe.sharding.CommandComparison.byFingerprint;
+
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import java.io.Serializable;
@@ -63,7 +65,7 @@ final class Names {
 
   CompletionStage<Boolean> claim(String key, String user, String name) {
     return sharding
-        .entityRefOnce(NAME, name.toLowerCase(Locale.ROOT), key)
+        .entityRefOnce(NAME, name.toLowerCase(Locale.ROOT), key, byFingerprint(user))
         .ask(replyTo -> new Claim(user, replyTo), TIMEOUT);
   }
 

@@ -7,9 +7,14 @@ import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.FieldsDigest;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tells a repeat from another command with the same key. Different values prove another command
@@ -18,6 +23,17 @@ import java.util.stream.Stream;
  * release that has made the later command.
  */
 public final class CommandDigests {
+  private static final Logger LOG = LoggerFactory.getLogger(CommandDigests.class);
+
+  /** The fields that the log has named, for each class of commands. */
+  private static final ClassValue<Set<String>> NAMED =
+      new ClassValue<>() {
+        @Override
+        protected Set<String> computeValue(Class<?> type) {
+          return ConcurrentHashMap.newKeySet();
+        }
+      };
+
   /**
    * A way to make a digest. A digest does not name its rule: only that rule can make its code of
    * its classes.
@@ -30,6 +46,7 @@ public final class CommandDigests {
       ClassHashes code) {
     FieldsDigest digestOf(Object command, FirstValues.OfKey firstValues) {
       CommandValues.Hash hash = values.apply(command, firstValues);
+      warnOnce(command.getClass(), hash.leftOut());
       FieldsDigest.Builder fields =
           FieldsDigest.newBuilder().setValues(hash.values()).setCode(start);
       int chars = 0;
@@ -94,6 +111,22 @@ public final class CommandDigests {
 
   private CommandDigests() {}
 
+  public static List<String> fieldsLeftOut(Object command) {
+    return List.copyOf(CommandValues.of(command, (owner, field, now) -> now).leftOut());
+  }
+
+  private static void warnOnce(Class<?> type, Set<String> leftOut) {
+    List<String> unnamed = leftOut.stream().filter(NAMED.get(type)::add).toList();
+    if (!unnamed.isEmpty()) {
+      LOG.warn(
+          "commands of {} are compared without {}. A command that has a used key and differs only"
+              + " there gets the first reply. If that matters, ask with"
+              + " CommandComparison.byFingerprint",
+          type,
+          unnamed);
+    }
+  }
+
   public static CommandDigest ofFingerprint(byte[] fingerprint) {
     return CommandDigest.newBuilder().setGiven(Fingerprints.ofBytes(fingerprint)).build();
   }
@@ -135,7 +168,7 @@ public final class CommandDigests {
 
   private static CommandValues.Hash valuesAtLevel4(Object command) {
     Fingerprints.Hashes hashes = Fingerprints.of(command);
-    return new CommandValues.Hash(hashes.stable(), hashes.classes());
+    return new CommandValues.Hash(hashes.stable(), hashes.classes(), Set.of());
   }
 
   private static long hashOfDefinition(Class<?> type) {

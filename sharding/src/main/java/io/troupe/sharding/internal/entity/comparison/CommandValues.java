@@ -29,6 +29,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -83,8 +84,9 @@ final class CommandValues {
    * The hash of a command.
    *
    * @param classes the application's classes whose objects are in the hash
+   * @param leftOut the fields that do not count, or not wholly, other than actor references
    */
-  record Hash(long values, Set<Class<?>> classes) {}
+  record Hash(long values, Set<Class<?>> classes, Set<String> leftOut) {}
 
   private final Set<Class<?>> classes = new LinkedHashSet<>(4);
 
@@ -95,6 +97,10 @@ final class CommandValues {
   private final FirstValues.OfKey first;
   private final boolean isCut;
   private boolean hasCycle;
+  private final Set<String> leftOut = new TreeSet<>();
+
+  /** The innermost field whose value is being hashed. */
+  private String field = "the command itself";
 
   private CommandValues(FirstValues.OfKey first, boolean isCut) {
     this.first = first;
@@ -109,10 +115,21 @@ final class CommandValues {
       walk = new CommandValues(first, true);
       hash = walk.hash(command, 0);
     }
-    return new Hash(hash, walk.classes);
+    return new Hash(hash, walk.classes, walk.leftOut);
   }
 
   private long hash(@Nullable Object value, int depth) {
+    long hash = hashValue(value, depth);
+    if (hash == LEFT_OUT
+        && value != null
+        && !(value instanceof String)
+        && !ComparedFields.isActor(value.getClass())) {
+      leftOut.add(field);
+    }
+    return hash;
+  }
+
+  private long hashValue(@Nullable Object value, int depth) {
     if (value == null) {
       return NULL;
     } else if (value instanceof String text) {
@@ -219,8 +236,16 @@ final class CommandValues {
       return hash(map.get(), depth);
     }
     classes.add(value.getClass());
-    return inOrder(
-        of(VALUE, value.getClass().getName()), ComparedFields.valuesOf(value, first), depth);
+    leftOut.addAll(ComparedFields.leftOutOf(value.getClass()));
+    String outer = field;
+    long hash = mixed(mixed(of(VALUE, value.getClass().getName())));
+    for (Map.Entry<String, @Nullable Object> each :
+        ComparedFields.valuesOf(value, first).entrySet()) {
+      field = each.getKey();
+      hash = Fingerprints.add(hash, mixed(hash(each.getValue(), depth)));
+    }
+    field = outer;
+    return hash;
   }
 
   private long inOrder(long kind, Iterable<? extends @Nullable Object> values, int depth) {

@@ -6,9 +6,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.typed.RecipientRef;
 import org.jspecify.annotations.Nullable;
 
 /** Reads those fields of a user's object that {@link CommandValues} compares. */
@@ -16,7 +21,7 @@ final class ComparedFields {
   /**
    * @param inGetters the stores by which getters may put a default in place of null
    */
-  private record Compared(Field field, FieldKind kind, List<FieldStore> inGetters) {
+  private record Compared(Field field, String name, FieldKind kind, List<FieldStore> inGetters) {
     boolean isLikeNull(@Nullable Object value) {
       return value != null
           && !inGetters.isEmpty()
@@ -34,21 +39,51 @@ final class ComparedFields {
         }
       };
 
+  private static final ClassValue<List<String>> LEFT_OUT =
+      new ClassValue<>() {
+        @Override
+        protected List<String> computeValue(Class<?> type) {
+          return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
+              .flatMap(it -> Arrays.stream(it.getDeclaredFields()))
+              .filter(
+                  field -> !Modifier.isStatic(field.getModifiers()) && !isActor(field.getType()))
+              .filter(field -> FIELDS.get(type).stream().noneMatch(it -> it.field().equals(field)))
+              .map(ComparedFields::nameOf)
+              .toList();
+        }
+      };
+
   private ComparedFields() {}
 
-  /** Returns the values of an object's fields, in an order that is the same in every JVM. */
-  static List<@Nullable Object> valuesOf(Object owner, FirstValues.OfKey first) {
-    List<@Nullable Object> values = new ArrayList<>();
+  /** Returns the fields of a class that never count, whatever their values are. */
+  static List<String> leftOutOf(Class<?> type) {
+    return LEFT_OUT.get(type);
+  }
+
+  static boolean isActor(Class<?> type) {
+    return RecipientRef.class.isAssignableFrom(type) || ActorRef.class.isAssignableFrom(type);
+  }
+
+  private static String nameOf(Field field) {
+    return field.getDeclaringClass().getName() + "." + field.getName();
+  }
+
+  /**
+   * Returns the values of an object's fields by their names, in an order that is the same in every
+   * JVM.
+   */
+  static Map<String, @Nullable Object> valuesOf(Object owner, FirstValues.OfKey first) {
+    Map<String, @Nullable Object> values = new LinkedHashMap<>();
     for (Compared each : FIELDS.get(owner.getClass())) {
       Object value = CommandFields.read(each.field(), owner);
       if (isOfProtobuf(each.field())) {
         Optional<String> text = CommandFields.protobufText(each.field(), value);
-        values.add(text.isPresent() ? text.get() : value);
+        values.put(each.name(), text.isPresent() ? text.get() : value);
       } else {
         if (each.kind() == FieldKind.SELF_SET) {
           value = first.of(owner, each.field(), value);
         }
-        values.add(each.isLikeNull(value) ? null : value);
+        values.put(each.name(), each.isLikeNull(value) ? null : value);
       }
     }
     return values;
@@ -93,6 +128,7 @@ final class ComparedFields {
             field ->
                 new Compared(
                     field,
+                    nameOf(field),
                     FieldKind.of(field, code),
                     code.storesOf(field).stream()
                         .filter(it -> code.isGetter(it.method()))

@@ -174,10 +174,10 @@ public final class AskKeys {
           new KeyReusedException(
               entity
                   + " has handled an earlier command with this key, and this command differs from"
-                  + " it. If both are the same request, that request has taken effect, and would"
-                  + " count twice under another key. Give each request one key, and each repeat the"
-                  + " same values. If a field may differ in a repeat, as a cache does, make it"
-                  + " transient, or ask with CommandComparison.byFingerprint");
+                  + " it. The first command stands, and this one has changed nothing. If both are"
+                  + " the same request, that request has taken effect, and would count twice under"
+                  + " another key. If a field may differ in a repeat, as a trace id or a temporary"
+                  + " path does, ask with CommandComparison.byFingerprint");
       case FAILED ->
           new CommandFailedException(
               entity + " has not handled the command: " + outcome.getWhy(),

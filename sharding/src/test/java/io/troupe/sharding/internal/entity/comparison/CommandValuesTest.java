@@ -2,17 +2,22 @@ package io.troupe.sharding.internal.entity.comparison;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.CommandComparison;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.rows.SendKey;
 import java.math.BigDecimal;
 import java.net.URI;
+import java.nio.ByteBuffer;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Calendar;
 import java.util.Collections;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -25,6 +30,7 @@ import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.CollectionConverters;
@@ -264,6 +270,33 @@ class CommandValuesTest {
 
   private static boolean isRefused(Object first, Object later) {
     return isRefused(first, () -> {}, later);
+  }
+
+  private record Booking(String guest, Object when) {}
+
+  /** Has the fields of Joda's dates, and of a delegated property of Kotlin. */
+  static final class Stay {
+    volatile long millis = 1;
+    final Object nights$delegate = 2;
+  }
+
+  @Test
+  void the_fields_that_are_left_out_are_named() {
+    for (Object when :
+        List.of(
+            Date.from(Instant.EPOCH),
+            new Timestamp(1),
+            Calendar.getInstance(),
+            ByteBuffer.allocate(1),
+            PersistenceId.ofUniqueId("a"),
+            List.of(Instant.EPOCH))) {
+      assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", when)))
+          .containsExactly(Booking.class.getName() + ".when");
+    }
+    assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", new Stay())))
+        .containsExactly(
+            Stay.class.getName() + ".millis", Stay.class.getName() + ".nights$delegate");
+    assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", 7))).isEmpty();
   }
 
   private static boolean isRefused(Object first, Runnable between, Object later) {
