@@ -259,7 +259,8 @@ public final class DurableEffects<M, E, S> {
         (state, event, out) -> handle((S) state, (E) event, (Outbox<M>) out),
         views,
         (view, state) -> rows(view, (S) state),
-        Map.copyOf(outcomes));
+        Map.copyOf(outcomes),
+        rules.isEmpty() && !views.isEmpty());
   }
 
   /** Runs the handlers that match an event. Troupe calls this; a test may, too. */

@@ -1,6 +1,7 @@
 package io.troupe.sharding;
 
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
+import io.troupe.sharding.internal.mend.MendList;
 import io.troupe.sharding.internal.mend.MendRequest;
 import java.net.URI;
 import java.time.Instant;
@@ -105,7 +106,7 @@ public final class Mend {
 
   /**
    * Gives an {@code EventSourcedBehavior} the state that it had after an event; 0 gives the empty
-   * state.
+   * state. Events that earlier mends have taken back stay so.
    *
    * @throws IllegalArgumentException if the number is negative
    */
@@ -113,7 +114,7 @@ public final class Mend {
     if (sequenceNr < 0) {
       throw new IllegalArgumentException("sequenceNr is " + sequenceNr + ": give 0 or more");
     }
-    return new Mend(type, new MendRequest.ToEvent(sequenceNr));
+    return new Mend(type, new MendRequest.ToEvent(sequenceNr, Optional.empty()));
   }
 
   /**
@@ -139,7 +140,11 @@ public final class Mend {
     return new Mend(
         type,
         new MendRequest.FromBackup(
-            Objects.requireNonNull(source, "source"), choice, which, /* trustsClear= */ false));
+            Objects.requireNonNull(source, "source"),
+            choice,
+            which,
+            /* trustsClear= */ false,
+            Optional.empty()));
   }
 
   /**
@@ -156,8 +161,34 @@ public final class Mend {
     return new Mend(
         type,
         new MendRequest.FromBackup(
-            from.source(), from.choice(), from.which(), /* trustsClear= */ true),
+            from.source(), from.choice(), from.which(), /* trustsClear= */ true, from.takenBack()),
         isEvenIfWritten);
+  }
+
+  /**
+   * Returns the same mend, with the events that an entity's earlier mends have taken back. A plan
+   * asks for these if it needs them, and the mends were made below compatibility level 6. What the
+   * store knows itself stays as it is.
+   *
+   * @param events one range for each mend of one entity, such as {@code 3,6-7}; or {@code none}, to
+   *     let all those events count again
+   * @throws IllegalArgumentException if the text has another form, or this mend goes neither to an
+   *     event nor to a backup
+   */
+  public Mend withTakenBack(String events) {
+    Optional<MendList> told = Optional.of(MendList.parse(events));
+    if (request instanceof MendRequest.ToEvent to) {
+      return new Mend(type, new MendRequest.ToEvent(to.sequenceNr(), told), isEvenIfWritten);
+    } else if (request instanceof MendRequest.FromBackup from) {
+      return new Mend(
+          type,
+          new MendRequest.FromBackup(
+              from.source(), from.choice(), from.which(), from.trustsClear(), told),
+          isEvenIfWritten);
+    }
+    throw new IllegalArgumentException(
+        "only a mend to an event or from a backup needs the events that were taken back: leave them"
+            + " out");
   }
 
   /**

@@ -143,6 +143,8 @@ public enum Feature {
   LARGE_VALUES_APART(6),
   /** Snapshots list the events that mends have taken back. */
   LISTED_MENDS(6),
+  /** The writes of an entity whose id is too long for rows do not close a view. */
+  LONG_IDS_LEFT_OUT(6),
   ;
 
   private final int level;

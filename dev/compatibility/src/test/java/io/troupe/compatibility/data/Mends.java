@@ -96,6 +96,8 @@ final class Mends {
       Mends node = new Mends(nodes, false);
       done(node.admin.restore(target, step -> {}));
       node.checkAll();
+      node.mend(Mend.toEvent(WORDS, 2), REWOUND); // its second event stays taken back
+      node.checkAll();
     }
     try (Systems nodes = Entities.alone(directory.resolve("imported"), engine, "")) {
       Mends node = new Mends(nodes, false);

@@ -191,25 +191,24 @@ class OutsidersTest {
 
   @Test
   @Tag("ci")
-  void ids_that_are_too_long_for_rows_are_left_out_by_their_whole_or_shown_name() {
+  void an_entity_whose_id_is_too_long_for_rows_is_left_out_and_goes_on_working() {
     run(
         (world, diaries) -> {
-          String id = "long" + "x".repeat(2_000);
-          diaries.start(false);
-          Stream.of("", "1", "2", "3", "4").forEach(end -> diaries.write(id + end, "a"));
+          String id = "long" + "x".repeat(1_116);
+          diaries.start(false).write(id, "a");
+          diaries.write("anna", "a");
           diaries.upgrade();
 
-          assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|longxxx", "1024 bytes");
-          assertThat(leaveOut(world, diaries, id)).isInstanceOf(AdminResult.Done.class);
-          world.pass(Duration.ofSeconds(5)); // the build goes on, and meets the next id
-          String failure = summary(world, diaries).failure().orElseThrow();
-          String shown = failure.substring(failure.indexOf("long"), failure.indexOf(" cannot"));
-          for (int others = 0; others < 4; others++) {
-            assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Done.class);
+          for (String text : List.of("b", "c", "d")) {
+            assertThat(diaries.write(id, text)).isTrue();
+            assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
           }
-          assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Refused.class);
-          assertThat(diaries.rows()).isEmpty();
-          assertThat(summary(world, diaries).failure()).isEmpty();
+          assertThat(diaries.read(0, id)).isEqualTo("abcd");
+          assertThat(summary(world, diaries).leftOutIds())
+              .singleElement()
+              .asString()
+              .startsWith("Diary|longxxx");
+          assertThat(problems(world)).contains("the view texts is read without");
         });
   }
 

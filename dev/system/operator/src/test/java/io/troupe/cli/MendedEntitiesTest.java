@@ -61,6 +61,10 @@ class MendedEntitiesTest {
     assertThat(node.run("mend", "Notes", "--ids", file, "--to-event", "0", "--plan").out())
         .contains("Notes 'Smith, \"John\"'");
     assertThat(node.run(search).failed(2)).contains("exists");
+    assertThat(node.run("entities", "Nothing").failed(1)).contains("Nothing|ID");
+    assertThat(
+            node.run("mend", "Notes", "anna", "--to-event", "1", "--taken-back", "3,2").failed(1))
+        .contains("rising order");
     assertThat(node.run("entities", "Notes", "--try-all").failed(2)).contains("--failing");
     assertThat(node.run("entities", "Nothing", "--failing", "--try-all").failed(1))
         .contains("check the name");

@@ -4,8 +4,8 @@ import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import io.troupe.rig.Rig;
+import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -30,17 +30,15 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
-import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.DeleteSnapshotsFailure;
-import org.apache.pekko.persistence.Persistence;
-import org.apache.pekko.persistence.SnapshotProtocol;
-import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mends that meet later releases, busy entities, sends and timers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -163,33 +161,99 @@ class LastingMendTest {
     }
   }
 
+  /** Writes two good lines and a bad one in each round, and takes the bad one back. */
+  private void mendInRounds(String id, int rounds) {
+    for (int round = 0; round < rounds; round++) {
+      write(id, "a", "b", "X");
+      node.mend(Mend.toEvent("diary", 3L * round + 2), id);
+    }
+  }
+
   @Test
-  void a_rewind_does_not_pass_over_the_unreadable_snapshot_of_an_older_mend() {
-    writeAndMend("thrice");
-    write("thrice", "x");
+  void a_later_mend_brings_back_no_event_of_an_earlier_one() {
+    mendInRounds("thrice", 3);
+    assertThat(write("thrice")).isEqualTo("ababab");
+    node.deleteSnapshots("diary|thrice", 8);
+
     node.mend(Mend.toEvent("diary", 4), "thrice");
-    write("thrice", "e", "y");
-    node.mend(Mend.toEvent("diary", 6), "thrice");
-    diaries.renameState("thrice");
 
-    Mend.Plan plan = node.plan(Mend.toEvent("diary", 4), "thrice");
+    assertThat(write("thrice")).isEqualTo("aba");
+    assertThat(node.refusal(Mend.toEvent("diary", 7), "thrice")).contains("events 5 to 9", "undo");
+  }
 
-    assertThat(plan.changes()).isEmpty();
-    assertThat(plan.refused().get("thrice")).contains("a mend at event 3");
+  @ParameterizedTest
+  @ValueSource(ints = {2, 5})
+  void the_repeat_of_any_mend_gives_the_state_from_before_a_renaming(int event) {
+    String id = "twice-" + event;
+    mendInRounds(id, 2);
+    write(id, "c");
+    diaries.renameState(id);
+
+    node.mend(Mend.toEvent("diary", event), id);
+
+    assertThat(write(id)).isEqualTo("ababc");
+    assertThat(node.plan(Mend.toEvent("diary", 7 - event), id).unchanged()).containsOnlyKeys(id);
+  }
+
+  @Test
+  @Tag("ci")
+  void the_plan_asks_for_the_events_that_mends_without_a_list_have_taken_back() {
+    Path file = directory.resolve("level-5.jsonl");
+    try (Rig old = describe("old", "troupe.compatibility.max-level = 5").start()) {
+      MendingNode other = new MendingNode(old.system("node-1"));
+      for (int to : List.of(1, 3)) {
+        Stream.of("a", "X").forEach(line -> other.ask(Diaries.TYPE, "unlisted", line));
+        other.mend(Mend.toEvent("diary", to), "unlisted");
+        if (to == 1) { // the record of a single mend tells all
+          diaries.renameState("unlisted");
+          assertThat(other.mend(TO_FIRST, "unlisted").after()).isEqualTo("a");
+        }
+      }
+      done(other.admin().export(file, progress -> {}));
+    }
+    done(node.admin().importFrom(file, progress -> {}));
+    write("unlisted", "b");
+    diaries.renameState("unlisted");
+
+    for (int to = 0; to <= 5; to++) {
+      assertThat(node.refusal(Mend.toEvent("diary", to), "unlisted")).contains("--taken-back");
+    }
+    assertThat(node.refusal(TO_FIRST.withTakenBack("2"), "unlisted")).contains("end at event 4");
+    assertThat(node.mend(TO_FIRST.withTakenBack("2,4"), "unlisted").after()).isEqualTo("aab");
+    diaries.renameState("unlisted");
+    node.mend(Mend.toEvent("diary", 3), "unlisted");
+    assertThat(write("unlisted")).isEqualTo("aab");
+  }
+
+  @Test
+  void a_backup_brings_back_no_event_that_a_mend_has_taken_back() {
+    write("saved", "a", "X");
+    URI target = directory.resolve("bad").toUri();
+    done(node.admin().backup(target, false, progress -> {}));
+    node.mend(TO_FIRST, "saved");
+
+    assertThat(node.refusal(Mend.fromBackup("diary", target, Instant.MAX), "saved"))
+        .contains("events 2 to 2", "undo");
+  }
+
+  @Test
+  void a_search_that_could_try_no_entity_is_refused() {
+    EntityTypeKey<Write> type = EntityTypeKey.create(Write.class, "dashed");
+    ReplicatedSharding.get(node.system())
+        .init(Entity.of(type, it -> new Notebook("dashed-" + it.getEntityId())));
+    node.ask(type, "anna", "a");
+
+    assertThat(get(node.admin().findFailing("dashed", Optional.empty(), it -> {})))
+        .isInstanceOf(AdminResult.Refused.class)
+        .asString()
+        .contains("dashed|ID");
   }
 
   @Test
   void the_last_snapshot_with_a_mend_cannot_be_deleted() {
     writeAndMend("deleting");
 
-    Object answer =
-        get(
-            Patterns.ask(
-                Persistence.get(node.system().classicSystem())
-                    .snapshotStoreFor("", ConfigFactory.empty()),
-                new SnapshotProtocol.DeleteSnapshots(
-                    "diary|deleting", SnapshotSelectionCriteria.latest()),
-                Waiting.PATIENCE));
+    Object answer = node.deleteSnapshots("diary|deleting", Long.MAX_VALUE);
 
     assertThat(answer).isInstanceOf(DeleteSnapshotsFailure.class).asString().contains("mend");
     assertThat(node.snapshots("diary|deleting")).containsExactly(3L);

@@ -133,7 +133,8 @@ class MendTest {
         .containsOnlyKeys("twice");
     assertThat(node.snapshots("account|twice")).containsExactly(6L);
     assertThat(node.refusal(DROP, "twice")).contains("a mend at event 3");
-    assertThat(node.refusal(Mend.toEvent("account", 5), "twice")).contains("a mend at event 3");
+    assertThat(node.plan(Mend.toEvent("account", 5), "twice").changes().get(0).after())
+        .isEqualTo("ade");
     assertThat(node.read("twice")).isEqualTo("adef");
   }
 
@@ -171,7 +172,7 @@ class MendTest {
     node.mend(Mend.undo("account"), "stacked");
 
     assertThat(node.read("stacked")).isEqualTo("adefgh");
-    assertThat(between.refused().get("stacked")).contains("a mend at event 3");
+    assertThat(between.changes().get(0).after()).isEqualTo("a");
   }
 
   @Test
@@ -323,7 +324,7 @@ class MendTest {
 
   @Test
   @Tag("ci")
-  void a_mend_survives_an_increment_and_an_export_which_both_need_level_4() {
+  void a_mend_survives_an_increment_and_an_export_which_both_need_level_6() {
     node.write("restored", "abc");
     backUp("moved");
     node.mend(Mend.toEvent("account", 1), "restored");
@@ -350,7 +351,7 @@ class MendTest {
       other.write("early", "a");
       assertThat(other.refusal(DROP, "early")).contains("level 4");
       assertThat(get(other.admin().importFrom(file, progress -> {})).toString())
-          .contains("Refused", "level 4");
+          .contains("Refused", "level 6");
     }
   }
 }

@@ -4,6 +4,7 @@ import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.rig.samples.Notebook.Write;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.testkit.multijvm.Waiting;
@@ -12,6 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.Persistence;
+import org.apache.pekko.persistence.SnapshotProtocol;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 
 /** A node through which a test writes {@link MendedBooks}, and mends. */
 record MendingNode(ActorSystem<?> system) {
@@ -55,6 +60,16 @@ record MendingNode(ActorSystem<?> system) {
     return get(reader(id).snapshots(Long.MAX_VALUE, 10)).items().stream()
         .map(EntityReader.Stored::number)
         .toList();
+  }
+
+  /** Returns the answer of the snapshot store. */
+  Object deleteSnapshots(String id, long upTo) {
+    return get(
+        Patterns.ask(
+            Persistence.get(system.classicSystem()).snapshotStoreFor("", ConfigFactory.empty()),
+            new SnapshotProtocol.DeleteSnapshots(
+                id, SnapshotSelectionCriteria.create(upTo, Long.MAX_VALUE)),
+            Waiting.PATIENCE));
   }
 
   String row(String id) {

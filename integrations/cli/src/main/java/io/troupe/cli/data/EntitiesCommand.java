@@ -31,7 +31,8 @@ import picocli.CommandLine.Spec;
       "List the ids of the entities of a type that have events or a durable state, in order.",
       "",
       "With --failing, list the entities that cannot recover. Exits with 1 if a node that may lead"
-          + " shards does not answer, or the file of ids is incomplete."
+          + " shards does not answer, the file of ids is incomplete, or nothing is stored under"
+          + " TYPE|ID."
     })
 public final class EntitiesCommand implements Callable<Integer> {
 
@@ -165,6 +166,15 @@ public final class EntitiesCommand implements Callable<Integer> {
           out.warning("there are more: add --after " + page.path("next").asText());
         }
       }
+    }
+    if (!isMended
+        && after.isEmpty()
+        && page.path("ids").isEmpty()
+        && !page.path("next").isTextual()) {
+      throw new CommandFailure(
+          ExitCode.NO,
+          "nothing is stored under %s|ID: check the name. Entities with another persistence id or plugin cannot be listed"
+              .formatted(type));
     }
   }
 }

@@ -90,6 +90,14 @@ public final class MendCommand implements Callable<Integer> {
       description = "With --from-backup: also take a backup from before the encryption.")
   private boolean trustsUnencrypted;
 
+  @Option(
+      names = "--taken-back",
+      paramLabel = "EVENTS",
+      description =
+          "If the plan asks: the events that earlier mends have taken back, such as 3,6-7, or"
+              + " none.")
+  private @Nullable String takenBack;
+
   @Option(names = "--undo", description = "Bring back what the last mend has replaced.")
   private boolean isUndo;
 
@@ -144,6 +152,9 @@ public final class MendCommand implements Callable<Integer> {
         body.put("trustUnencrypted", true);
       }
     }
+    if (takenBack != null) {
+      body.put("takenBack", takenBack);
+    }
     if (since != null) {
       body.put("dropSnapshotsSince", Arguments.time("--since", since).toString());
     } else if (toEvent != null) {
@@ -178,7 +189,7 @@ public final class MendCommand implements Callable<Integer> {
     }
     if (ids.isEmpty()) {
       throw new CommandFailure(
-          ExitCode.NO, "no entity of type " + type + " is stored: check the name");
+          ExitCode.NO, "no entity of type " + type + " is stored under TYPE|ID: check the name");
     }
     return ids;
   }

@@ -247,6 +247,13 @@ public final class Regions implements Extension {
       behaviors.put(name, id -> withoutHost(entity, id));
       publish(name, startHosting(type, extractorOf(entity)), !hasRole);
       type.once().ifPresent(once -> views.add(once.views(), id -> withoutHost(entity, id)));
+      type.once()
+          .ifPresent(
+              once ->
+                  StoreNode.get(system)
+                      .health()
+                      .problems()
+                      .add("the views of " + name, once::problems));
       (effects.isPresent() ? withEffects : withoutEffects).add(name);
       if (effects.isPresent() && withEffects.size() == 1) {
         startDeliveries();

@@ -137,7 +137,8 @@ final class WarmUp {
             (state, event, out) -> {},
             List.of(),
             (view, state) -> Map.of(),
-            Map.of());
+            Map.of(),
+            /* hasOnlyViews= */ false);
     EntityType type =
         EntityType.typed(
             Entity.of(key, context -> behavior(context.getEntityId()))

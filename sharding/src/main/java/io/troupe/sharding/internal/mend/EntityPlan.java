@@ -8,6 +8,8 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.mend.TrialStates.State;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.MendEntity;
 import io.troupe.sharding.internal.proto.store.MendRecord;
 import io.troupe.sharding.internal.proto.store.MendStatus;
@@ -19,8 +21,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +63,7 @@ final class EntityPlan {
   private final StoredEntity stored;
   private final MendStatus status;
   private final MendRequest request;
+  private final MendList mends;
   private final @Nullable BackedUpEntities backup;
 
   EntityPlan(TrialStates trials, MendRequest request, Optional<BackedUpEntities> backup) {
@@ -66,6 +71,7 @@ final class EntityPlan {
     this.stored = trials.stored();
     this.status = stored.status();
     this.request = request;
+    this.mends = request.takenBack().map(stored.mends()::completedBy).orElseGet(stored::mends);
     this.backup = backup.orElse(null);
   }
 
@@ -86,25 +92,26 @@ final class EntityPlan {
     if (!isRepeat()) {
       return decide(present);
     } else if (!(request instanceof MendRequest.DropSnapshots)) {
-      return repeatedOr(() -> decide(present));
+      return repeatedOr(repeated(), () -> decide(present));
     }
     return decide(present) // the entity may have new wrong snapshots
         .exceptionallyCompose(
             failure ->
                 Stages.causeOf(failure) instanceof Refusal
-                    ? repeatedOr(() -> CompletableFuture.failedStage(failure))
+                    ? repeatedOr(repeated(), () -> CompletableFuture.failedStage(failure))
                     : CompletableFuture.failedStage(failure));
   }
 
   /** A repeat has nothing to do only while the entity recovers with its mend. */
-  private CompletionStage<Outcome> repeatedOr(Supplier<CompletionStage<Outcome>> otherwise) {
+  private CompletionStage<Outcome> repeatedOr(
+      Outcome same, Supplier<CompletionStage<Outcome>> otherwise) {
     return trials
         .present()
         .thenCompose(
             state ->
                 state.hasFailed() || stored.newestSnapshot().getMendedAt() < stored.mendedAt()
                     ? otherwise.get()
-                    : completedStage(repeated()));
+                    : completedStage(same));
   }
 
   private boolean isRepeat() {
@@ -174,16 +181,12 @@ final class EntityPlan {
     } else if (request instanceof MendRequest.DropSnapshots drop) {
       return dropSnapshots(present, drop.since());
     } else if (request instanceof MendRequest.ToEvent to) {
-      return toEvent(present, to.sequenceNr());
+      return rewind(present, new Rewind(to.sequenceNr(), Optional.empty()));
     } else if (request instanceof MendRequest.Undo) {
       return undo(present);
     }
     SavedEntity saved = inBackup(SavedEntity::highest);
-    return saveSnapshot(
-        present,
-        trials.of(saved),
-        new Rewind(saved.highest(), Optional.of(saved)),
-        "the state is from " + backupName() + ", and ");
+    return rewind(present, new Rewind(saved.highest(), Optional.of(saved)));
   }
 
   /**
@@ -208,7 +211,12 @@ final class EntityPlan {
               if (kept.equals(present)) {
                 return keepSnapshotOfMend(present);
               }
-              requireReplay(kept, stored.newest());
+              if (kept.getMendedAt() < mends.end()) {
+                throw new Refusal(
+                    "its snapshots hold a mend at event %d, and without them the bad events would count again: choose a later time, or undo that mend"
+                        .formatted(mends.end()));
+              }
+              requireEvents(kept, stored.newest());
               long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
               String note =
                   kept.hasState()
@@ -239,31 +247,115 @@ final class EntityPlan {
             });
   }
 
-  private CompletionStage<Outcome> toEvent(Snapshot present, long number) {
-    if (number > stored.newest()) {
+  /**
+   * If the entity cannot read its mends any more, the repeat of any of them makes all of them
+   * again.
+   */
+  private CompletionStage<Outcome> rewind(Snapshot present, Rewind rewind) {
+    if (rewind.to() > stored.newest()) {
       throw new Refusal(
-          "it has no event %d: its last event is %d".formatted(number, stored.newest()));
+          "it has no event %d: its last event is %d".formatted(rewind.to(), stored.newest()));
     }
-    CompletionStage<State> good =
-        stored
-            .snapshot(number, Long.MAX_VALUE)
-            .thenCompose(
-                start ->
-                    trials
-                        .reads(start)
-                        .thenApply(isRead -> isRead ? start : without(start, number)))
-            .thenCompose(
-                start -> {
-                  requireReplay(start, number);
-                  return trials.of(start, number);
-                });
-    return saveSnapshot(present, good, new Rewind(number, Optional.empty()), "");
+    MendList earlier =
+        rewind
+            .backedUp()
+            .map(
+                it ->
+                    it.snapshot(SnapshotSelectionCriteria.latest())
+                        .map(MendList::of)
+                        .orElse(MendList.NONE))
+            .orElseGet(() -> mends.upTo(rewind.to()));
+    // The backup of the last mend tells what that mend has taken back.
+    boolean isToldByBackup =
+        backup != null
+            && isRepeat()
+            && mends.lastUnknown() == mends.end()
+            && rewind.to() < mends.end();
+    MendList all = isToldByBackup ? earlier.plus(rewind.to(), mends.end()) : mends;
+    // A mend to event 0 needs no earlier event, but it may be a repeat.
+    all.firstMissingIn(earlier, all.lastUnknown() > 0 ? Math.max(1, rewind.to()) : rewind.to())
+        .ifPresent(EntityPlan::refuseFor);
+    Supplier<CompletionStage<Outcome>> anew =
+        () -> saveSnapshot(present, rewind, earlier.plus(rewind.to(), stored.newest()), false);
+    if (!all.hasMendTo(rewind.to()) || status.getDeletedTo() > all.end()) {
+      return anew.get();
+    }
+    return trials
+        .reads(present)
+        .thenCompose(
+            isRead -> {
+              if (!isRead || present.getMendedAt() < all.end()) {
+                return saveSnapshot(present, rewind, all.after(earlier, rewind.to()), true);
+              }
+              return wereMendsMadeAgain()
+                  ? repeatedOr(
+                      new Unchanged(
+                          "its last mend has made this one again. To go back once more, mend it to"
+                              + " the last event that this one has taken back"),
+                      anew)
+                  : anew.get();
+            });
   }
 
-  /** Returns no snapshot in place of an unreadable one, unless that has a mend. */
-  private static Snapshot without(Snapshot unreadable, long to) {
-    requireKeepsMend(unreadable.getMendedAt(), Snapshot.getDefaultInstance(), to);
-    return Snapshot.getDefaultInstance();
+  private boolean wereMendsMadeAgain() {
+    MendList replaced = stored.replacedMends();
+    return status.getLast().getDropFrom() == mends.end()
+        && replaced.end() == mends.end()
+        && mends.firstMissingIn(replaced, mends.end()).isEmpty();
+  }
+
+  private static void refuseFor(ListedMend mend) {
+    throw new Refusal(
+        mend.hasTo()
+            ? "a mend has taken back its events %d to %d, and they would count again: choose an earlier or a later state, or undo that mend"
+                .formatted(mend.getTo() + 1, mend.getAt())
+            : "it has a mend at event %d, and its data does not tell which events up to there were taken back. Which were they? Name them with --taken-back, such as 3,6-7, or let them count again with --taken-back none"
+                .formatted(mend.getAt()));
+  }
+
+  /**
+   * Returns the newest snapshot up to an event in which no event counts that is taken back, if it
+   * is readable.
+   */
+  private CompletionStage<Snapshot> startOfReplay(long upTo, MendList list) {
+    return stored
+        .snapshot(upTo, Long.MAX_VALUE)
+        .thenCompose(
+            start ->
+                list.firstMissingIn(MendList.of(start), start.getSequenceNr())
+                    .map(missing -> startOfReplay(missing.getTo(), list))
+                    .orElseGet(
+                        () ->
+                            trials
+                                .reads(start)
+                                .thenApply(
+                                    isRead -> isRead ? start : Snapshot.getDefaultInstance())));
+  }
+
+  /** Returns the state of the events that count, up to the last mend of a list. */
+  private CompletionStage<Serialized> stateWith(MendList list, Rewind rewind) {
+    Executor usersCode = trials.setup().usersCode();
+    long last = list.lastCounted(list.end());
+    CompletionStage<Snapshot> first =
+        rewind.backedUp().isEmpty()
+            ? startOfReplay(Math.max(last, rewind.to()), list)
+            : trials
+                .of(rewind.backedUp().get())
+                .thenApplyAsync(trials::asSnapshot, usersCode)
+                .thenApply(
+                    state ->
+                        Snapshot.newBuilder().setSequenceNr(rewind.to()).setState(state).build());
+    return first
+        .thenCompose(
+            start -> {
+              if (start.getSequenceNr() < list.lastUnknown()) {
+                refuseFor(list.all().get(0));
+              }
+              requireEvents(start, last);
+              return trials.load(start, start.getSequenceNr(), last, list);
+            })
+        .thenCompose(trials::of)
+        .thenApplyAsync(trials::asSnapshot, usersCode);
   }
 
   private static String eventsAfter(long number, long last) {
@@ -299,47 +391,33 @@ final class EntityPlan {
 
   /** The state after the mend is recovered from the new snapshot's bytes, as the entity will do. */
   private CompletionStage<Outcome> saveSnapshot(
-      Snapshot present, CompletionStage<State> good, Rewind rewind, String origin) {
-    return good.thenApplyAsync(trials::asSnapshot, trials.setup().usersCode())
+      Snapshot present, Rewind rewind, MendList list, boolean isAgain) {
+    ListedMend last = list.all().get(list.all().size() - 1);
+    String note =
+        (backup == null ? "" : "the state is from " + backupName() + ", and ")
+            + eventsAfter(last.getTo(), last.getAt())
+            + (list.all().size() > 1 ? "; its earlier mends stay in force" : "")
+            + (isAgain ? "; this replaces its lost mend, and later events count" : "");
+    return stateWith(list, rewind)
         .thenCompose(
-            state ->
-                replacesLostMend(present, rewind)
-                    .thenCompose(
-                        isAgain -> {
-                          long at = isAgain ? stored.mendedAt() : stored.newest();
-                          Snapshot next =
-                              Snapshot.newBuilder()
-                                  .setSequenceNr(at)
-                                  .setMendedAt(at)
-                                  .setState(state)
-                                  .build();
-                          String note =
-                              origin
-                                  + eventsAfter(rewind.to(), at)
-                                  + (isAgain
-                                      ? "; this replaces its lost mend, and later events count"
-                                      : "");
-                          return replaceSnapshot(changeTo(next), present, next, note)
-                              .thenApply(planned -> isAgain ? planned : planned.as(rewind));
-                        }));
-  }
-
-  /**
-   * Returns whether the entity cannot read its mend any more. A new mend then takes the place of
-   * that one, so that the entity keeps what it has written since.
-   */
-  private CompletionStage<Boolean> replacesLostMend(Snapshot present, Rewind rewind) {
-    long mendedAt = stored.mendedAt();
-    if (rewind.to() >= mendedAt || status.getDeletedTo() > mendedAt) {
-      return completedStage(false);
-    }
-    return present.getMendedAt() < mendedAt
-        ? completedStage(true)
-        : trials.reads(present).thenApply(isRead -> !isRead);
+            state -> {
+              Snapshot next =
+                  Snapshot.newBuilder()
+                      .setSequenceNr(list.end())
+                      .setMendedAt(list.end())
+                      .addAllMends(list.all())
+                      .setState(state)
+                      .build();
+              return replaceSnapshot(changeTo(next), present, next, note);
+            })
+        .thenApply(planned -> isAgain ? planned : planned.as(rewind));
   }
 
   private MendEntity.Builder changeTo(Snapshot next) {
     MendEntity.Builder change = MendEntity.newBuilder().setSnapshot(next.getState());
+    if (stored.shard().supports(Feature.LISTED_MENDS)) {
+      change.addAllMends(next.getMendsList());
+    }
     if (next.getSequenceNr() == stored.newest()) {
       return change;
     } else if (!stored.shard().supports(Feature.MEND_HOLDS)) {
@@ -372,26 +450,6 @@ final class EntityPlan {
             note + "; views of its type cannot be read until it recovers",
             Optional.empty())
         : new Planned(change, before, after.orRefuse(), note, Optional.empty());
-  }
-
-  /**
-   * Refuses unless a snapshot and the events up to a number give a state that the entity has had.
-   */
-  private void requireReplay(Snapshot start, long to) {
-    requireKeepsMend(stored.mendedAt(), start, to);
-    status
-        .getLast()
-        .getSnapshotsList()
-        .forEach(saved -> requireKeepsMend(saved.getMendedAt(), start, to));
-    requireEvents(start, to);
-  }
-
-  private static void requireKeepsMend(long mendedAt, Snapshot start, long to) {
-    if (mendedAt > start.getMendedAt() && mendedAt <= to) {
-      throw new Refusal(
-          "its snapshots hold a mend at event %d, and without them the bad events would count again: choose a later time or event, or undo that mend"
-              .formatted(mendedAt));
-    }
   }
 
   private void requireEvents(Snapshot start, long to) {

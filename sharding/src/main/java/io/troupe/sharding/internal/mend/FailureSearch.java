@@ -118,7 +118,15 @@ public final class FailureSearch {
                 lists
                     .entities(type, IDS_IN_PAGE, Optional.ofNullable(next))
                     .thenCompose(this::tryAll))
-        .thenApply(all -> new Mend.Findings(tried.get(), failing, Optional.ofNullable(next)));
+        .thenApply(
+            all -> {
+              if (tried.get() == 0 && after.isEmpty()) {
+                throw new Refusal(
+                    "nothing is stored under %s|ID, so no entity was tried. Entities with another persistence id or plugin cannot be tried: send each a message, and see `troupe entities --failing`"
+                        .formatted(Printable.of(type)));
+              }
+              return new Mend.Findings(tried.get(), failing, Optional.ofNullable(next));
+            });
   }
 
   private CompletionStage<Boolean> tryAll(EntityPage page) {

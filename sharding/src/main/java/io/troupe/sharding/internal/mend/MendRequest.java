@@ -7,6 +7,7 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
+import java.util.Optional;
 
 /** The change that an operator wants for each entity. */
 public sealed interface MendRequest {
@@ -15,6 +16,11 @@ public sealed interface MendRequest {
    */
   String text();
 
+  /** Returns what the operator knows of earlier mends that the store does not list. */
+  default Optional<MendList> takenBack() {
+    return Optional.empty();
+  }
+
   record DropSnapshots(Instant since) implements MendRequest {
     @Override
     public String text() {
@@ -22,15 +28,22 @@ public sealed interface MendRequest {
     }
   }
 
-  record ToEvent(long sequenceNr) implements MendRequest {
+  record ToEvent(long sequenceNr, Optional<MendList> takenBack) implements MendRequest {
+    static final String WORDS = "to event ";
+
     @Override
     public String text() {
-      return "to event " + sequenceNr;
+      return WORDS + sequenceNr;
     }
   }
 
   /** The source is no part of the text, as it may hold a secret. */
-  record FromBackup(URI source, BackupChoice choice, String which, boolean trustsClear)
+  record FromBackup(
+      URI source,
+      BackupChoice choice,
+      String which,
+      boolean trustsClear,
+      Optional<MendList> takenBack)
       implements MendRequest {
     /** Opens the source with the keys of a configuration. Blocks. */
     BackupTarget open(Config config) throws IOException {

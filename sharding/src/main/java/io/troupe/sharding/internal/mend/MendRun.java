@@ -268,6 +268,8 @@ public final class MendRun {
     if (ids.size() > MAX_IDS) {
       throw new Refusal(
           "these are %d ids: name at most %d in one call".formatted(ids.size(), MAX_IDS));
+    } else if (ids.size() > 1 && request.takenBack().filter(it -> it.end() > 0).isPresent()) {
+      throw new Refusal("--taken-back gives the events of one entity: name only that entity");
     }
     ids.forEach(id -> Names.require("persistence id", persistenceIdOf(id)));
     return using(
@@ -418,7 +420,7 @@ public final class MendRun {
                 .formatted(
                     status.getLast().getMend(),
                     status.getWasErased(),
-                    request.text(),
+                    request.text() + request.takenBack().map(MendList::toString).orElse(""),
                     backup.map(it -> it.backup().id()).orElse("")))
         + halfOf(Long.toString(status.getVersion()));
   }

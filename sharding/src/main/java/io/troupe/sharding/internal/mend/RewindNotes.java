@@ -96,7 +96,7 @@ final class RewindNotes {
       return completedStage(true);
     }
     return trials
-        .load(Snapshot.getDefaultInstance(), 0, rewind.to())
+        .load(Snapshot.getDefaultInstance(), 0, rewind.to(), stored.mends())
         .thenCompose(
             entity ->
                 trials.of(

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.proto.rows.ReadDeliveries;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Item;
+import io.troupe.sharding.internal.proto.store.MendRecord;
 import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadEvents;
@@ -119,6 +120,30 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
     return Math.max(
         newestSnapshot.getMendedAt(),
         status.getMendedAt() > status.getDeletedTo() ? status.getMendedAt() : 0);
+  }
+
+  /** Returns its mends. Without a stored list, only the record of the last mend may tell of one. */
+  MendList mends() {
+    long at = mendedAt();
+    if (newestSnapshot.getMendsCount() > 0 && newestSnapshot.getMendedAt() == at) {
+      return MendList.of(newestSnapshot);
+    }
+    MendRecord last = status.getLast();
+    if (last.getDropFrom() == at && last.getRequest().startsWith(MendRequest.ToEvent.WORDS)) {
+      long to = Long.parseLong(last.getRequest().substring(MendRequest.ToEvent.WORDS.length()));
+      if (replacedMends().end() <= to) {
+        return replacedMends().plus(to, at);
+      }
+    }
+    return MendList.unknownUpTo(at);
+  }
+
+  /** Returns the mends that it had before its last mend. */
+  MendList replacedMends() {
+    return status.getLast().getSnapshotsList().stream()
+        .findFirst()
+        .map(MendList::of)
+        .orElse(MendList.NONE);
   }
 
   /** Returns the newest snapshot within inclusive bounds, or the default instance. */

@@ -19,6 +19,7 @@ import io.troupe.sharding.internal.proto.backup.DurableState;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.Objects;
@@ -142,6 +143,11 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
 
   /** Returns an entity with a snapshot, if that has a state, and the stored events of a range. */
   CompletionStage<SavedEntity> load(Snapshot snapshot, long after, long to) {
+    return load(snapshot, after, to, MendList.NONE);
+  }
+
+  /** Does the same without the events that mends have taken back, which may be unreadable. */
+  CompletionStage<SavedEntity> load(Snapshot snapshot, long after, long to, MendList mends) {
     SavedEntity entity = empty();
     AtomicLong loaded = new AtomicLong(after);
     // Without the highest number, a behavior that passes over the snapshot would seem to be empty.
@@ -153,11 +159,12 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
                 .thenCompose(added -> add(entity, BackupRecord.newBuilder().setHistory(highest)))
             : completedStage(true);
     return begun
-        .thenCompose(added -> setup.steps().repeat(() -> addEvents(entity, loaded, to)))
+        .thenCompose(added -> setup.steps().repeat(() -> addEvents(entity, loaded, to, mends)))
         .thenApply(all -> entity);
   }
 
-  private CompletionStage<Boolean> addEvents(SavedEntity entity, AtomicLong loaded, long to) {
+  private CompletionStage<Boolean> addEvents(
+      SavedEntity entity, AtomicLong loaded, long to, MendList mends) {
     return loaded.get() >= to
         ? completedStage(false)
         : stored
@@ -167,8 +174,23 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
                   loaded.set(page.getHighest());
                   return page.getEventsCount() == 0
                       ? completedStage(false)
-                      : add(entity, BackupRecord.newBuilder().setHistory(page));
+                      : add(entity, BackupRecord.newBuilder().setHistory(counted(page, mends)));
                 });
+  }
+
+  /** An event that names a missing one before it would pass for the end of deleted events. */
+  private static History.Builder counted(History page, MendList mends) {
+    History.Builder counted = History.newBuilder();
+    for (EventRecord event : page.getEventsList()) {
+      long number = event.getEvent().getSequenceNr();
+      if (mends.lastCounted(number) == number) {
+        boolean followsMend = mends.lastCounted(event.getPrevious()) < event.getPrevious();
+        counted
+            .setHighest(number)
+            .addEvents(followsMend ? event.toBuilder().clearPrevious().build() : event);
+      }
+    }
+    return counted;
   }
 
   CompletionStage<State> of(StateRecord state) {

@@ -170,7 +170,7 @@ final class EntityChecks {
         .ifPresentOrElse(
             why ->
                 findings.add(
-                    Kind.RECOVERY,
+                    effects.hasOnlyViews() ? Kind.VIEW : Kind.RECOVERY,
                     id,
                     "it cannot have DurableEffects: ",
                     new IllegalArgumentException(why)),

@@ -26,6 +26,7 @@ import io.troupe.sharding.ViewPage;
 import io.troupe.sharding.ViewQuery;
 import io.troupe.sharding.ViewRow;
 import io.troupe.sharding.Views;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.StoredViews;
 import java.net.URI;
 import java.nio.file.Path;
@@ -102,6 +103,32 @@ class ViewsTest {
     return ReplicatedSharding.get(on)
         .entityRefOnce(type, id)
         .ask(replyTo -> new Write(text, replyTo), PATIENCE);
+  }
+
+  @Test
+  void a_view_does_not_stop_an_entity_with_another_persistence_id(@TempDir Path directory) {
+    try (Rig own = Rig.of(1, directory).start()) {
+      EntityTypeKey<Write> type = EntityTypeKey.create(Write.class, "Dashed");
+      ReplicatedSharding sharding = ReplicatedSharding.get(own.system());
+      sharding.init(
+          Entity.of(
+              type, it -> Note.withEvents(PersistenceId.ofUniqueId("Dashed-" + it.getEntityId()))),
+          DurableEffects.none(type)
+              .view(View.of("dashed", Integer.class), (text, rows) -> words((String) text, rows)));
+
+      assertThatThrownBy(() -> get(ask(own.system(), type, "anna", "a")))
+          .hasStackTraceContaining("not TYPE|id");
+      assertThat(
+              get(
+                  sharding
+                      .entityRefFor(type, "anna")
+                      .<String>ask(replyTo -> new Write("b", replyTo), PATIENCE)))
+          .isEqualTo("b");
+      assertThatThrownBy(() -> get(ask(own.system(), type, "anna", "c")))
+          .hasStackTraceContaining("not TYPE|id");
+      assertThat(StoreNode.get(own.system()).health().problems().now())
+          .anyMatch(it -> it.contains("the views of type Dashed"));
+    }
   }
 
   private void write(EntityTypeKey<Write> type, String id, String text) {

@@ -39,6 +39,7 @@ public final class MendRoutes {
           "before",
           "backup",
           "trustUnencrypted",
+          "takenBack",
           "undo");
 
   private final ActorSystem<?> system;
@@ -57,7 +58,7 @@ public final class MendRoutes {
 
   public void addTo(Router router) {
     // Takes `{type, ids[], dropSnapshotsSince?, toEvent?, source?, before?, backup?,
-    // trustUnencrypted?, undo?}`.
+    // trustUnencrypted?, takenBack?, undo?}`.
     // Starts a job with the result `{changes[{id, version, before, after, notes[]}], unchanged{},
     // refused{}}`. After a minute the result is `{expired}`. See docs/operate/mending.md.
     router.postToRead("/troupe/mend/plan", this::plan);
@@ -146,9 +147,15 @@ public final class MendRoutes {
                   + " \"backup\"; \"undo\".")
           .raised();
     }
-    return body.flag("trustUnencrypted") && body.has("source")
-        ? asked.get(0).trustingUnencrypted()
-        : asked.get(0);
+    Mend mend =
+        body.flag("trustUnencrypted") && body.has("source")
+            ? asked.get(0).trustingUnencrypted()
+            : asked.get(0);
+    try {
+      return body.optionalText("takenBack").map(mend::withTakenBack).orElse(mend);
+    } catch (IllegalArgumentException e) {
+      throw Problem.badRequest("In \"takenBack\", " + e.getMessage() + ".").raised();
+    }
   }
 
   /** Jackson shows the content of the reference. */

@@ -14,6 +14,8 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  *
  * @param rows makes the rows of a state in one of the views
  * @param outcomes by the names of the kinds of call
+ * @param hasOnlyViews whether there are views, and no handlers. An entity that cannot have effects
+ *     then runs without them
  */
 public record DeclaredEffects(
     EntityTypeKey<?> typeKey,
@@ -21,7 +23,8 @@ public record DeclaredEffects(
     Handler handler,
     List<View<?>> views,
     BiFunction<View<?>, Object, Map<ViewKey, ?>> rows,
-    Map<String, CallOutcomes<?, ?, ?>> outcomes) {
+    Map<String, CallOutcomes<?, ?, ?>> outcomes,
+    boolean hasOnlyViews) {
 
   /**
    * Returns why an entity with this id and kind of behavior cannot have these effects, with the

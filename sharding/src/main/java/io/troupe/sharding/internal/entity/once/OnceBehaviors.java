@@ -6,7 +6,6 @@ import io.troupe.sharding.internal.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers.Found;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.BehaviorInterceptor;
@@ -58,6 +57,9 @@ public final class OnceBehaviors {
     /** The reason to stop the entity, whatever its supervisors would do. */
     private @Nullable IllegalStateException refusal;
 
+    /** The reason why the entity runs as it is, and takes no command with a key. */
+    private @Nullable String whyPlain;
+
     private Running(OnceHost host, String entityId) {
       super(Object.class);
       this.host = host;
@@ -81,7 +83,8 @@ public final class OnceBehaviors {
         return found;
       }
       CommandTraces traces = new CommandTraces();
-      return traces.around(WrappedHandlers.wrap(found, it -> wrapperFor(it, traces)));
+      Behavior<Object> wrapped = WrappedHandlers.wrap(found, it -> wrapperFor(it, traces));
+      return whyPlain == null ? traces.around(wrapped) : found;
     }
 
     @Override
@@ -97,16 +100,16 @@ public final class OnceBehaviors {
         return started;
       }
       refuse(why);
-      return Behaviors.stopped();
+      return refusal == null ? started : Behaviors.stopped();
     }
 
     /** A behavior that starts again has lost the commands in its stashes. */
     private CommandWrapper wrapperFor(Found found, CommandTraces traces) {
       boolean isRestart = isFound;
       isFound = true;
-      Optional<String> unfit = host.type().unfitness(found, entityId);
-      if (unfit.isPresent()) {
-        throw refuse(unfit.get());
+      host.type().unfitness(found, entityId).ifPresent(this::refuse);
+      if (refusal != null) {
+        throw refusal;
       } else if (isRestart) {
         host.tickets().restarted(entityId);
       }
@@ -119,13 +122,16 @@ public final class OnceBehaviors {
           new StashedTimers(host.type().stashCapacityOf(found)));
     }
 
-    private IllegalStateException refuse(String why) {
+    private void refuse(String why) {
       String message =
           "an entity of type %s cannot have DurableEffects, as %s"
               .formatted(Printable.of(host.type().name()), why);
       host.tickets().failAll(entityId, message);
-      refusal = new IllegalStateException(message);
-      return refusal;
+      if (host.type().runsWithoutRows(entityId, why)) {
+        whyPlain = message;
+      } else {
+        refusal = new IllegalStateException(message);
+      }
     }
 
     @Override
@@ -139,6 +145,12 @@ public final class OnceBehaviors {
     @Override
     public Behavior<Object> aroundReceive(
         TypedActorContext<Object> context, Object message, ReceiveTarget<Object> target) {
+      if (whyPlain != null && message instanceof Envelope keyed) {
+        if (keyed.take()) {
+          keyed.fail(whyPlain);
+        }
+        return Behaviors.same();
+      }
       return run(() -> target.apply(context, message));
     }
 

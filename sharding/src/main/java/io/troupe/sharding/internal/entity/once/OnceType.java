@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,6 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
 
 /** A type of entity that is started with {@code DurableEffects}. Thread-safe. */
 public final class OnceType {
@@ -40,6 +42,7 @@ public final class OnceType {
   private final Duration keyRetention;
   private final AtomicBoolean hasNotedEnvelopes = new AtomicBoolean();
   private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
+  private volatile List<String> problems = List.of();
 
   /**
    * Checks that the type can have rows.
@@ -173,6 +176,26 @@ public final class OnceType {
       return Optional.of("its plugin is \"" + plugin + "\": use " + own);
     }
     return effects.unfitness(entityId, found.isEventSourced());
+  }
+
+  /**
+   * Returns whether an entity that cannot have rows may run without them, and notes it for health.
+   */
+  boolean runsWithoutRows(String entityId, String why) {
+    // The shard itself reports a long id.
+    if (effects.hasOnlyViews()
+        && ByteString.copyFromUtf8(name() + "|" + entityId).size() <= RowLimits.MAX_NAME_BYTES) {
+      problems =
+          List.of(
+              Printable.of(
+                  "the views of type %s get no rows from an entity, as %s".formatted(name(), why)));
+    }
+    return effects.hasOnlyViews();
+  }
+
+  /** Returns a line for health if an entity has run without its views on this node. */
+  public List<String> problems() {
+    return problems;
   }
 
   int stashCapacityOf(Found found) {

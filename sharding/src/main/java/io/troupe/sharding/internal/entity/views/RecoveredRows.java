@@ -37,21 +37,29 @@ record RecoveredRows(
   /**
    * Returns a marked entity's rows in all views of its type. A failure is part of the result.
    *
-   * @param namesLongIds whether an id that is too long is a failure. Else it gets no rows, as the
+   * @param namesLongIds whether an id that is too long is left out. Else it gets no rows, as the
    *     shard could neither name it nor leave it out; {@code KeepViews.checks_ids} finds it later
    */
   CompletionStage<RowsOfEntity> of(KeyedValue marked, boolean namesLongIds) {
     String entityId = marked.getKey().toStringUtf8();
     String id = views.type() + "|" + entityId;
+    RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
+    if (ByteString.copyFromUtf8(id).size() > RowLimits.MAX_NAME_BYTES) {
+      views
+          .names()
+          .forEach(name -> entity.addViewsBuilder().setView(name).setIsLeftOut(namesLongIds));
+      return CompletableFuture.completedStage(entity.build());
+    }
     return limit
         .take(
             () ->
                 pace.runSmall(
                     BackgroundWork.VIEWS,
-                    () -> recover(id, entityId, storesFor(marked), namesLongIds)))
+                    () ->
+                        TrialRecovery.run(
+                            system, id, () -> behaviors.apply(entityId), storesFor(marked))))
         .handleAsync(
             (recovered, failure) -> {
-              RowsOfEntity.Builder entity = RowsOfEntity.newBuilder().setPersistenceId(id);
               for (View<?> view : views.views()) {
                 entity.addViews(
                     failure == null
@@ -65,18 +73,5 @@ record RecoveredRows(
 
   private ReadOnlyStores storesFor(KeyedValue marked) {
     return marked.getIsCut() ? stores.acceptingCut(marked.getIsCutRestored()) : stores;
-  }
-
-  private CompletionStage<TrialRecovery.Recovered> recover(
-      String id, String entityId, ReadOnlyStores source, boolean namesLongIds) {
-    if (ByteString.copyFromUtf8(id).size() <= RowLimits.MAX_NAME_BYTES) {
-      return TrialRecovery.run(system, id, () -> behaviors.apply(entityId), source);
-    }
-    return namesLongIds
-        ? CompletableFuture.failedStage(
-            new IllegalArgumentException(
-                "its type and id take more than %d bytes, so it cannot start with DurableEffects: move its data to a shorter id, and erase it"
-                    .formatted(RowLimits.MAX_NAME_BYTES)))
-        : CompletableFuture.completedStage(new TrialRecovery.Recovered(null, "", 0));
   }
 }

@@ -222,7 +222,8 @@ final class ViewBuilder implements LeaderWork.Duty {
             KeepViews.newBuilder()
                 .setType(type.views().type())
                 .addAllViews(unlisted)
-                .setChecksIds(knowsAllIds);
+                .setChecksIds(knowsAllIds)
+                .setLeavesOutLongIds(shard.supports(Feature.LONG_IDS_LEFT_OUT));
         work.add(() -> write(Command.newBuilder().setKeepViews(keep)));
       }
     }
@@ -269,7 +270,8 @@ final class ViewBuilder implements LeaderWork.Duty {
           && !view.getIsDropped()
           && !view.getIsWithdrawn()
           && !view.hasNextId()
-          && (view.getIsChecked() || !knowsAllIds)) {
+          && (view.getIsChecked() || !knowsAllIds)
+          && (view.getLeavesOutLongIds() || !shard.supports(Feature.LONG_IDS_LEFT_OUT))) {
         names.remove(view.getName());
       }
     }

@@ -265,6 +265,32 @@ class ShardFormatTest {
   }
 
   @Test
+  void a_shard_at_level_6_passes_the_list_of_mends_on_to_later_snapshots(@TempDir Path other)
+      throws IOException {
+    Command events = FIRST.append("a|1", 1, 3);
+    MendEntity.Builder mend = MendCommands.snapshot("good").setSnapshotAt(2);
+    mend.addMendsBuilder().setTo(1).setAt(2);
+    try (OneShard shard = new OneShard(other, 7)) {
+      shard.apply(events);
+      requireGolden(
+          "shard-level-6-mends.txt",
+          List.of(
+              events,
+              MendCommands.mend(shard, "a|1", 91, mend),
+              MendCommands.snapshotOfRun("a|1", 91, 3, "later")));
+    }
+  }
+
+  @Test
+  void a_shard_at_level_6_leaves_a_long_id_out_of_its_views() throws IOException {
+    Command.Builder keep = Command.newBuilder();
+    keep.getKeepViewsBuilder().setType("a").addViews("v").setLeavesOutLongIds(true);
+    requireGolden(
+        "shard-level-6-views.txt",
+        List.of(keep.build(), FIRST.append("a|" + "x".repeat(1_023), 1, 1)));
+  }
+
+  @Test
   void a_shard_at_level_5_takes_a_first_write_after_an_erasure_only_with_a_claim()
       throws IOException {
     Command.Builder first = FIRST.append("a|1", 1, 1).toBuilder();

@@ -65,7 +65,8 @@ public record Mends(
   /** Below level 5, an actor could delete all snapshots. Then only the record knows the mend. */
   private long mendedAt(String id, MendRecord last) {
     boolean isRewind = REWINDS.stream().anyMatch(last.getRequest()::startsWith);
-    return Math.max(isRewind ? last.getDropFrom() : 0, snapshots.mendedAt(id, Long.MAX_VALUE));
+    return Math.max(
+        isRewind ? last.getDropFrom() : 0, snapshots.newestUpTo(id, Long.MAX_VALUE).getMendedAt());
   }
 
   private StateRecord stateOf(String id) {
@@ -118,6 +119,7 @@ public record Mends(
                 .setTimestamp(mend.getTimestamp())
                 .setState(mend.getSnapshot())
                 .setMendedAt(at)
+                .addAllMends(mend.getMendsList())
                 .build());
       }
       case STATE -> {

@@ -53,19 +53,24 @@ public final class Snapshots {
     if (snapshot.getMendedAt() > 0) {
       events.noteMended(id);
     } else if (save.getRun() != 0 && events.stream(id).getWasMended()) {
-      snapshot = snapshot.toBuilder().setMendedAt(mendedAt(id, snapshot.getSequenceNr())).build();
+      Snapshot origin = newestUpTo(id, snapshot.getSequenceNr());
+      snapshot =
+          snapshot.toBuilder()
+              .setMendedAt(origin.getMendedAt())
+              .addAllMends(origin.getMendsList())
+              .build();
     }
     put(id, snapshot);
     return Replies.DONE;
   }
 
-  /** Returns the mark of the snapshot from which the state at a sequence number derives. */
-  long mendedAt(String id, long number) {
+  /** Returns the snapshot from which the state at a sequence number derives, or the default. */
+  Snapshot newestUpTo(String id, long number) {
     return newestFirst(id).stream()
         .filter(key -> ShardKeys.lastLongButOne(key) <= number)
         .findFirst()
-        .map(key -> contentOf(key).getMendedAt())
-        .orElse(0L);
+        .map(this::contentOf)
+        .orElse(Snapshot.getDefaultInstance());
   }
 
   /** Returns the keys of the snapshots of an id. */
@@ -135,7 +140,7 @@ public final class Snapshots {
     if (!events.stream(id).getWasMended()) {
       return false;
     }
-    long mendedAt = mendedAt(id, Long.MAX_VALUE);
+    long mendedAt = newestUpTo(id, Long.MAX_VALUE).getMendedAt();
     return mendedAt > events.stream(id).getDeletedTo()
         && newestFirst(id).stream()
             .allMatch(key -> ShardKeys.lastLongButOne(key) < mendedAt || matches(key, deleted));

@@ -194,6 +194,9 @@ public final class ShardViews {
     }
     for (String name : keep.getViewsList()) {
       StoredView view = find(keep.getType(), name).orElseGet(() -> add(keep, name));
+      if (keep.getLeavesOutLongIds()) {
+        view.record.setLeavesOutLongIds(true);
+      }
       if (view.record.hasNextId()) {
         markSome(view);
       } else if (keep.getChecksIds() && !view.record.getIsChecked()) {

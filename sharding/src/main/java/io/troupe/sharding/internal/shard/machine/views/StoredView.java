@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.views;
 
+import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
@@ -128,7 +129,10 @@ final class StoredView {
     return mark.remaining() > Long.BYTES;
   }
 
-  /** Marks an entity as outdated, or gives its mark a new number. It is then not left out. */
+  /**
+   * Marks an entity as outdated, or gives its mark a new number. It is then left out only if its id
+   * is too long.
+   */
   void mark(byte[] id, long number) {
     if (markOf(id) == 0) {
       record.setMarked((isReady() ? record.getLeftOut() : record.getMarked()) + 1);
@@ -138,6 +142,10 @@ final class StoredView {
     }
     digest.add(id);
     overlay.putLongs(keys.mark(id), number);
+    if (record.getLeavesOutLongIds()
+        && record.getTypeBytes().size() + 1 + id.length > RowLimits.MAX_NAME_BYTES) {
+      leaveOut(record.getType() + "|" + ByteString.copyFrom(id).toStringUtf8());
+    }
   }
 
   /** Removes the rows of a marked entity, and lets the view be read without them. */
