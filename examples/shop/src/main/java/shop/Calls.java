@@ -1,19 +1,14 @@
 package shop;
 
 import com.typesafe.config.Config;
+import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.ReplicatedSharding;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.UUID;
 
 /** The shop's calls to other systems. A {@link Cart} makes them, and Troupe repeats them. */
 final class Calls {
@@ -32,56 +27,42 @@ final class Calls {
 
   record Refund(String payment) implements CborSerializable {}
 
-  private static final Duration TIMEOUT = Duration.ofSeconds(10);
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
   private Calls() {}
 
-  /** Only a charge is ever given up, as a customer waits for it. */
+  /**
+   * A charge has the key of its payment, which is the same if the customer pays again after a
+   * restore. A payment is refunded only once under any key, and a new key gets past a stored 500.
+   */
   static void serve(ReplicatedSharding sharding, Config settings) {
-    URI charges = URI.create(settings.getString("provider") + "/charges");
-    URI refunds = URI.create(settings.getString("provider") + "/refunds");
-    URI hook = URI.create(settings.getString("web-hook"));
-    CallPolicy patient = CallPolicy.backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    String charges = settings.getString("provider") + "/charges";
+    String refunds = settings.getString("provider") + "/refunds";
+    String hook = settings.getString("web-hook");
+    CallPolicy patient =
+        CallPolicy.backoff(Duration.ofSeconds(1), Duration.ofMinutes(1))
+            .timeout(Duration.ofSeconds(10));
     sharding.serve(
         CHARGE,
-        (charge, key) -> post(charges, charge, key).thenApply(Calls::receiptOf),
+        (charge, key) ->
+            Posts.post(charges, charge, charge.payment(), BodyHandlers.ofString())
+                .thenApply(Calls::receiptOf),
         patient.giveUpAfter(settings.getDuration("payment-time")));
     sharding.serve(
-        REFUND, (refund, key) -> post(refunds, refund, key).thenAccept(Calls::check), patient);
+        REFUND,
+        (refund, key) -> Posts.send(refunds, refund, UUID.randomUUID().toString()),
+        patient);
     sharding.serve(
-        ORDER_HOOK, (order, key) -> post(hook, order, key).thenAccept(Calls::check), patient);
-  }
-
-  private static CompletionStage<HttpResponse<String>> post(URI uri, Object body, String key)
-      throws IOException {
-    return HTTP.sendAsync(
-        HttpRequest.newBuilder(uri)
-            .timeout(TIMEOUT)
-            .header("Content-Type", "application/json")
-            .header("Idempotency-Key", key)
-            .POST(BodyPublishers.ofByteArray(Http.JSON.writeValueAsBytes(body)))
-            .build(),
-        BodyHandlers.ofString());
+        ORDER_HOOK,
+        (order, key) -> Posts.send(hook, order, key),
+        patient.giveUpAfter(Duration.ofHours(23)));
   }
 
   private static String receiptOf(HttpResponse<String> response) {
     if (response.statusCode() == 402) {
       throw new DurableCall.FinalFailure("Your card is declined.");
+    } else if (response.statusCode() == 500) {
+      throw new DurableCall.FinalFailure(AskFailure.Effect.UNKNOWN, "The provider has failed.");
     }
-    check(response);
+    Posts.check(response);
     return response.body();
-  }
-
-  private static void check(HttpResponse<String> response) {
-    if (response.statusCode() / 100 != 2) {
-      String why = response.uri() + " answers " + response.statusCode();
-      Optional<String> seconds =
-          response.headers().firstValue("Retry-After").filter(it -> it.matches("\\d{1,5}"));
-      throw seconds.isPresent()
-          ? new DurableCall.RetryAfter(Duration.ofSeconds(Long.parseLong(seconds.get())), why)
-          : new IllegalStateException(why);
-    }
   }
 }

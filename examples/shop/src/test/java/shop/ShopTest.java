@@ -154,6 +154,16 @@ class ShopTest {
   }
 
   @Test
+  void a_charge_with_a_stored_500_is_refunded_also_if_the_refund_gets_one() {
+    String cart = reservedCart("balls");
+
+    shop.post(cart + "/pay", Map.of("card", "faulty")).ok();
+
+    assertEquals("OPEN", statusOf(after(90, cart)));
+    assertEquals(List.of("refunded 1250"), chargesOf(cart));
+  }
+
+  @Test
   void a_checkout_that_one_item_refuses_releases_the_others() {
     String cart = shop.newCart("ben");
     shop.post(cart + "/items", Map.of("sku", "drum", "quantity", 1)).ok();

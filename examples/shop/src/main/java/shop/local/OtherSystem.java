@@ -2,6 +2,9 @@ package shop.local;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -12,13 +15,20 @@ import shop.Http.Response;
 
 /**
  * A system that the shop calls. It does the work of each {@code Idempotency-Key} once, and gives a
- * repeat the first answer. While it is broken, it does the work of a new key but loses the answer,
- * and refuses each repeat. It keeps only its latest work, in memory. Thread-safe.
+ * repeat the first answer, also if that was a 500. As Stripe does, it refuses another request with
+ * the same key, and forgets a key after 24 hours. While it is broken, it does the work of a new key
+ * but loses the answer, and refuses each repeat. It keeps only its latest work, in memory.
+ * Thread-safe.
  */
 public abstract class OtherSystem {
   private static final int MAX_KEPT = 100_000;
 
-  private final Map<String, Response> answers = latest();
+  private static final Duration KEY_RETENTION = Duration.ofHours(24);
+
+  private record Answered(JsonNode request, Response response, Instant time) {}
+
+  private final Map<String, Answered> answers = latest();
+  private Clock clock = Clock.systemUTC();
   private boolean isBroken;
   private long requests;
 
@@ -39,7 +49,7 @@ public abstract class OtherSystem {
   }
 
   /** Does the work of a new key, under the lock of this system. */
-  abstract Response work(String path, String key, JsonNode body) throws IOException;
+  abstract Response work(String path, JsonNode body) throws IOException;
 
   public synchronized Response answer(Request request) throws IOException {
     String key =
@@ -47,11 +57,19 @@ public abstract class OtherSystem {
             .header("Idempotency-Key")
             .orElseThrow(() -> new IllegalArgumentException("Give an Idempotency-Key."));
     requests++;
-    if (answers.containsKey(key)) {
-      return isBroken ? Response.error(503, "Come back later.") : answers.get(key);
+    Answered first = answers.get(key);
+    if (first == null || first.time().plus(KEY_RETENTION).isBefore(clock.instant())) {
+      Response response = work(request.uri().getPath(), request.json());
+      answers.put(key, new Answered(request.json(), response, clock.instant()));
+      return isBroken ? Response.error(504, "The answer is lost.") : response;
+    } else if (!first.request().equals(request.json())) {
+      return Response.error(400, "This key was used for another request.");
     }
-    answers.put(key, work(request.uri().getPath(), key, request.json()));
-    return isBroken ? Response.error(500, "Something has gone wrong.") : answers.get(key);
+    return isBroken ? Response.error(503, "Come back later.") : first.response();
+  }
+
+  public synchronized void setClock(Clock clock) {
+    this.clock = clock;
   }
 
   public synchronized void setBroken(boolean isBroken) {

@@ -3,6 +3,8 @@ package io.troupe.sharding;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.duration.FiniteDuration;
 import scala.jdk.javaapi.DurationConverters;
@@ -21,6 +23,8 @@ public final class CallPolicy {
   private static final Duration LONGEST = Duration.ofDays(366);
   private static final Duration LONGEST_TIMEOUT = Duration.ofHours(1);
   private static final int MAX_AT_ONCE = 4_096;
+  private static final double MIN_RATE = 0.001;
+  private static final int MAX_RATE = 1_000_000;
 
   private final Duration firstPause;
   private final Duration longestPause;
@@ -28,17 +32,25 @@ public final class CallPolicy {
   private final Duration timeout;
   private final int atOnce;
 
+  // 0 for no limit.
+  private final double perSecond;
+  private final int maxAttempts;
+
   private CallPolicy(
       Duration firstPause,
       Duration longestPause,
       @Nullable Duration giveUpAfter,
       Duration timeout,
-      int atOnce) {
+      int atOnce,
+      double perSecond,
+      int maxAttempts) {
     this.firstPause = firstPause;
     this.longestPause = longestPause;
     this.giveUpAfter = giveUpAfter;
     this.timeout = timeout;
     this.atOnce = atOnce;
+    this.perSecond = perSecond;
+    this.maxAttempts = maxAttempts;
   }
 
   /**
@@ -55,7 +67,9 @@ public final class CallPolicy {
         within("longest pause", longest, first, LONGEST),
         null,
         Duration.ofSeconds(30),
-        64);
+        64,
+        0,
+        0);
   }
 
   /** Does the same as {@link #backoff(Duration, Duration)}, with Scala's durations. */
@@ -72,7 +86,7 @@ public final class CallPolicy {
    */
   public CallPolicy giveUpAfter(Duration time) {
     within("time to give up", time, SHORTEST, LONGEST);
-    return new CallPolicy(firstPause, longestPause, time, timeout, atOnce);
+    return new CallPolicy(firstPause, longestPause, time, timeout, atOnce, perSecond, maxAttempts);
   }
 
   /** Does the same as {@link #giveUpAfter(Duration)}, with Scala's duration. */
@@ -86,14 +100,15 @@ public final class CallPolicy {
   }
 
   /**
-   * Returns this policy with the time after which an attempt has failed. A later result of that
-   * attempt is ignored.
+   * Returns this policy with the time after which an attempt has failed. The stage of that attempt
+   * is then cancelled.
    *
    * @param time 1 ms to 1 hour
    */
   public CallPolicy timeout(Duration time) {
     within("timeout", time, SHORTEST, LONGEST_TIMEOUT);
-    return new CallPolicy(firstPause, longestPause, giveUpAfter, time, atOnce);
+    return new CallPolicy(
+        firstPause, longestPause, giveUpAfter, time, atOnce, perSecond, maxAttempts);
   }
 
   /** Does the same as {@link #timeout(Duration)}, with Scala's duration. */
@@ -117,12 +132,56 @@ public final class CallPolicy {
       throw new IllegalArgumentException(
           "a policy allows %s calls at once: give 1 to %s".formatted(attempts, MAX_AT_ONCE));
     }
-    return new CallPolicy(firstPause, longestPause, giveUpAfter, timeout, attempts);
+    return new CallPolicy(
+        firstPause, longestPause, giveUpAfter, timeout, attempts, perSecond, maxAttempts);
   }
 
   /** Returns the most attempts that one node has under way. */
   public int atOnce() {
     return atOnce;
+  }
+
+  /**
+   * Returns this policy with the most attempts that begin in a second, in the whole cluster. Each
+   * node takes the share of the shards that it leads, so calls from few entities get only a part of
+   * the rate.
+   *
+   * @param attempts 0.001 to 1,000,000
+   */
+  public CallPolicy perSecond(double attempts) {
+    if (Double.isNaN(attempts) || attempts < MIN_RATE || attempts > MAX_RATE) {
+      throw new IllegalArgumentException(
+          "a policy allows %s attempts per second: give %s to %s"
+              .formatted(attempts, MIN_RATE, MAX_RATE));
+    }
+    return new CallPolicy(
+        firstPause, longestPause, giveUpAfter, timeout, atOnce, attempts, maxAttempts);
+  }
+
+  /** Returns the most attempts that begin in a second; empty if there is no limit. */
+  public OptionalDouble perSecond() {
+    return perSecond > 0 ? OptionalDouble.of(perSecond) : OptionalDouble.empty();
+  }
+
+  /**
+   * Returns this policy with the number of failed attempts after which a call is given up, as by
+   * {@link #giveUpAfter(Duration)}. An attempt that a failover cuts off is not counted, and a
+   * restore begins the count again.
+   *
+   * @param attempts at least 1
+   */
+  public CallPolicy maxAttempts(int attempts) {
+    if (attempts < 1) {
+      throw new IllegalArgumentException(
+          "a policy allows %s attempts of a call: give 1 or more".formatted(attempts));
+    }
+    return new CallPolicy(
+        firstPause, longestPause, giveUpAfter, timeout, atOnce, perSecond, attempts);
+  }
+
+  /** Returns the number of failed attempts after which a call is given up; empty for no limit. */
+  public OptionalInt maxAttempts() {
+    return maxAttempts > 0 ? OptionalInt.of(maxAttempts) : OptionalInt.empty();
   }
 
   public Duration firstPause() {

@@ -4,7 +4,10 @@ import io.troupe.sharding.spi.DeliveryFilter;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.pattern.StatusReply;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A kind of call to another system, such as charging a card. An entity makes a call with {@link
@@ -26,7 +29,8 @@ import java.util.concurrent.CompletionStage;
 public final class DurableCall<Q, R> {
   /**
    * Carries out one attempt of a call. It runs on a thread of its own, and may block: at the {@link
-   * CallPolicy#timeout(Duration) timeout} that thread is interrupted. Any failure but a {@link
+   * CallPolicy#timeout(Duration) timeout} or when the call is cancelled, that thread is interrupted
+   * and the stage is cancelled. So give each attempt a stage of its own. Any failure but a {@link
    * FinalFailure} leads to another attempt.
    *
    * @param <Q> the request
@@ -37,8 +41,8 @@ public final class DurableCall<Q, R> {
     /**
      * Begins an attempt. Attempts of one call may overlap, and one may follow a success.
      *
-     * @param key a random UUID, the same in each attempt of this call. Give it to the other system,
-     *     for example as the {@code Idempotency-Key} of an HTTP request
+     * @param key a UUID, the same in each attempt of this call. Give it to the other system, for
+     *     example as the {@code Idempotency-Key} of an HTTP request
      */
     CompletionStage<R> call(Q request, String key) throws Exception;
   }
@@ -92,7 +96,8 @@ public final class DurableCall<Q, R> {
     /**
      * Names the pause.
      *
-     * @param pause may be longer than the policy's longest, but does not put off giving up
+     * @param pause counts only if it is longer than the policy's pause. It may exceed the policy's
+     *     longest, but does not put off giving up
      */
     public RetryAfter(Duration pause, String message) {
       super(message);
@@ -107,8 +112,14 @@ public final class DurableCall<Q, R> {
   private final String name;
   private final Class<Q> requestClass;
   private final Class<R> resultClass;
+  private final java.util.function.@Nullable Function<? super Q, String> grouping;
 
-  private DurableCall(String name, Class<Q> requestClass, Class<R> resultClass) {
+  private DurableCall(
+      String name,
+      Class<Q> requestClass,
+      Class<R> resultClass,
+      java.util.function.@Nullable Function<? super Q, String> grouping) {
+    this.grouping = grouping;
     this.name = name;
     this.requestClass = requestClass;
     this.resultClass = resultClass;
@@ -128,7 +139,36 @@ public final class DurableCall<Q, R> {
           "the name of a call is invalid: give 1 to 64 ASCII letters, digits, dots, hyphens and"
               + " underscores");
     }
-    return new DurableCall<>(name, boxed(request), boxed(result));
+    return new DurableCall<>(name, boxed(request), boxed(result), null);
+  }
+
+  /**
+   * Does the same as {@link #of}, for an ask whose reply is a {@code StatusReply} of a value. An
+   * error in that reply is a result, and is not tried again.
+   */
+  @SuppressWarnings("unchecked") // a class has no type arguments
+  public static <Q, V> DurableCall<Q, StatusReply<V>> ofStatus(
+      String name, Class<Q> request, Class<V> value) {
+    Objects.requireNonNull(value, "value");
+    return of(name, request, (Class<StatusReply<V>>) (Class<?>) StatusReply.class);
+  }
+
+  /**
+   * Returns this kind with groups of your own, such as tenants. Groups take turns, and one whose
+   * calls fail leaves room for the others. By default a group is the calling entity, or the
+   * receiver of an ask.
+   *
+   * @param group runs in {@link Outbox#call}, which throws an {@link IllegalArgumentException} if
+   *     the name is null, blank, or longer than 1,024 bytes. The name is stored with the call
+   */
+  public DurableCall<Q, R> groupedBy(java.util.function.Function<? super Q, String> group) {
+    return new DurableCall<>(
+        name, requestClass, resultClass, Objects.requireNonNull(group, "group"));
+  }
+
+  /** Returns the function of {@link #groupedBy}, if there is one. */
+  public Optional<java.util.function.Function<? super Q, String>> grouping() {
+    return Optional.ofNullable(grouping);
   }
 
   @SuppressWarnings("unchecked") // int.class is a Class<Integer>

@@ -109,7 +109,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    */
   public <Q, R> void serve(
       DurableCall<Q, R> call, DurableCall.Function<Q, R> function, CallPolicy policy) {
-    regions.serve(new ServedCall<>(call, function, policy));
+    regions.serve(new ServedCall<>(call, function, policy, Optional.empty()));
   }
 
   /** Does the same as {@link #serve}, with a function that returns Scala's {@code Future}. */
@@ -148,8 +148,13 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     Objects.requireNonNull(entityId, "entityId");
     BiFunction<Q, String, EntityRef<M>> receiver =
         (request, key) ->
-            entityRefOnce(type, entityId.apply(request), key, CommandComparison.none());
-    serve(call, CallAsks.function(receiver, command, policy), policy);
+            regions.entityRefOnce(
+                type,
+                entityId.apply(request),
+                Optional.of(CommandComparison.none().with(key).ofCall(policy.longestPause())));
+    regions.serve(
+        ServedCall.ofAsks(
+            call, CallAsks.function(receiver, command, policy), policy, type.name(), entityId));
   }
 
   /**
@@ -180,7 +185,9 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     Objects.requireNonNull(entityId, "entityId");
     BiFunction<Q, String, EntityRef<M>> receiver =
         (request, key) -> entityRefFor(type, entityId.apply(request));
-    serve(call, CallAsks.function(receiver, command, policy), policy);
+    regions.serve(
+        ServedCall.ofAsks(
+            call, CallAsks.function(receiver, command, policy), policy, type.name(), entityId));
   }
 
   /**

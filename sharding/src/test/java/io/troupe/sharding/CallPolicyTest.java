@@ -26,6 +26,10 @@ class CallPolicyTest {
     assertRefused(() -> policy.giveUpAfter(ofSeconds(Long.MAX_VALUE)), "the time to give up");
     assertRefused(() -> policy.timeout(ZERO), "the timeout");
     assertRefused(() -> policy.timeout(ofDays(1)), "to PT1H");
+    for (double rate : new double[] {0, -1, 2e6, Double.NaN, Double.POSITIVE_INFINITY}) {
+      assertRefused(() -> policy.perSecond(rate), "per second: give 0.001 to 1000000");
+    }
+    assertRefused(() -> policy.maxAttempts(0), "give 1 or more");
     assertRefused(() -> policy.atOnce(0), "give 1 to 4096");
     assertRefused(() -> policy.atOnce(4_097), "give 1 to 4096");
   }

@@ -141,6 +141,8 @@ public enum Feature {
   SHORT_PAGES(6),
   /** On LevelDB, a replica stores large values apart from its other keys. */
   LARGE_VALUES_APART(6),
+  /** Sends and timers have seeds, and calls have groups and count their attempts. */
+  SEEDS_AND_GROUPS(6),
   /** Snapshots list the events that mends have taken back. */
   LISTED_MENDS(6),
   /** The writes of an entity whose id is too long for rows do not close a view. */

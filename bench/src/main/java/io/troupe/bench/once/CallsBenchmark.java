@@ -12,16 +12,20 @@ import picocli.CommandLine.Option;
     name = "calls",
     description = {
       "Compares calls with timers, on three nodes in this JVM: their CPU, and the time of many",
-      "slow calls. Then measures other calls, sends and timers beside a provider that is down."
+      "slow calls. Then measures a rate, other work beside a provider that is down, and good",
+      "calls beside a group whose calls time out."
     })
 public final class CallsBenchmark extends Benchmark {
   private static final int CALLERS = 1_000;
+  private static final int CALLS_OF_RATE = 500;
 
   /** The parts of the benchmark, in the order in which they run. */
   enum Phase {
     CPU,
     SLOW,
-    OUTAGE
+    RATE,
+    OUTAGE,
+    GROUP
   }
 
   @Option(names = "--phases", split = ",", description = "What is measured.")
@@ -30,7 +34,9 @@ public final class CallsBenchmark extends Benchmark {
   @Option(names = "--warm-up", description = "Seconds of full load before anything is measured.")
   private int warmUp = 70;
 
-  @Option(names = "--calls", description = "The calls, or the timers, of a turn.")
+  @Option(
+      names = "--calls",
+      description = "The calls, or the timers, of a turn; the bad calls of GROUP.")
   private int calls = 10_000;
 
   @Option(names = "--rounds", description = "Pairs of turns in CPU. SLOW has half as many.")
@@ -45,7 +51,9 @@ public final class CallsBenchmark extends Benchmark {
   @Option(names = "--backlog", description = "The calls to the provider that is down.")
   private int backlog = 200_000;
 
-  @Option(names = "--probing", description = "Seconds of OUTAGE after all calls have failed once.")
+  @Option(
+      names = "--probing",
+      description = "Seconds of GROUP, and of OUTAGE after all calls have failed once.")
   private int probing = 20;
 
   @Override
@@ -63,8 +71,14 @@ public final class CallsBenchmark extends Benchmark {
       if (phases.contains(Phase.SLOW)) {
         loads.compareSlow((rounds + 1) / 2, providers.leastSecondsOfSlow(calls));
       }
+      if (phases.contains(Phase.RATE)) {
+        new CallLimits(wallets, providers).measureRate(CALLS_OF_RATE);
+      }
       if (phases.contains(Phase.OUTAGE)) {
         new Outage(wallets, providers).measure(backlog, probing);
+      }
+      if (phases.contains(Phase.GROUP)) {
+        new CallLimits(wallets, providers).measureBesideBadGroup(calls, probing);
       }
       wallets.requireAllEvents();
     }

@@ -6,6 +6,7 @@ import io.troupe.sharding.Outbox;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -28,8 +29,16 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
       DurableCall.of("quick", Request.class, String.class);
   static final DurableCall<Request, String> SLOW =
       DurableCall.of("slow", Request.class, String.class);
+  static final DurableCall<Request, String> HOOK =
+      DurableCall.of("hook", Request.class, String.class);
+  static final DurableCall<Request, String> LIMITED =
+      DurableCall.of("limited", Request.class, String.class);
+
+  /** Each call is a group of its own. */
   static final DurableCall<Request, String> DOWN =
-      DurableCall.of("down", Request.class, String.class);
+      Providers.ifKnown(
+          DurableCall.of("down", Request.class, String.class),
+          call -> call.groupedBy(any -> Long.toHexString(ThreadLocalRandom.current().nextLong())));
 
   /** Stands for the caller of work that ends with a {@link Ring}, and not a {@link Credit}. */
   static final int NO_CALLER = -1;
@@ -58,6 +67,8 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
           .on(Begun.class, Wallet::begin)
           .onResult(QUICK, Wallet::outcome, Wallet::outcome)
           .onResult(SLOW, Wallet::outcome, Wallet::outcome)
+          .onResult(HOOK, Wallet::outcome, Wallet::outcome)
+          .onResult(LIMITED, Wallet::outcome, Wallet::outcome)
           .onResult(DOWN, Wallet::outcome, Wallet::outcome);
 
   /** A timer of 0 ms, or a call to one of the {@link Providers}. */
@@ -65,6 +76,9 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
     TIMER,
     QUICK_CALL,
     SLOW_CALL,
+    /** Never ends if it has no caller. */
+    HOOK_CALL,
+    LIMITED_CALL,
     FAILING_CALL
   }
 
@@ -144,6 +158,8 @@ final class Wallet extends EventSourcedBehavior<Wallet.Command, Wallet.Event, Lo
         case TIMER -> out.schedule(events + "-" + i, Duration.ZERO, outcome(request, ""));
         case QUICK_CALL -> out.call(QUICK, request);
         case SLOW_CALL -> out.call(SLOW, request);
+        case HOOK_CALL -> out.call(HOOK, request);
+        case LIMITED_CALL -> out.call(LIMITED, request);
         case FAILING_CALL -> out.call(DOWN, request);
       }
     }

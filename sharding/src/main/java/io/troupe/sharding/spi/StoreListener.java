@@ -44,6 +44,9 @@ public interface StoreListener {
    */
   default void callAttempted(String kind, boolean hasFailed, long nanos) {}
 
+  /** The function of a durable call has ended it with a final failure. */
+  default void callFailed(String kind) {}
+
   /** A durable call is given up, so that its effect is unknown. */
   default void callGivenUp(String kind) {}
 

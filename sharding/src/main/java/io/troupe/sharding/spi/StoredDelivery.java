@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param command with this number, and {@code due} as its timestamp. Of a call: its request, or the
  *     command of its outcome
  * @param call the name of a call's kind; empty for a send, and for any other timer
+ * @param key of a call; else empty
  */
 public record StoredDelivery(
     String persistenceId,
@@ -34,7 +35,8 @@ public record StoredDelivery(
     Optional<Instant> nextAttempt,
     Optional<String> lastFailure,
     Stored command,
-    Optional<String> call) {
+    Optional<String> call,
+    Optional<String> key) {
 
   static StoredDelivery of(Delivery delivery, PayloadCodec codec) {
     DeliveryId id = delivery.getId();
@@ -50,6 +52,7 @@ public record StoredDelivery(
         failed.map(Delivery::getLastFailure),
         EntityReader.stored(
             id.getNumber(), delivery.getDue(), List.of(), delivery.getCommand(), codec),
-        delivery.hasCall() ? Optional.of(delivery.getCall().getKind()) : Optional.empty());
+        delivery.hasCall() ? Optional.of(delivery.getCall().getKind()) : Optional.empty(),
+        delivery.hasCall() ? Optional.of(delivery.getCall().getKey()) : Optional.empty());
   }
 }

@@ -5,6 +5,7 @@ import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
+import io.troupe.sharding.internal.entity.once.CallGroups;
 import io.troupe.sharding.internal.entity.once.WriteOutbox;
 import io.troupe.sharding.internal.pekko.JavaAndScala;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
@@ -134,10 +135,12 @@ public final class DurableEffectsTestKit<M, E, S> {
         new WriteOutbox<>(
             entityId,
             codec::serialize,
-            kind -> {
+            (kind, request) -> {
               String key = UUID.randomUUID().toString();
               kinds.put(key, kind);
-              return io.troupe.sharding.internal.proto.rows.Call.newBuilder().setKey(key);
+              return io.troupe.sharding.internal.proto.rows.Call.newBuilder()
+                  .setKey(key)
+                  .setGroup(CallGroups.named(kind, request).orElse(""));
             },
             rows);
     S state = before;

@@ -4,14 +4,17 @@ import io.troupe.sharding.DurableCall;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
 /**
  * Another system, which honours keys: it acts on a call once, or declines it for good. At random it
  * is slow, fails before or after it has acted, names a pause, or never answers. It outlives a
- * restore, and checks the keys (I81) and the attempts that a node has under way (I85).
+ * restore, and checks the keys (I81), the leaders (I86) and the attempts that a node has under way
+ * (I85).
  */
 final class CallProvider {
   /** A scheduler may end an attempt so much before its timeout. */
@@ -22,8 +25,10 @@ final class CallProvider {
   private final OutageWorld world;
   private final RandomGenerator random;
   private final Map<String, CallRecord> byKey = new HashMap<>();
+  private final Map<String, String> keysByOrigin = new HashMap<>();
   private final IdentityHashMap<CompletableFuture<String>, Attempt> underWay =
       new IdentityHashMap<>();
+  private final Map<Integer, Long> latestTerms = new HashMap<>();
   private long downUntilNanos;
   private boolean isReliable;
 
@@ -66,18 +71,40 @@ final class CallProvider {
     return answer;
   }
 
+  /** Checks that no leader begins an attempt after a later leader of its shard has done so. */
+  void checkLeader(CallRecord call, int shard, long term, boolean mustBeLatest) {
+    long latest = latestTerms.merge(shard, term, Math::max);
+    if (mustBeLatest && term < latest) {
+      world.fail(
+          "I86", "%s begins in term %d, after an attempt in term %d".formatted(call, term, latest));
+    }
+  }
+
+  /** A new cluster counts its terms anew. */
+  void forgetTerms() {
+    latestTerms.clear();
+  }
+
   private void checkKey(CallRecord call, String key) {
     CallRecord owner = byKey.computeIfAbsent(key, any -> call);
-    if (call.key != null && !call.key.equals(key)) {
-      world.fail("I81", "%s has the keys %s and %s".formatted(call, call.key, key));
-    } else if (owner.number != call.number) {
+    String known = keysByOrigin.computeIfAbsent(call.origin, any -> key);
+    if (!known.equals(key)) {
+      world.fail(
+          "I81", "%s, from %s, has the keys %s and %s".formatted(call, call.origin, known, key));
+    } else if (!owner.origin.equals(call.origin)) {
       world.fail("I81", "the key %s serves %s and %s".formatted(key, owner, call));
+    } else if (owner.number != call.number) {
+      world.count(CallCase.CAUSED_AGAIN_AFTER_RESTORE);
     }
-    call.key = key;
   }
 
   private void takeRoom(NodeProcess process, CallKind kind, CompletableFuture<String> answer) {
-    underWay.values().removeIf(it -> it.process().isOver() || hasTimedOut(it));
+    underWay.values().removeIf(it -> it.process().isOver());
+    for (CompletableFuture<String> earlier : List.copyOf(underWay.keySet())) {
+      if (earlier.isCancelled()) {
+        noteCancelled(Objects.requireNonNull(underWay.remove(earlier)));
+      }
+    }
     long timeoutNanos = nanosAt(process) + CallKind.TIMEOUT.minus(TICK).toNanos();
     underWay.put(answer, new Attempt(kind, process, timeoutNanos));
     long count =
@@ -91,12 +118,11 @@ final class CallProvider {
     }
   }
 
-  private boolean hasTimedOut(Attempt attempt) {
-    boolean isLate = nanosAt(attempt.process()) >= attempt.timeoutNanos();
-    if (isLate) {
+  /** An attempt counts until its stage is cancelled, also past its timeout. */
+  private void noteCancelled(Attempt attempt) {
+    if (nanosAt(attempt.process()) >= attempt.timeoutNanos()) {
       world.count(CallCase.ATTEMPT_TIMED_OUT);
     }
-    return isLate;
   }
 
   private long nanosAt(NodeProcess process) {

@@ -2,7 +2,6 @@ package io.troupe.simulator.actors;
 
 import java.util.HashSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** A call that an entity has tried to store, and all that was seen of it from outside the store. */
 final class CallRecord {
@@ -14,13 +13,15 @@ final class CallRecord {
   /** The persistence id of its entity. */
   final String caller;
 
+  /** The chain of its causes. Another call has the same only after a restore. */
+  final String origin;
+
   /** The time of day from which its policy gives it up. */
   final long endMillis;
 
   /** The results that were given for it. */
   final Set<String> results = new HashSet<>();
 
-  @Nullable String key;
   int attempts;
   int attemptsBeforeRestore;
 
@@ -41,7 +42,8 @@ final class CallRecord {
    */
   long endedNanos = NEVER;
 
-  CallRecord(long number, CallKind kind, String caller, long nowMillis) {
+  CallRecord(long number, CallKind kind, String caller, String origin, long nowMillis) {
+    this.origin = origin;
     this.number = number;
     this.kind = kind;
     this.caller = caller;

@@ -5,6 +5,7 @@ import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.Seed;
 import io.troupe.simulator.actors.CallLine.Verb;
 import io.troupe.simulator.actors.StoreScenario.Outage;
@@ -22,13 +23,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One run in which {@link CallingEntity}s call a {@link CallProvider} and ask each other, under the
  * faults of a {@link TransferScenario}, with hand-overs, erasures, and perhaps a restore of a chain
  * of backups that were taken under load. Calls and timers share two names, by which they are
  * replaced, cancelled and given up. At random an entity stashes a command, throws or passivates,
- * and a node serves a kind of call late. The provider and the {@link CallAudit} check I80 to I85.
+ * and a node serves a kind of call late. The provider and the {@link CallAudit} check I80 to I86.
  */
 public final class CallSimulation extends OutageWorld {
   /** The ids of the entities that receive asks. */
@@ -52,9 +54,16 @@ public final class CallSimulation extends OutageWorld {
   private final Map<Long, CallRecord> calls = new TreeMap<>();
   private final Map<String, String> shown = new TreeMap<>();
 
-  /** While set, entities have no whims, and make no further calls. */
+  /** The chain of causes of each call and timer, by its number. */
+  private final Map<Long, String> origins = new TreeMap<>();
+
+  /** While set, entities have no whims, and get no further orders. */
   private boolean isAuditing;
 
+  /** While set, a confirmation of a frozen leader is as long over as a lease. */
+  private boolean isWaking;
+
+  private @Nullable NodeId lastCaller;
   private boolean isRestored;
   private long lastNumber;
 
@@ -81,6 +90,7 @@ public final class CallSimulation extends OutageWorld {
       }
     }
     CallingEntity.init(system, place);
+    StoreNode.get(system).shards().open().thenAccept(place::watchTerms);
     return node;
   }
 
@@ -91,10 +101,26 @@ public final class CallSimulation extends OutageWorld {
     private final long sinceNanos = time().nowNanos();
     private final ReplicatedSharding sharding;
 
+    /** The last term in which this node has led each shard. */
+    private final Map<Integer, Long> terms = new TreeMap<>();
+
     private Place(NodeId node, ReplicatedSharding sharding) {
       this.node = node;
       this.life = node(node).lives();
       this.sharding = sharding;
+    }
+
+    private void watchTerms(Shards shards) {
+      for (Shard shard : shards.all()) {
+        shard
+            .group()
+            .watchLeader(
+                now -> {
+                  if (now.isOf(node)) {
+                    terms.put(shard.number(), now.term());
+                  }
+                });
+      }
     }
 
     private void serveLate(CallKind kind) {
@@ -141,6 +167,17 @@ public final class CallSimulation extends OutageWorld {
       CallRecord call = recordOf(CallKind.numberOf(request));
       trace().record(node.value(), "attempt", call);
       call.attempts++;
+      lastCaller = node;
+      boolean mustBeLatest =
+          isWaking || scenario.first().settings().getBoolean("troupe.sharding.raft.leases");
+      int shard =
+          StoreNode.get(NodeProcess.of(node(node)).system())
+              .shards()
+              .placedNow()
+              .orElseThrow()
+              .of(call.caller)
+              .number();
+      provider.checkLeader(call, shard, terms.getOrDefault(shard, 0L), mustBeLatest);
       if (call.endedNanos < sinceNanos) {
         fail("I80", node + " makes " + call + ", which had ended before the node started");
       } else if (call.attemptsBeforeRestore > 0) {
@@ -168,27 +205,43 @@ public final class CallSimulation extends OutageWorld {
       return whim;
     }
 
-    /** Some outcomes lead to a further order in their own write, as in a saga. */
+    /**
+     * Some outcomes, timers and asks lead to a further order in their own write, as in a saga, and
+     * to the same order after a restore.
+     */
     @Override
     public List<CallLine> decide(String id, List<CallLine> command) {
       List<CallLine> lines = new ArrayList<>(command);
       if (!isOver(node, life)) {
-        if (command.get(0).verb().isOutcome() && !isAuditing && whims.nextInt(5) == 0) {
-          lines.add(drawOrder(whims));
+        String cause = causeOf(command.get(0));
+        RandomGenerator fate = new Seed(scenario.first().recipe().seed()).stream("after " + cause);
+        if (!cause.isEmpty() && fate.nextInt(3) == 0) {
+          lines.add(drawOrder(fate));
         }
-        lines.replaceAll(line -> numbered(id, line));
+        lines.replaceAll(line -> numbered(id, line, cause));
       }
       return lines;
     }
 
-    private CallLine numbered(String id, CallLine line) {
+    /** Returns nothing for an order from outside, and for an ask that may count twice. */
+    private String causeOf(CallLine command) {
+      return switch (command.verb()) {
+        case RESULT, FAILURE, FIRED -> origins.get(command.number()) + " ended";
+        case ASKED -> hasWrongClocks() ? "" : origins.get(command.number()) + " asked";
+        case CALL, SCHEDULE, CANCEL, GIVE_UP -> "";
+      };
+    }
+
+    private CallLine numbered(String id, CallLine line, String cause) {
       if (line.verb() != Verb.CALL && line.verb() != Verb.SCHEDULE) {
         return line;
       }
       long number = ++lastNumber;
+      String origin = cause.isEmpty() ? "order " + number : cause;
+      origins.put(number, origin);
       if (line.verb() == Verb.CALL) {
         CallKind kind = CallKind.valueOf(line.text());
-        calls.put(number, new CallRecord(number, kind, id, timeOfDayMillis(node)));
+        calls.put(number, new CallRecord(number, kind, id, origin, timeOfDayMillis(node)));
       }
       return new CallLine(line.verb(), number, line.name(), line.text());
     }
@@ -306,6 +359,7 @@ public final class CallSimulation extends OutageWorld {
     bringAllBack(operator);
     URI target = path("backups").toUri();
     scenario.outages().forEach(this::undergo);
+    freezeNode();
     if (scenario.shardsOfRestore().isPresent()) {
       burst();
       backups.take(target, false);
@@ -318,6 +372,21 @@ public final class CallSimulation extends OutageWorld {
       burst();
     }
     audit();
+  }
+
+  /** The node wakes with calls that are due, in shards that others lead by then. */
+  private void freezeNode() {
+    provider.goDown(Duration.ofSeconds(2));
+    burst();
+    ActorNode<NodeId> frozen = node(Objects.requireNonNullElse(lastCaller, nodes().get(0)));
+    Runnable hear = deafen(frozen.id());
+    frozen.pause();
+    pass(Duration.ofSeconds(4));
+    isWaking = true;
+    frozen.resume();
+    pass(Duration.ofMillis(200));
+    isWaking = false;
+    hear.run();
   }
 
   private void undergo(Outage outage) {
@@ -341,6 +410,7 @@ public final class CallSimulation extends OutageWorld {
   private void restore(URI source, int shards, long backupNanos) {
     replaceCluster(shards);
     isRestored = true;
+    provider.forgetTerms();
     for (CallRecord call : calls.values()) {
       call.attemptsBeforeRestore = call.attempts;
       call.endedNanos = call.endedNanos < backupNanos ? call.endedNanos : CallRecord.NEVER;
@@ -374,10 +444,14 @@ public final class CallSimulation extends OutageWorld {
 
   /** No clock ends a key within ten minutes, which only a long outage or a restore can bridge. */
   private boolean mayForgetKeys() {
-    return scenario.outages().stream()
-            .flatMap(outage -> outage.faults().stream())
-            .anyMatch(StoreFault.WrongTimeOfDay.class::isInstance)
+    return hasWrongClocks()
         && (isRestored || scenario.outages().stream().anyMatch(CallSimulation::isLong));
+  }
+
+  private boolean hasWrongClocks() {
+    return scenario.outages().stream()
+        .flatMap(outage -> outage.faults().stream())
+        .anyMatch(StoreFault.WrongTimeOfDay.class::isInstance);
   }
 
   /** Leaves out the timers of a shard if a clock that was ahead has set them all. */

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** A sharded store that {@link StoreFault}s can strike, in outages that the simulation begins. */
 abstract class OutageWorld extends ActorWorld<NodeId> {
@@ -33,6 +34,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   private int latePercent;
   private Duration longestDelay = Duration.ZERO;
   private int lateRequests;
+  private @Nullable NodeId deaf;
 
   OutageWorld(Setup setup, Optional<Appendable> traceSink) {
     super(setup, traceSink);
@@ -112,6 +114,12 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     longestDelay = longest;
   }
 
+  /** Loses all parcels to a node, until the result is run. */
+  final Runnable deafen(NodeId node) {
+    deaf = node;
+    return () -> deaf = null;
+  }
+
   final void awaitLateRequests() {
     await("requests are still on their way", () -> lateRequests == 0);
   }
@@ -124,7 +132,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
 
   @Override
   final void post(NodeId from, NodeId to, Parcel parcel) {
-    Optional<Parcel> rest = Optional.of(parcel);
+    Optional<Parcel> rest = to.equals(deaf) ? Optional.empty() : Optional.of(parcel);
     for (var filter : filters) {
       rest = rest.flatMap(it -> filter.apply(NodeProcess.of(node(from)), it));
     }

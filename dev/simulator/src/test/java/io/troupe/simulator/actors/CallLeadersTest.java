@@ -20,6 +20,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls while the leaders of their shards change, on three nodes in virtual time. */
 @Tag("ci")
@@ -181,6 +183,54 @@ class CallLeadersTest {
 
           assertThat(payers.attempts).hasSameSizeAs(IDS).allMatch(it -> it.node() == 2);
           assertThat(payers.waiting()).isZero();
+        });
+  }
+
+  @Test
+  void an_orderly_stop_waits_for_running_attempts() {
+    whileCallsRun(
+        payers -> {
+          payers.world.shutDown(0);
+          payers.world.pass(ofSeconds(8));
+          answer.complete("paid");
+          payers.world.pass(ofSeconds(3));
+
+          assertThat(payers.world.all().get(0).life()).isNull();
+          assertThat(payers.attempts).hasSameSizeAs(IDS);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"on", "off"})
+  void a_leader_that_wakes_after_its_term_makes_no_call_and_handles_no_timer_or_send(
+      String leases) {
+    Payers.run(
+        3,
+        "troupe.sharding { shards = 3, raft.leases = " + leases + " }",
+        payers -> {
+          payers.start(POLICY);
+          payers.world.pass(ofSeconds(3));
+          payers.world.await("leaders are not spread", () -> payers.world.areLeadersSpread(2));
+          payers.provider = request -> CompletableFuture.failedFuture(new IOException("500"));
+          Payers.Order send =
+              out -> out.send(Payers.TYPE, out.entityId(), new Payers.Note("sent", null));
+          for (String id : IDS) {
+            payers.charge(id, id);
+            payers.order(id, out -> out.schedule("timer", ofSeconds(1), send));
+          }
+          payers.world.pass(ofMillis(500));
+          assertThat(payers.attempts).anyMatch(it -> it.node() == 0);
+          payers.world.all().get(0).pause();
+          payers.world.isolate(0);
+          payers.world.pass(ofSeconds(5));
+          Stores.get(payers.world, admin(payers).pauseCalls("charge"));
+          payers.attempts.clear();
+          int handled = payers.handled;
+
+          payers.world.all().get(0).resume();
+          payers.world.pass(ofSeconds(3));
+          assertThat(payers.handled).isEqualTo(handled);
+          assertThat(payers.attempts).isEmpty();
         });
   }
 }

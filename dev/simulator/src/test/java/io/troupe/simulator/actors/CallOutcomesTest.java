@@ -374,7 +374,7 @@ class CallOutcomesTest {
         POLICY,
         payers -> {
           CompletableFuture<Object> answer = new CompletableFuture<>();
-          payers.provider = request -> request.equals("pausing") ? down(request) : answer;
+          payers.provider = request -> request.equals("pausing") ? down(request) : answer.copy();
           for (String name : List.of("running", "pausing", "replaced")) {
             payers.order("anna", out -> out.call(name, CHARGE, name));
           }

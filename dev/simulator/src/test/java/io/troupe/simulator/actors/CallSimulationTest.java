@@ -26,7 +26,8 @@ class CallSimulationTest {
                 CallCase.OUTCOME_STASHED,
                 CallCase.ASK_COUNTED,
                 CallCase.ERASED_BESIDE_CALLS,
-                CallCase.RESTORED_CALL_MADE))
+                CallCase.RESTORED_CALL_MADE,
+                CallCase.CAUSED_AGAIN_AFTER_RESTORE))
         .allMatch(it -> coverage.of(it.name()) > 0);
   }
 }

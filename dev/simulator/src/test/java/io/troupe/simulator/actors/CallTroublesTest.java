@@ -161,7 +161,7 @@ class CallTroublesTest {
         POLICY,
         payers -> {
           CompletableFuture<Object> answer = new CompletableFuture<>();
-          payers.provider = request -> answer;
+          payers.provider = request -> answer.copy();
           payers.order("anna", out -> out.call("it", CHARGE, "old"));
           payers.world.pass(ofSeconds(1));
           assertThat(Stores.get(payers.world, admin(payers).erase("Payer", "anna", any -> {})))

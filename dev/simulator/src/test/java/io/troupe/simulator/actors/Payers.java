@@ -1,14 +1,17 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.DeliveryFilter;
 import io.troupe.sharding.spi.StoredDelivery;
 import io.troupe.sharding.spi.StuckDeliveries;
 import java.io.Serializable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +43,9 @@ final class Payers {
   /** Awaits no outcome. */
   static final DurableCall<String, Void> MAIL = DurableCall.of("mail", String.class, Void.class);
 
+  /** Asks the entity that its request names, which then charges. Awaits no outcome. */
+  static final DurableCall<String, Object> ASK = DurableCall.of("ask", String.class, Object.class);
+
   sealed interface Command extends Serializable {}
 
   /** Is stored, and has these effects. */
@@ -47,6 +53,9 @@ final class Payers {
 
   /** Is stored, and answered with its text if it has a {@code replyTo}. */
   record Note(String text, ActorRef<Object> replyTo) implements Command {}
+
+  /** Is stored as its order, and answered. The entities "stashes" and "throws" do as named. */
+  record Asked(Order order, ActorRef<Object> replyTo) implements Command {}
 
   /** Is noted, unless the test has the entities stash or throw. */
   record Outcome(String request, Object result) implements Command {}
@@ -65,6 +74,9 @@ final class Payers {
   Function<String, CompletableFuture<Object>> provider =
       request -> CompletableFuture.completedFuture("paid");
   Mood mood = Mood.TAKES;
+
+  /** The commands that any handler has got. */
+  int handled;
 
   private final Map<String, List<String>> notes = new HashMap<>();
 
@@ -104,6 +116,48 @@ final class Payers {
     sharding(node).serve(CHARGE, (request, key) -> attempt(node, request, key), policy);
     sharding(node)
         .serve(MAIL, (request, key) -> attempt(node, request, key).thenApply(any -> null), policy);
+  }
+
+  void serveAsks(CallPolicy policy) {
+    for (int node = 0; node < world.nodes().size(); node++) {
+      sharding(node)
+          .serveAsk(
+              ASK,
+              TYPE,
+              id -> id,
+              (String id, ActorRef<Object> replyTo) ->
+                  new Asked(out -> out.call(CHARGE, id), replyTo),
+              policy.giveUpAfter(Duration.ofHours(1)));
+    }
+  }
+
+  /** Runs a test on one node, which has started the type and serves all calls. */
+  static void run(CallPolicy policy, Consumer<Payers> test) {
+    run(
+        1,
+        "",
+        payers -> {
+          payers.serveAsks(policy);
+          payers.start(policy);
+          test.accept(payers);
+        });
+  }
+
+  void callOften(String id, DurableCall<String, ?> call, String request, int times) {
+    String kind = call.name();
+    order(
+        id,
+        out ->
+            IntStream.range(0, times)
+                .forEach(i -> out.call(DurableCall.of(kind, String.class, Object.class), request)));
+  }
+
+  ShardingAdmin admin() {
+    return ShardingAdmin.get(world.life(world.nodes().size() - 1).system());
+  }
+
+  List<DeliveryName> namesOfStuck() {
+    return stuck().stream().map(it -> new DeliveryName(it.persistenceId(), it.number())).toList();
   }
 
   private CompletableFuture<Object> attempt(int node, String request, String key) {
@@ -193,11 +247,18 @@ final class Payers {
     }
 
     private Effect<Command, String> onCommand(Command command) {
+      handled++;
       if (command instanceof Outcome outcome) {
         return switch (mood) {
           case TAKES -> store(outcome.request() + ": " + outcome.result());
           case STASHES -> Effect().stash();
           case THROWS -> throw new IllegalStateException("as the test wishes");
+        };
+      } else if (command instanceof Asked asked) {
+        return switch (id) {
+          case "stashes" -> Effect().stash();
+          case "throws" -> throw new IllegalStateException("as the test wishes");
+          default -> Effect().persist(asked.order()).thenReply(asked.replyTo(), state -> "done");
         };
       } else if (command instanceof Note note && note.replyTo() != null) {
         return Effect()

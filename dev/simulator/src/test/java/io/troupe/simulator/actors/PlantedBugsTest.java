@@ -227,6 +227,9 @@ class PlantedBugsTest {
         arguments(List.of(new OmittedCall("ShardRows", "load", "removeAll")), 17, "I80"),
         // All calls of a kind have one key.
         arguments(List.of(new OmittedCall("CallSteps", "begin", "getKey", "getKind")), 16, "I81"),
+        // A key is random although its call has a cause; an attempt needs no lease.
+        arguments(List.of(new OmittedCall("WriteSeeds", "keyOfCall", "hasCause")), 17, "I81"),
+        arguments(List.of(new OmittedCall("CallLease", "isHeld", "getAsLong")), 16, "I86"),
         // No call awaits its outcome; the outcome of a cancelled call takes effect.
         arguments(List.of(new OmittedCall("OnceType", "newCall", "containsKey")), 16, "I82"),
         arguments(

@@ -174,6 +174,16 @@ class SteeringCallsTest {
         .anyMatch(it -> it.matches("event 5 has the call charge, which still waits.*bad.*"))
         .anyMatch(it -> it.startsWith("its call charge still waits"));
 
+    done(admin().pauseAllCalls());
+    tell("b", "card late");
+    tell("b", "note");
+    awaitOutput("entity Order b", "note");
+    done(admin().resumeAllCalls());
+    untilAsserted(() -> assertThat(outcomes).contains("paid card late"));
+    plan = done(admin().planMend(Mend.toEvent("Order", 2), List.of("b"), now -> {}));
+    assertThat(plan.changes().get(0).notes())
+        .anyMatch(it -> it.matches("event 1 has the call charge, .*not come again.*late.*"));
+
     done(admin().backup(backups(), true, progress -> {}));
     ReleaseRehearsal release = ReleaseRehearsal.of(backups(), ConfigFactory.load());
     assertThat(findings(release.withEntity(orders, EFFECTS).withCalls(CHARGE))).isEmpty();

@@ -25,7 +25,7 @@ import picocli.CommandLine.Spec;
           + " first.",
       "",
       "Of the sends from one entity to another it lists only the first, which holds up the others."
-          + " Exits with 1 if a shard does not answer."
+          + " Paused calls are listed too. Exits with 1 if a shard does not answer."
     })
 public final class DeliveriesCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

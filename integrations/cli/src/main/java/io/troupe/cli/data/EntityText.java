@@ -74,6 +74,9 @@ final class EntityText {
                 nameOf(delivery),
                 delivery.path("due").asText()));
     out.line("    command: " + value(delivery.path("payload")));
+    if (delivery.hasNonNull("key")) {
+      out.line("    key: " + delivery.path("key").asText());
+    }
     int failures = delivery.path("failures").asInt();
     if (failures > 0) {
       out.line(

@@ -105,6 +105,10 @@ public final class Measurements {
     tell(listener -> listener.callAttempted(kind, hasFailed, nanos));
   }
 
+  public void callFailed(String kind) {
+    tell(listener -> listener.callFailed(kind));
+  }
+
   public void callGivenUp(String kind) {
     tell(listener -> listener.callGivenUp(kind));
   }

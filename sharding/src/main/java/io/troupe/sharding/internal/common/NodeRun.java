@@ -26,6 +26,7 @@ public final class NodeRun {
   private final Scheduler scheduler;
   private final Measurements measurements = new Measurements();
   private final JobList jobs;
+  private final StashedAsks stashedAsks = new StashedAsks();
 
   public NodeRun(NodeId self, ReplicaHost host) {
     this.self = self;
@@ -93,6 +94,10 @@ public final class NodeRun {
   /** Returns the listeners that take this node's measurements. */
   public Measurements measurements() {
     return measurements;
+  }
+
+  public StashedAsks stashedAsks() {
+    return stashedAsks;
   }
 
   public JobList jobs() {

@@ -32,6 +32,7 @@ import io.troupe.sharding.internal.pekko.LimitedEntityRef;
 import io.troupe.sharding.internal.pekko.ObservedRegion;
 import io.troupe.sharding.internal.pekko.PekkoRegions;
 import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.proto.rows.Delivery;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.Collections;
@@ -125,7 +126,7 @@ public final class Regions implements Extension {
     this.ring = store.ring();
     this.askKeys = new AskKeys(system, run);
     this.views = new NodeViews(system, access);
-    this.calls = new NodeCalls(system, run, access);
+    this.calls = new NodeCalls(system, run, access, settings.leases());
     store.health().problems().add("the views", views::problems);
     store
         .health()
@@ -232,7 +233,9 @@ public final class Regions implements Extension {
       effects.ifPresent(it -> views.check(name, it.views()));
       EntityType type =
           EntityType.typed(
-              entity, system, effects.map(it -> new OnceType(system, it, settings.keyRetention())));
+              entity,
+              system,
+              effects.map(it -> new OnceType(system, it, settings.keyRetention(), calls::groupOf)));
       boolean hasRole = check(type, entity.role());
       entity.settings().ifPresent(own -> differences.checkNumberOfShards(own.numberOfShards()));
       differences.checkStrategy(entity.allocationStrategy());
@@ -276,6 +279,11 @@ public final class Regions implements Extension {
               running.remove(type);
               return CompletableFuture.completedStage(Done.getInstance());
             });
+  }
+
+  /** See {@link NodeCalls#whyNoFailure}. */
+  public Optional<String> whyNoFailure(Delivery call) {
+    return calls.whyNoFailure(call);
   }
 
   /** Returns the kinds of call that this node serves. */

@@ -151,6 +151,7 @@ final class WarmUp {
                             system,
                             none,
                             settings.keyRetention(),
+                            (kind, request) -> Optional.empty(),
                             store.plugins(),
                             store.config().withFallback(system.settings().config()))));
     region.tell(

@@ -69,7 +69,8 @@ final class ReplayedEffects implements TrialRecovery.EventWatch {
           new WriteOutbox<>(
               entityId,
               ReplayedEffects::asText,
-              call -> Call.newBuilder().setKey("call-" + sequenceNr + "-" + rows.getTimersCount()),
+              (call, request) ->
+                  Call.newBuilder().setKey("call-" + sequenceNr + "-" + rows.getTimersCount()),
               rows));
     } catch (Exception thrown) {
       onFailure.accept(sequenceNr);

@@ -65,7 +65,7 @@ final class RewindNotes {
     this.effects = effects;
     this.entityId = entityId;
     this.rewind = rewind;
-    this.calls = new RewoundCalls(trials.setup().payloads(), MAX_NOTES);
+    this.calls = new RewoundCalls(trials.setup().payloads(), MAX_NOTES, rewind.to());
   }
 
   /**
@@ -111,9 +111,10 @@ final class RewindNotes {
         continue;
       }
       earlierTimers.remove(timer.getName());
+      calls.cancelEarlier(timer.getName());
       if (timer.hasCall()) {
-        if (event == rewind.to() && effects.outcomes().containsKey(timer.getCall().getKind())) {
-          calls.add(event, timer, /* isRewound= */ false);
+        if (effects.outcomes().containsKey(timer.getCall().getKind())) {
+          calls.addEarlier(event, timer);
         }
       } else if (timer.hasCommand() && earlierTimers.size() < MAX_TIMERS) {
         earlierTimers.put(timer.getName(), timer.getDue());
@@ -173,7 +174,7 @@ final class RewindNotes {
     }
     for (TimerChange timer : rows.getTimersList()) {
       if (timer.hasCall()) {
-        calls.add(event, timer, /* isRewound= */ true);
+        calls.addRewound(event, timer);
       } else if (!timer.getGivesUp().isEmpty()) {
         if (hasRoom(givenUp.size(), MAX_NOTES)) {
           givenUp.add(

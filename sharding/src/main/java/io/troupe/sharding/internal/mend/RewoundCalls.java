@@ -14,28 +14,46 @@ import java.util.TreeMap;
 
 /**
  * Names the calls that do not fit an entity's state after a rewind. A replay gives a call another
- * random key, so a call without a name of its own is recognised by its kind and its request.
+ * key, so a call without a name of its own is recognised by its kind and its request.
  */
 final class RewoundCalls {
   private record Made(long event, TimerChange call, boolean isRewound) {}
 
   private final PayloadCodec payloads;
   private final int maxNotes;
+  private final long lastKept;
   private final List<Made> made = new ArrayList<>();
 
-  RewoundCalls(PayloadCodec payloads, int maxNotes) {
+  RewoundCalls(PayloadCodec payloads, int maxNotes, long lastKept) {
+    this.lastKept = lastKept;
     this.payloads = payloads;
     this.maxNotes = maxNotes;
   }
 
   /**
-   * Takes a call of a replayed event, in the order of the events.
-   *
-   * @param isRewound if not, the event is the last that stays, and the entity awaits the outcome
+   * Takes a call of an event that stays, and whose outcome the entity awaits. No event says that it
+   * is an outcome, so the latest such calls are all named.
    */
-  void add(long event, TimerChange call, boolean isRewound) {
+  void addEarlier(long event, TimerChange call) {
+    if (made.size() >= maxNotes / 2 && made.get(0).event() < lastKept) {
+      made.remove(0);
+    }
+    add(new Made(event, call, false));
+  }
+
+  /** An event that stays has cancelled or replaced what has this name. */
+  void cancelEarlier(String name) {
+    made.removeIf(it -> it.call().getName().equals(name));
+  }
+
+  /** Takes a call of a rewound event, after all earlier ones. */
+  void addRewound(long event, TimerChange call) {
+    add(new Made(event, call, true));
+  }
+
+  private void add(Made call) {
     if (made.size() <= maxNotes) {
-      made.add(new Made(event, call, isRewound));
+      made.add(call);
     }
   }
 
@@ -72,7 +90,11 @@ final class RewoundCalls {
     String ended =
         (it.isRewound()
                 ? "has been made, and may have taken effect"
-                : "has ended, and its outcome does not come again")
+                : "has ended, and its outcome does not come again"
+                    + (it.event() < lastKept
+                        ? " (the state lacks the outcome if that came after event %d)"
+                            .formatted(lastKept)
+                        : ""))
             + (ofKind.isEmpty() ? "" : ", unless it is among the calls that still wait");
     return Optional.of(
         "event %d has the call %s, which %s: %s"

@@ -228,7 +228,8 @@ public final class StoreNode implements Extension {
   }
 
   private void prepareDeparture() {
-    new Departure(system, run.id(), health, ring::placement, ring::client).register();
+    new Departure(system, run.id(), health, ring::placement, ring::client)
+        .register(shards.leaderWork()::finish);
   }
 
   private CompletableFuture<Void> changeEngine() {

@@ -55,13 +55,28 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
    * may keep its shard busy with a look through all sends and timers of that entity.
    */
   CompletionStage<AdminResult<List<DeliveryName>>> many(List<DeliveryName> names) {
+    return writeAll(names, commandsFor(names));
+  }
+
+  /** Does the same, if the calls pass a check. */
+  CompletionStage<AdminResult<List<DeliveryName>>> many(
+      List<DeliveryName> names, FailureCheck check) {
+    List<DropDelivery> drops = commandsFor(names);
+    CallSteering.requireLevel(shards);
+    return check.require(names).thenCompose(passed -> writeAll(names, drops));
+  }
+
+  private List<DropDelivery> commandsFor(List<DeliveryName> names) {
     if (names.isEmpty() || names.size() > MAX_NAMES) {
       throw new Refusal(
           "name from 1 to %d %s, and not %d"
               .formatted(MAX_NAMES, isDrop() ? "sends and timers" : "calls", names.size()));
     }
-    List<DropDelivery> drops =
-        names.stream().map(it -> commandFor(it.persistenceId(), it.number())).toList();
+    return names.stream().map(it -> commandFor(it.persistenceId(), it.number())).toList();
+  }
+
+  private CompletionStage<AdminResult<List<DeliveryName>>> writeAll(
+      List<DeliveryName> names, List<DropDelivery> drops) {
     begin();
     List<CompletableFuture<Boolean>> writes = new ArrayList<>();
     Map<String, CompletableFuture<Boolean>> lastOfEntity = new HashMap<>();

@@ -199,7 +199,10 @@ public final class OperatorJobs {
         progress -> {},
         (job, shards) -> {
           requireNoRestore();
-          return new DeliveryDrop(job, shards, action).many(names);
+          DeliveryDrop drop = new DeliveryDrop(job, shards, action);
+          return action == DropDelivery.Action.FAIL
+              ? drop.many(names, new FailureCheck(system, shards))
+              : drop.many(names);
         });
   }
 

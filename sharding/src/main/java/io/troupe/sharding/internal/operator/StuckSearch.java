@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.operator;
 
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.Steps;
@@ -11,6 +12,8 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.DueDeliveries;
 import io.troupe.sharding.internal.proto.rows.DueOrder;
+import io.troupe.sharding.internal.proto.rows.PausedCalls;
+import io.troupe.sharding.internal.proto.rows.ReadCalls;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -19,6 +22,8 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.PageBuilder;
+import io.troupe.sharding.internal.shard.machine.rows.CallKinds;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 import io.troupe.sharding.spi.DeliveryFilter;
 import java.time.Duration;
@@ -30,6 +35,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -65,6 +71,9 @@ public final class StuckSearch {
 
   /** For each source that has answered, the first place that is not read. */
   private final Map<Source, DuePlace> unread = new HashMap<>();
+
+  /** The shards that have paused calls, which are listed however young they are. */
+  private final Map<Shard, PausedCalls> paused = new ConcurrentHashMap<>();
 
   private boolean isCutShort;
   private boolean isOver;
@@ -114,14 +123,38 @@ public final class StuckSearch {
           Feature.DELIVERY_PAGES.refusal("filters and pages of sends and timers need"));
     }
     CompletableFuture<?>[] reads =
-        search.sources.stream()
-            .map(it -> search.hasPages ? search.read(it, start, limit) : search.readOldest(it))
+        shards.all().stream()
+            .map(shard -> search.readShard(shard, start))
             .map(CompletionStage::toCompletableFuture)
             .toArray(CompletableFuture<?>[]::new);
     return Optional.of(
         Steps.of(system)
             .atMost(MAX_WAIT, CompletableFuture.allOf(reads))
             .thenApply(waited -> search.end()));
+  }
+
+  private CompletionStage<?> readShard(Shard shard, DuePlace from) {
+    List<Source> indexes = sources.stream().filter(it -> it.shard().equals(shard)).toList();
+    if (!hasPages) {
+      return readOldest(indexes.get(0));
+    }
+    return shard
+        .readRows(Query.newBuilder().setCalls(ReadCalls.getDefaultInstance()))
+        .thenCompose(
+            reply -> {
+              PausedCalls now = reply.getCalls().getPaused();
+              if (now.getAll() || now.getExceptionsCount() > 0) {
+                paused.put(shard, now);
+              }
+              return Stages.all(indexes.stream().map(it -> read(it, from, limit)));
+            });
+  }
+
+  private boolean isStuck(Source source, Delivery delivery) {
+    PausedCalls kinds = paused.getOrDefault(source.shard(), PausedCalls.getDefaultInstance());
+    return source.index() != DueOrder.UNTRIED
+        || delivery.getDue() <= dueBy
+        || (CallRows.isOpen(delivery) && CallKinds.isPaused(kinds, delivery.getCall().getKind()));
   }
 
   private static DuePlace placeOf(String text) {
@@ -141,7 +174,8 @@ public final class StuckSearch {
   }
 
   private long lastTime(Source source) {
-    return source.index() == DueOrder.FAILING ? Long.MAX_VALUE : dueBy;
+    boolean hasPaused = source.index() == DueOrder.UNTRIED && paused.containsKey(source.shard());
+    return source.index() == DueOrder.FAILING || hasPaused ? Long.MAX_VALUE : dueBy;
   }
 
   private CompletionStage<DueDeliveries> page(Source source, DuePlace from, int count) {
@@ -190,7 +224,7 @@ public final class StuckSearch {
   private synchronized boolean add(Source source, List<Delivery> deliveries, DuePlace next) {
     for (Delivery delivery : deliveries) {
       DuePlace place = DuePlace.firstOf(delivery);
-      if (place.equals(source.placeOf(delivery)) && fits(delivery)) {
+      if (place.equals(source.placeOf(delivery)) && isStuck(source, delivery) && fits(delivery)) {
         oldest.put(place, delivery);
       }
       if (oldest.size() - 1 > limit) {

@@ -72,7 +72,7 @@ final class DeliveryWatch {
     for (Delivery attempt : rest.attempts()) {
       count(attempt);
     }
-    if (rest.isBusy()) {
+    if (rest.isBusy() || !rest.attempts().isEmpty()) {
       waitForStash(LATER_WAIT_FOR_STASH);
       throw Restless.forNow(
           rest.attempts().isEmpty()

@@ -8,9 +8,11 @@ import io.troupe.sharding.internal.entity.views.NodeViews;
 import io.troupe.sharding.internal.entity.views.ViewReads;
 import io.troupe.sharding.internal.entity.views.ViewState;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.views.KeptViews;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.Counters;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -167,8 +169,13 @@ public final class PassingTime {
 
   private Leaders idleLeaders() throws Restless {
     Leaders leaders = leaders();
-    deliveries.check(leaders.rest());
+    deliveries.check(leaders.rest().withStashed(this::isStashedAsk));
     return leaders;
+  }
+
+  private boolean isStashedAsk(Delivery attempt) {
+    return CallRows.isOpen(attempt)
+        && nodes.stream().anyMatch(it -> it.run().stashedAsks().has(attempt.getCall().getKey()));
   }
 
   private Leaders leaders() throws Restless {

@@ -93,6 +93,9 @@ final class Diary extends EventSourcedBehavior<Diary.Command, Diary.Entry, Diary
 
   private Effect<Entry, State> onCommand(State state, Command command) {
     if (command instanceof Ask ask) {
+      if (ask.command() instanceof After after && state.entries() < after.entries()) {
+        return Effect().stash();
+      }
       return ask.command() instanceof Read
           ? Effect().reply(ask.replyTo(), state)
           : Effect()

@@ -189,6 +189,49 @@ class TimePassesTest {
   }
 
   @Test
+  void time_passes_beside_a_stashed_ask_and_a_cancelled_call_that_is_silent() {
+    DurableCall<String, State> asking = DurableCall.of("ask", String.class, State.class);
+    DurableCall<String, String> silent = DurableCall.of("silent", String.class, String.class);
+    effects =
+        Diary.EFFECTS.on(
+            Entry.class,
+            (state, entry, out) -> {
+              if (out.entityId().equals("anna") && state.entries() == 1) {
+                out.call(asking, "ben");
+                out.call("it", silent, "visa");
+              } else {
+                out.cancel("it");
+              }
+            });
+    start();
+    CallPolicy policy =
+        CallPolicy.backoff(ofHours(1), ofHours(1)).timeout(ofMinutes(5)).giveUpAfter(ofHours(9));
+    CompletableFuture<String> begun = new CompletableFuture<>();
+    ReplicatedSharding sharding = ReplicatedSharding.get(system());
+    sharding.serveAsk(
+        asking,
+        Diary.TYPE,
+        id -> id,
+        (id, replyTo) -> new Diary.Ask(new Diary.After(2), replyTo),
+        policy);
+    sharding.serve(
+        silent,
+        (card, key) -> {
+          begun.complete(key);
+          return new CompletableFuture<>();
+        },
+        policy);
+    ask("ben", new Later(ofHours(1), new Note()));
+    ask("anna", new Note());
+    get(begun);
+    ask("anna", new Note());
+
+    cluster.timePasses(ofHours(2));
+
+    assertThat(ask("ben", new Read())).isEqualTo(new State(3, START.plus(ofHours(1))));
+  }
+
+  @Test
   void a_call_that_nobody_serves_is_named_and_one_that_fails_is_given_up_at_its_time() {
     DurableCall<String, String> call = DurableCall.of("charge", String.class, String.class);
     effects =

@@ -10,9 +10,11 @@ import static java.time.Duration.ofSeconds;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
+import io.troupe.rig.samples.EventScript;
 import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
@@ -28,20 +30,24 @@ import java.io.Serializable;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.pattern.StatusReply;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
@@ -95,6 +101,17 @@ class CallsTest {
               PRICE,
               (plan, cents) -> new Priced(cents),
               (plan, failure) -> new Failed(failure.effect(), failure.message()));
+
+  record Hook(String tenant, String text) implements Serializable {}
+
+  static final DurableCall<Hook, Void> HOOK =
+      DurableCall.of("hook", Hook.class, Void.class).groupedBy(Hook::tenant);
+
+  record Reserve(ActorRef<StatusReply<String>> replyTo) implements Serializable {}
+
+  static final EntityTypeKey<Reserve> SEAT = EntityTypeKey.create(Reserve.class, "Seat");
+  static final DurableCall<String, StatusReply<String>> RESERVE =
+      DurableCall.ofStatus("reserve", String.class, String.class);
 
   /** The last step of each subscription, and the state of each letter. */
   private static final Map<String, Object> LATEST = new ConcurrentHashMap<>();
@@ -267,6 +284,76 @@ class CallsTest {
     return Rig.of(1)
         .settings(NodeSettings.NO_NETWORK + "troupe.sharding.shards = 2\n" + settings)
         .onStart(system -> start(system, provider));
+  }
+
+  @Test
+  void an_ask_gives_its_status_and_a_call_needs_no_result() {
+    EntityTypeKey<String> guest = EntityTypeKey.create(String.class, "Guest");
+    List<Hook> posted = new CopyOnWriteArrayList<>();
+    Function<Hook, CompletionStage<?>> post = hook -> completedFuture(posted.add(hook));
+    CallPolicy policy = CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).giveUpAfter(ofHours(23));
+    var effects =
+        DurableEffects.ofEvents(guest, String.class, String.class)
+            .on(
+                String.class,
+                (state, event, out) -> {
+                  if (event.equals("book")) {
+                    out.call(RESERVE, "7a");
+                  } else {
+                    out.call(HOOK, new Hook("acme", event));
+                  }
+                })
+            .onResult(
+                RESERVE,
+                (seat, reply) ->
+                    reply.isSuccess() ? reply.getValue() : reply.getError().getMessage(),
+                (seat, failure) -> failure.message());
+    var guests =
+        EventScript.<String, String, String>from("")
+            .onCommand((effect, state, command) -> effect.persist(command))
+            .onEvent((state, event) -> state);
+    var seats =
+        EventScript.<Reserve, String, String>from("")
+            .onCommand(
+                (effect, state, it) ->
+                    state.isEmpty()
+                        ? effect.persist("yours").thenReply(it.replyTo(), StatusReply::success)
+                        : effect.reply(it.replyTo(), StatusReply.error("taken")))
+            .onEvent((state, event) -> event);
+    for (ActorSystem<?> node : cluster.systems()) {
+      ReplicatedSharding sharding = ReplicatedSharding.get(node);
+      sharding.serveAsk(RESERVE, SEAT, id -> id, (id, replyTo) -> new Reserve(replyTo), policy);
+      sharding.serve(
+          HOOK,
+          (hook, key) -> post.apply(hook).thenAccept(response -> {}),
+          CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).perSecond(50).maxAttempts(8));
+      sharding.init(
+          Entity.of(SEAT, it -> seats.storedAs(PersistenceId.of("Seat", it.getEntityId()))),
+          DurableEffects.none(SEAT));
+      sharding.init(
+          Entity.of(guest, it -> guests.storedAs(PersistenceId.of("Guest", it.getEntityId()))),
+          effects);
+    }
+
+    for (String id : List.of("anna", "ben")) {
+      ReplicatedSharding.get(cluster.system()).entityRefFor(guest, id).tell("book");
+    }
+
+    untilAsserted(() -> assertThat(posted).map(Hook::text).containsOnly("yours", "taken"));
+  }
+
+  @Test
+  void a_group_that_is_no_name_is_refused_with_its_call() {
+    for (String tenant : Arrays.asList(null, " ", "x".repeat(1_025))) {
+      var effects =
+          DurableEffects.ofEvents(TYPE, Step.class, String.class)
+              .on(Priced.class, (card, e, out) -> out.call(HOOK, new Hook(tenant, "")));
+      var kit = DurableEffectsTestKit.create(cluster.system(), effects, "anna");
+
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> kit.persist("visa", new Priced(1)))
+          .withMessageContaining("the group of the call hook");
+    }
   }
 
   @Test

@@ -165,7 +165,7 @@ class OnceDataTest {
     Path file = directory.resolve("all.jsonl");
     Copied exported = done(ShardingAdmin.get(old).export(file, UNSEEN));
     assertThat(rowsOf(exported)).containsExactly(2L, 1L, 2L);
-    assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":3}\n");
+    assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":5}\n");
 
     try (Rig cluster = newCluster("").start()) {
       ActorSystem<?> node = cluster.system("node-1");
@@ -301,6 +301,6 @@ class OnceDataTest {
     assertThat(get(job))
         .isInstanceOf(AdminResult.Refused.class)
         .asString()
-        .contains("has keys, sends or timers, which need compatibility level 4");
+        .contains("has keys, sends or timers, which need compatibility level 6");
   }
 }

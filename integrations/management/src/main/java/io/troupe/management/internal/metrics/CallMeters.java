@@ -19,12 +19,14 @@ final class CallMeters {
     private final Timer attempts;
     private final LongAdder failures;
     private final LongAdder givenUp;
+    private final LongAdder failed;
     private volatile Calls level = Calls.NONE;
 
     private OfKind(Meters meters, String kind) {
       Tags tags = Tags.of("kind", kind);
       this.attempts = meters.timer(Metric.CALL_ATTEMPT, tags);
       this.failures = meters.counter(Metric.CALL_FAILURES, tags);
+      this.failed = meters.counter(Metric.CALLS_FAILED, tags);
       this.givenUp = meters.counter(Metric.CALLS_GIVEN_UP, tags);
       meters.gauge(Metric.CALLS, tags, () -> level.waiting());
       meters.gauge(Metric.CALLS_FAILING, tags, () -> level.failing());
@@ -53,6 +55,10 @@ final class CallMeters {
     OfKind meter = of(kind);
     meter.attempts.record(nanos, NANOSECONDS);
     meter.failures.add(hasFailed ? 1 : 0);
+  }
+
+  void failed(String kind) {
+    of(kind).failed.increment();
   }
 
   void givenUp(String kind) {

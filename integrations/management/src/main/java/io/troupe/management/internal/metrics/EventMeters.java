@@ -139,6 +139,11 @@ final class EventMeters implements StoreListener {
   }
 
   @Override
+  public void callFailed(String kind) {
+    calls.failed(kind);
+  }
+
+  @Override
   public void callGivenUp(String kind) {
     calls.givenUp(kind);
   }

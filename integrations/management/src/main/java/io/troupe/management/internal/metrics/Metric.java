@@ -66,6 +66,7 @@ public enum Metric {
       Kind.COUNTER,
       "Attempts that brought neither a result nor a final failure",
       "kind"),
+  CALLS_FAILED("calls.failed", Kind.COUNTER, "Calls that ended with a final failure", "kind"),
   CALLS_GIVEN_UP("calls.given.up", Kind.COUNTER, "Calls that ended with an unknown effect", "kind"),
   PROJECTION_LAG(
       "projection.lag.seconds",

@@ -28,6 +28,9 @@ function delivery(it, namesEntity) {
   item.querySelector('.note').prepend('due ');
   item.querySelector('strong').append(' ', el('bdi', '', it.call ?? it.timer ?? it.receiver));
   item.append(el('p', 'note facts-of', `number ${it.number}`, ...(namesEntity ? [' of ', el('bdi', '', it.persistenceId)] : [])));
+  if (it.key) {
+    item.append(el('p', 'note facts-of', 'key ', el('bdi', '', it.key)));
+  }
   if (it.failures > 0) {
     item.append(el('p', 'bad facts-of', `Failed ${plural(it.failures, 'time')}; next attempt at ${localTime(it.nextAttempt)}. Last failure: `,
       el('bdi', '', it.lastFailure)));

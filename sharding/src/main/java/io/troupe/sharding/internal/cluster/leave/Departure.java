@@ -44,6 +44,9 @@ public final class Departure {
   /** The 4 seconds that entities have to stop, and one for a node that began to stop later. */
   private static final Duration ENTITIES_STOP = Duration.ofSeconds(5);
 
+  /** Tests end by {@code terminate()}, and Pekko's test kits wait only ten seconds for that. */
+  private static final Duration CALLS_IF_TERMINATED = Duration.ofSeconds(3);
+
   private final ActorSystem<?> system;
   private final NodeId self;
   private final long run;
@@ -81,11 +84,18 @@ public final class Departure {
     this.log = new LeaveLog(self, settings.timeout());
   }
 
-  /** Adds the tasks to the coordinated shutdown. Call it once. */
-  public void register() {
+  /**
+   * Adds the tasks to the coordinated shutdown. Call it once.
+   *
+   * @param finishCalls lets no further attempt of a call begin, and says whether all have ended
+   */
+  public void register(Supplier<CompletionStage<Boolean>> finishCalls) {
     health.problems().add("the shutdown", log::progress);
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
-    shutdown.addTask(settings.phase(), "troupe-keep-majorities", this::leave);
+    shutdown.addTask(
+        settings.phase(),
+        "troupe-keep-majorities",
+        () -> leave().thenCompose(free -> awaitCalls(finishCalls)));
     shutdown.addTask(
         CoordinatedShutdown.PhaseServiceUnbind(),
         "troupe-end-wait",
@@ -128,6 +138,27 @@ public final class Departure {
                     .announce(stop, placements.get().orElseThrow(), SHORT_SURVEY)
                     .thenCompose(now -> awaitSafety(now, bytes)))
         .thenApply(done -> endWait());
+  }
+
+  /** The next leader would repeat an attempt that the stop cuts off. Each attempt has a timeout. */
+  private CompletionStage<Done> awaitCalls(Supplier<CompletionStage<Boolean>> finishCalls) {
+    boolean isTerminated =
+        CoordinatedShutdown.get(system)
+            .getShutdownReason()
+            .filter(CoordinatedShutdown.actorSystemTerminateReason()::equals)
+            .isPresent();
+    Duration limit = isTerminated ? elapsed().plus(CALLS_IF_TERMINATED) : settings.timeout();
+    CompletionStage<Boolean> ended =
+        steps.repeat(
+            () ->
+                finishCalls
+                    .get()
+                    .thenCompose(
+                        haveEnded ->
+                            haveEnded || isDowned() || elapsed().compareTo(limit) >= 0
+                                ? CompletableFuture.completedStage(false)
+                                : steps.pause(SHORT_PAUSE)));
+    return steps.atMost(limit, ended).thenApply(waited -> Done.getInstance());
   }
 
   /**

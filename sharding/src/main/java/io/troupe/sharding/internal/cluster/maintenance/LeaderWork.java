@@ -46,6 +46,11 @@ public final class LeaderWork implements Executor {
       return Rest.IDLE;
     }
 
+    /** Returns whether a stop of the node would cut nothing off. See {@link LeaderWork#finish}. */
+    default boolean isFinished() {
+      return true;
+    }
+
     /** The term is over. No further task of this duty runs. */
     default void end() {}
   }
@@ -59,6 +64,8 @@ public final class LeaderWork implements Executor {
   // These belong to the actor.
   private final List<Function<Lead, Duty>> kinds = new ArrayList<>();
   private final Map<Shard, Term> terms = new LinkedHashMap<>();
+
+  private boolean isFinishing;
 
   private record Term(long number, List<Lead> leads) {}
 
@@ -110,6 +117,26 @@ public final class LeaderWork implements Executor {
           return rests;
         },
         this);
+  }
+
+  /**
+   * Has all duties begin nothing more that a stop would cut off, and says whether they have
+   * finished. May be repeated.
+   */
+  public CompletionStage<Boolean> finish() {
+    return CompletableFuture.supplyAsync(
+        () -> {
+          isFinishing = true;
+          return terms.values().stream()
+              .flatMap(term -> term.leads().stream())
+              .allMatch(lead -> Objects.requireNonNull(lead.duty).isFinished());
+        },
+        this);
+  }
+
+  /** Returns whether the node is about to stop. Only a duty may ask. */
+  public boolean isFinishing() {
+    return isFinishing;
   }
 
   /** Runs a task where the duties run, whichever shards this node leads. */

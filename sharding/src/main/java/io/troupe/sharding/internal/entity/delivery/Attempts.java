@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.delivery;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.NodeRun;
@@ -18,6 +19,7 @@ import io.troupe.sharding.internal.proto.rows.SendSeen;
 import io.troupe.sharding.internal.proto.rows.TimerKey;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -112,7 +114,11 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     }
 
     shards.begin(shard.number());
-    Keyed keyed = new Keyed(keyingOf(delivery.getId(), seen, term, manner), delivery.getCommand());
+    Keying.Builder keying = keyingOf(delivery.getId(), seen, term, manner);
+    if (shard.supports(Feature.SEEDS_AND_GROUPS) || !delivery.getSeed().isEmpty()) {
+      keying.setSeed(Seeds.of(delivery));
+    }
+    Keyed keyed = new Keyed(keying.build(), delivery.getCommand());
     LimitedEntityRef<Object> entity =
         new LimitedEntityRef<>(
             region,
@@ -136,7 +142,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     return result;
   }
 
-  private static Keying keyingOf(DeliveryId id, SendSeen seen, long term, Manner manner) {
+  private static Keying.Builder keyingOf(DeliveryId id, SendSeen seen, long term, Manner manner) {
     Keying.Builder keying =
         Keying.newBuilder()
             .setTimeoutMillis(manner.timeout.toMillis())
@@ -150,7 +156,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
       keying.setTerm(term);
       key.setTimer(TimerKey.newBuilder().setName(id.getTimer()).setNumber(id.getNumber()));
     }
-    return keying.setKey(key).build();
+    return keying.setKey(key);
   }
 
   private static Result resultOf(KeyOutcome outcome) {

@@ -9,17 +9,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs users' code for one attempt of a call: first the function, and after its answer what makes a
- * command of that. The attempt ends once, by itself or by {@link #timeOut}, and has at most one
+ * command of that. The attempt ends once, by itself or by {@link #abort}, and has at most one
  * thread at a time. Thread-safe.
  */
 final class CallAttempt {
-  /** The code of an attempt. Neither method throws. */
+  /** The code of an attempt. No method throws. */
   interface Steps {
     /** Has the answer completed, now or later. */
     void begin(CompletableFuture<@Nullable Object> answer);
 
     /** Returns the result for an answer that is complete. */
     CallResult finish(CompletableFuture<@Nullable Object> answer);
+
+    /** Tells the function that its answer is not wanted any more. */
+    void cancel();
   }
 
   private final Steps steps;
@@ -34,8 +37,9 @@ final class CallAttempt {
   private boolean isOver;
 
   /**
-   * @param onResult is called unless the attempt has timed out
-   * @param onLateReturn is called when code returns that was running at the timeout
+   * @param onResult is called unless the attempt is aborted
+   * @param onLateReturn is called after an abort, when the stage is cancelled and users' code has
+   *     returned
    */
   CallAttempt(
       Steps steps,
@@ -54,11 +58,14 @@ final class CallAttempt {
     onThread(this::begin);
   }
 
-  private void onThread(Runnable step) {
+  /** Returns whether there is a thread for the step. */
+  private boolean onThread(Runnable step) {
     try {
       threads.execute(() -> trace.run(step));
+      return true;
     } catch (RejectedExecutionException | OutOfMemoryError noThread) {
       // The node ends, or the system has no thread left. The timeout ends the attempt.
+      return false;
     }
   }
 
@@ -101,24 +108,32 @@ final class CallAttempt {
       }
     }
     Thread.interrupted();
-    onLateReturn.run();
+    cancel();
     return false;
   }
 
-  /** The states in which a timeout finds an attempt. */
-  enum AtTimeout {
+  private void cancel() {
+    steps.cancel();
+    onLateReturn.run();
+  }
+
+  /** The states in which an abort finds an attempt. */
+  enum AtAbort {
     ENDED,
     WAITING,
     /** Users' code runs, and is interrupted. */
     BLOCKED
   }
 
-  /** Ends the attempt. An interrupt may close channels, so it is left to another thread. */
-  AtTimeout timeOut() {
+  /**
+   * Ends the attempt. An interrupt may close channels, and a cancellation runs users' code, so both
+   * are left to another thread.
+   */
+  AtAbort abort() {
     boolean isBlocked;
     synchronized (this) {
       if (isOver) {
-        return AtTimeout.ENDED;
+        return AtAbort.ENDED;
       }
       isOver = true;
       isBlocked = thread != null;
@@ -126,8 +141,10 @@ final class CallAttempt {
     answer.cancel(false); // a stage that never completes then keeps nothing of the call
     if (isBlocked) {
       onThread(this::interrupt);
+    } else if (!onThread(this::cancel)) {
+      onLateReturn.run();
     }
-    return isBlocked ? AtTimeout.BLOCKED : AtTimeout.WAITING;
+    return isBlocked ? AtAbort.BLOCKED : AtAbort.WAITING;
   }
 
   private synchronized void interrupt() {

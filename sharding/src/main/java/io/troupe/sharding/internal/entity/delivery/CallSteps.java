@@ -13,12 +13,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Takes a stored call through its function, and makes a {@link CallResult} of the answer. */
 final class CallSteps implements CallAttempt.Steps {
+  private static final int MAX_CAUSES = 20;
+  static final String UNREADABLE = "its request cannot be read: ";
+
   private final Delivery call;
   private final CallPolicy policy;
   private final @Nullable ServedCall<?, ?> served;
@@ -26,7 +31,9 @@ final class CallSteps implements CallAttempt.Steps {
   private final PayloadCodec codec;
   private final LongSupplier timeOfDay;
 
+  private final BooleanSupplier hasLease;
   private @Nullable Object request;
+  private volatile @Nullable CompletionStage<?> stage;
 
   /**
    * @param served empty if the call is given up
@@ -38,7 +45,9 @@ final class CallSteps implements CallAttempt.Steps {
       Optional<ServedCall<?, ?>> served,
       Optional<CallOutcomes<?, ?, ?>> outcomes,
       PayloadCodec codec,
-      LongSupplier timeOfDay) {
+      LongSupplier timeOfDay,
+      BooleanSupplier hasLease) {
+    this.hasLease = hasLease;
     this.call = call;
     this.policy = policy;
     this.served = served.orElse(null);
@@ -48,8 +57,12 @@ final class CallSteps implements CallAttempt.Steps {
   }
 
   /** Returns the message of the failure of a call that is given up. */
-  static String whyGivenUp(Delivery call) {
-    String why = CallRows.isGivenUp(call) ? call.getCall().getGivenUp() : "its time is over";
+  static String whyGivenUp(Delivery call, CallPolicy policy) {
+    String limit =
+        CallTimes.hasNoAttemptLeft(call, policy, 0)
+            ? "it has had all its attempts"
+            : "its time is over";
+    String why = CallRows.isGivenUp(call) ? call.getCall().getGivenUp() : limit;
     return "the call is given up, and may have taken effect: "
         + why
         + (call.getFailures() == 0 ? "" : ". Its last failure: " + call.getLastFailure());
@@ -60,7 +73,7 @@ final class CallSteps implements CallAttempt.Steps {
    */
   static CallResult.Retry retrySoon(Delivery call, String why, boolean isUnusable, long nowMillis) {
     long pause = ShardDeliveries.PAUSES.pause(call.getFailures()).toMillis();
-    return new CallResult.Retry(cut(why), nowMillis + pause, isUnusable);
+    return new CallResult.Retry(cut(why), nowMillis + pause, CallResult.Pause.OF_TIMER, isUnusable);
   }
 
   @Override
@@ -70,19 +83,22 @@ final class CallSteps implements CallAttempt.Steps {
       // A wrong class must show before the other system does any work.
       request = outcomes == null ? read : outcomes.call().requestClass().cast(read);
       if (served == null) {
-        throw new DurableCall.FinalFailure(AskFailure.Effect.UNKNOWN, whyGivenUp(call));
+        throw new DurableCall.FinalFailure(AskFailure.Effect.UNKNOWN, whyGivenUp(call, policy));
+      } else if (!hasLease.getAsBoolean()) { // the node may have been frozen since the turn began
+        answer.complete(new CallResult.NotBegun());
+        return;
       }
-      served
-          .begin(read, call.getCall().getKey())
-          .whenCompleteAsync( // a stage of Scala would else go on in the common pool
-              (result, failure) -> {
-                if (failure == null) {
-                  answer.complete(result);
-                } else {
-                  answer.completeExceptionally(new CompletionException("", failure));
-                }
-              },
-              Runnable::run);
+      CompletionStage<?> begun = served.begin(read, call.getCall().getKey());
+      stage = begun;
+      begun.whenCompleteAsync( // a stage of Scala would else go on in the common pool
+          (result, failure) -> {
+            if (failure == null) {
+              answer.complete(result);
+            } else {
+              answer.completeExceptionally(new CompletionException("", failure));
+            }
+          },
+          Runnable::run);
     } catch (Throwable thrown) { // whatever users' code throws costs only this attempt
       answer.completeExceptionally(new CompletionException("", thrown));
     }
@@ -96,23 +112,46 @@ final class CallSteps implements CallAttempt.Steps {
     } catch (RuntimeException failed) {
       return ofFailure(unwrapped(failed));
     }
-    return outcomeOf(result, null);
+    return result instanceof CallResult.NotBegun notBegun ? notBegun : outcomeOf(result, null);
+  }
+
+  @Override
+  public void cancel() {
+    CompletionStage<?> begun = stage;
+    try {
+      if (begun != null) {
+        begun.toCompletableFuture().cancel(true);
+      }
+    } catch (Throwable thrown) {
+      // Not every stage can be cancelled. Its result is ignored all the same.
+    }
   }
 
   private CallResult ofFailure(Throwable cause) {
     long now = timeOfDay.getAsLong();
     if (request == null) {
-      return retrySoon(call, "its request cannot be read: " + textOf(cause), false, now);
+      return retrySoon(call, UNREADABLE + textOf(cause), false, now);
     } else if (cause instanceof DurableCall.FinalFailure last) {
       String message = String.valueOf(last.getMessage());
-      return outcomeOf(
-          null, new DurableCall.Failure(last.effect(), message, call.getCall().getKey()));
+      String key = call.getCall().getKey();
+      CallResult whole = outcomeOf(null, new DurableCall.Failure(last.effect(), message, key));
+      return whole instanceof CallResult.Retry && message.length() > RowLimits.MAX_REASON_CHARS
+          ? outcomeOf(null, new DurableCall.Failure(last.effect(), cut(message), key))
+          : whole;
+    } else if (cause instanceof DurableCall.RetryAfter named) {
+      long next = CallTimes.afterNamedPause(call, policy, named.pause(), now);
+      return new CallResult.Retry(cut(textOf(cause)), next, CallResult.Pause.NAMED, false);
     }
-    long next =
-        cause instanceof DurableCall.RetryAfter named
-            ? CallTimes.afterNamedPause(call, policy, named.pause(), now)
-            : CallTimes.afterFailure(call, policy, now);
-    return new CallResult.Retry(cut(textOf(cause)), next, false);
+    return retryByPolicy(call, policy, textOf(cause), now);
+  }
+
+  static CallResult.Retry retryByPolicy(
+      Delivery call, CallPolicy policy, String why, long nowMillis) {
+    return new CallResult.Retry(
+        cut(why),
+        CallTimes.afterFailure(call, policy, nowMillis),
+        CallResult.Pause.OF_POLICY,
+        false);
   }
 
   private CallResult outcomeOf(@Nullable Object result, DurableCall.@Nullable Failure failure) {
@@ -124,7 +163,8 @@ final class CallSteps implements CallAttempt.Steps {
       Object command =
           failure == null ? outcomes.ofResult(read, result) : outcomes.ofFailure(read, failure);
       return new CallResult.Outcome(
-          WriteOutbox.serialize(command, "command", "an outcome", codec::serialize));
+          WriteOutbox.serialize(command, "command", "an outcome", codec::serialize),
+          failure != null);
     } catch (Throwable thrown) {
       return retrySoon(
           call,
@@ -141,9 +181,19 @@ final class CallSteps implements CallAttempt.Steps {
     return wraps && cause != null ? unwrapped(cause) : failure;
   }
 
+  /** Names the root cause too, and leaves room for it. */
   private static String textOf(Throwable thrown) {
     try {
-      return Objects.requireNonNull(thrown.toString());
+      Throwable root = thrown;
+      for (int i = 0; i < MAX_CAUSES && root.getCause() != null; i++) {
+        root = root.getCause();
+      }
+      String text = thrown.toString();
+      return cut(text).contains(cut(root.toString()))
+          ? text
+          : text.substring(0, Math.min(text.length(), RowLimits.MAX_REASON_CHARS / 2))
+              + "; caused by "
+              + root;
     } catch (Throwable alsoThrown) {
       return thrown.getClass().getName();
     }

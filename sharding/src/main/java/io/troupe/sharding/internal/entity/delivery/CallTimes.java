@@ -23,29 +23,51 @@ final class CallTimes {
         .orElse(Long.MAX_VALUE);
   }
 
+  /** Returns whether a call has used up its attempts, after so many more. */
+  static boolean hasNoAttemptLeft(Delivery call, CallPolicy policy, int more) {
+    return policy.maxAttempts().isPresent()
+        && attemptsOf(call) + more >= policy.maxAttempts().getAsInt();
+  }
+
+  private static long attemptsOf(Delivery call) {
+    return (long) call.getFailures() - call.getCall().getPause().getWithoutAttempt();
+  }
+
   /** Returns the time of the attempt after one that has just failed. */
   static long afterFailure(Delivery call, CallPolicy policy, long nowMillis) {
-    Backoff pauses = new Backoff(policy.firstPause(), policy.longestPause());
-    long pause = pauses.pause(call.getFailures()).toMillis();
+    long pause = pauseMillis(call, policy);
     return after(pause - spread(call, pause), call, policy, nowMillis);
   }
 
-  /** Does the same with a pause that the function has named. */
+  /** Does the same with a pause that the function has named, unless the policy's is longer. */
   static long afterNamedPause(Delivery call, CallPolicy policy, Duration named, long nowMillis) {
-    long pause =
+    long wanted =
         named.isNegative()
             ? 0
             : (named.compareTo(LONGEST_NAMED_PAUSE) < 0 ? named : LONGEST_NAMED_PAUSE).toMillis();
-    return after(Math.max(1, pause + spread(call, pause)), call, policy, nowMillis);
+    return after(
+        Math.max(pauseMillis(call, policy), wanted + spread(call, wanted)),
+        call,
+        policy,
+        nowMillis);
   }
 
-  /** The key is random, so it serves as a seed. */
+  /** Only the policy's own pauses double the next one. */
+  private static long pauseMillis(Delivery call, CallPolicy policy) {
+    return new Backoff(policy.firstPause(), policy.longestPause())
+        .pause(attemptsOf(call) - call.getCall().getPause().getNamedPauses())
+        .toMillis();
+  }
+
+  /** The key looks random, so it serves as a seed. */
   private static long spread(Delivery call, long pauseMillis) {
     long seed = ((long) call.getCall().getKey().hashCode() << Integer.SIZE) + call.getFailures();
     return (long) (pauseMillis * SPREAD * new SplittableRandom(seed).nextDouble());
   }
 
   private static long after(long pauseMillis, Delivery call, CallPolicy policy, long nowMillis) {
-    return Math.max(nowMillis, Math.min(nowMillis + pauseMillis, end(call, policy)));
+    return hasNoAttemptLeft(call, policy, 1)
+        ? nowMillis
+        : Math.max(nowMillis, Math.min(nowMillis + pauseMillis, end(call, policy)));
   }
 }

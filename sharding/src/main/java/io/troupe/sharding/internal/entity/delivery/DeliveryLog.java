@@ -15,7 +15,10 @@ import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs why deliveries fail on a node. A warning is not repeated within a second or a minute. */
+/**
+ * Logs why deliveries fail on a node. A warning about a retry is not repeated within a second or a
+ * minute.
+ */
 final class DeliveryLog {
   private static final Logger LOG = LoggerFactory.getLogger(DeliveryLog.class);
 
@@ -75,15 +78,14 @@ final class DeliveryLog {
     return delivery.getId().hasReceiver() ? "a send" : "a timer";
   }
 
-  /** A call has failed for good, and no entity hears of it. */
+  /** A call has failed for good, and no entity hears of it. This line is all that is left of it. */
   void callFailed(Delivery call, String why) {
-    warn(
-        call.getCall().getKind(),
-        QUIET,
-        "a call of {} for an entity of type {} has failed for good, and that type had no onResult"
-            + " for it: {}",
+    LOG.warn(
+        "the call {} of {} with the key {} has failed for good, and its entity's type had no"
+            + " onResult for it: {}",
         Printable.of(call.getCall().getKind()),
-        Printable.of(EntityTypes.of(call.getId().getPersistenceId())),
+        Printable.of(call.getId().getPersistenceId()),
+        Printable.of(call.getCall().getKey()),
         Printable.of(why));
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.sharding.internal.entity.once.Tickets;
+import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
@@ -16,7 +17,7 @@ enum DueKind {
   STASHED(DueOrder.TIMED),
   /** Those that have failed, after their pause. */
   FAILED(DueOrder.TIMED),
-  /** Calls before their first failure. The receiver of a call is its kind, and not its entity. */
+  /** Calls before their first failure. The receiver of a call is its kind with its group. */
   NEW_CALLS(DueOrder.UNTRIED),
   /** Calls whose function has failed, after their pause. */
   FAILED_CALLS(DueOrder.TIMED),
@@ -50,9 +51,22 @@ enum DueKind {
 
   /** Returns the receiver in whose queue a delivery waits. */
   static String receiverOf(Delivery delivery) {
-    return CallRows.isOpen(delivery)
-        ? delivery.getCall().getKind()
-        : Attempts.receiverOf(delivery.getId());
+    if (!CallRows.isOpen(delivery)) {
+      return Attempts.receiverOf(delivery.getId());
+    }
+    Call call = delivery.getCall();
+    String group =
+        call.getGroup().isEmpty() ? delivery.getId().getPersistenceId() : call.getGroup();
+    return call.getKind() + " " + (CallRows.isGivenUp(delivery) ? "" : group);
+  }
+
+  /** Returns the kind of the calls in a queue. */
+  static String callOf(ReceiverQueue.Name queue) {
+    return queue.receiver().substring(0, queue.receiver().indexOf(' '));
+  }
+
+  boolean hasGroups() {
+    return this == NEW_CALLS || this == FAILED_CALLS;
   }
 
   static DueKind of(Delivery delivery) {

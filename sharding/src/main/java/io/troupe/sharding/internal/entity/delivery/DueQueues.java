@@ -58,7 +58,7 @@ final class DueQueues {
   private final Set<ReceiverQueue> toRefill = new LinkedHashSet<>();
 
   private final SkippedReceivers skipped = new SkippedReceivers();
-  private final Overflow overflow = new Overflow();
+  private final Overflow overflow;
 
   /** Null until a receiver with few deliveries has to go to the overflow, and after its end. */
   private @Nullable Stragglers stragglers;
@@ -84,6 +84,16 @@ final class DueQueues {
     this.maxQueues = maxQueues;
     this.clock = clock;
     this.onChange = onChange;
+    this.overflow = new Overflow(kind.isOfCalls() ? ReceiverFilter.small() : new ReceiverFilter());
+  }
+
+  DueKind kind() {
+    return kind;
+  }
+
+  /** Skips the part of the index that other queues have read, as it has nothing for these. */
+  void skipReadOf(DueQueues other) {
+    unread = other.unread;
   }
 
   /** Forgets everything, and reads the index again. */
@@ -165,9 +175,12 @@ final class DueQueues {
     }
   }
 
-  /** A timer must be the only one of its entity, or it might overtake another. */
+  /**
+   * A timer must be the only one of its entity, or it might overtake another. Most groups of calls
+   * have one call, so counting them would tell none apart.
+   */
   private boolean mayLeaveOverflow(int rank) {
-    return rank < (kind == DueKind.TIMERS ? 1 : Arrival.RANKS_OF_FEW);
+    return !kind.isOfCalls() && rank < (kind == DueKind.TIMERS ? 1 : Arrival.RANKS_OF_FEW);
   }
 
   /**

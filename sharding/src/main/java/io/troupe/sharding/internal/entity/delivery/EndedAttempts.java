@@ -1,14 +1,17 @@
 package io.troupe.sharding.internal.entity.delivery;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.rows.CallOutcome;
 import io.troupe.sharding.internal.proto.rows.CallPause;
+import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.EndAttempts;
 import io.troupe.sharding.internal.proto.rows.FailedAttempt;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -63,12 +66,21 @@ final class EndedAttempts {
 
   void failed(DeliveryId call, long nextAttempt, String why, CallPause pause) {
     failed(call, nextAttempt, why);
-    failed.computeIfPresent(call.getNumber(), (any, it) -> it.toBuilder().setPause(pause).build());
+    CallPause stored =
+        hasSeedsAndCounts()
+            ? pause
+            : pause.toBuilder().clearWithoutAttempt().clearNamedPauses().build();
+    failed.computeIfPresent(call.getNumber(), (any, it) -> it.toBuilder().setPause(stored).build());
   }
 
-  void outcome(DeliveryId call, Serialized command, long nowMillis) {
-    ofCalls.add(
-        CallOutcome.newBuilder().setId(call).setCommand(command).setTime(nowMillis).build());
+  void outcome(Delivery call, Serialized command, long nowMillis) {
+    CallOutcome.Builder outcome =
+        CallOutcome.newBuilder().setId(call.getId()).setCommand(command).setTime(nowMillis);
+    ofCalls.add((hasSeedsAndCounts() ? outcome.setSeed(Seeds.of(call)) : outcome).build());
+  }
+
+  private boolean hasSeedsAndCounts() {
+    return lead.shard().supports(Feature.SEEDS_AND_GROUPS);
   }
 
   private int size() {

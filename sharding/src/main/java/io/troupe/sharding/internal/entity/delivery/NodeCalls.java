@@ -7,6 +7,7 @@ import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.RowLimits;
+import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.once.CallOutcomes;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -37,11 +39,15 @@ public final class NodeCalls {
   private static final CallPolicy UNSERVED =
       CallPolicy.backoff(ShardDeliveries.PAUSES.first(), ShardDeliveries.PAUSES.longest());
 
+  private static final String AWAITED = "its entity awaits the outcome";
+
   private final NodeRun run;
   private final ShardAccess access;
   private final LeaderWork work;
   private final PayloadCodec codec;
   private final Executor threads;
+  private final Executor dispatcher;
+  private final boolean hasLeases;
 
   private final Map<String, ServedCall<?, ?>> served = new ConcurrentHashMap<>();
   private final Map<String, DeclaredEffects> types = new ConcurrentHashMap<>();
@@ -52,7 +58,11 @@ public final class NodeCalls {
   /** The numbers of the calls whose attempts have a turn, also from an earlier term. */
   private final Set<Long> running = new HashSet<>();
 
-  public NodeCalls(ActorSystem<?> system, NodeRun run, ShardAccess access) {
+  private int ledShards;
+
+  public NodeCalls(ActorSystem<?> system, NodeRun run, ShardAccess access, boolean hasLeases) {
+    this.hasLeases = hasLeases;
+    this.dispatcher = system.dispatchers().lookup(ShardingDispatcher.SELECTOR);
     this.run = run;
     this.access = access;
     this.work = access.leaderWork();
@@ -91,11 +101,72 @@ public final class NodeCalls {
     return Set.copyOf(served.keySet());
   }
 
+  /** See {@link io.troupe.sharding.internal.entity.once.CallGroups#of}. */
+  public Optional<String> groupOf(String kind, Object request) {
+    return Optional.ofNullable(served.get(kind)).flatMap(it -> it.groupOf(request));
+  }
+
+  /**
+   * Returns why the entity of a call would get no failure if the call were given up. Runs users'
+   * code. A node that has not started the entity's type goes by the last attempt.
+   */
+  public Optional<String> whyNoFailure(Delivery call) {
+    if (!call.getCall().getAwaitsOutcome()) {
+      return Optional.empty();
+    } else if (!types.containsKey(EntityTypes.of(call.getId().getPersistenceId()))) {
+      return Optional.of(call.getLastFailure())
+          .filter(why -> why.startsWith(CallSteps.UNREADABLE) || why.startsWith(AWAITED));
+    } else if (outcomesOf(call).isEmpty()) {
+      return Optional.of(whyNoOnResult(call));
+    }
+    CallSteps trial =
+        new CallSteps(
+            call,
+            UNSERVED,
+            Optional.empty(),
+            outcomesOf(call),
+            codec,
+            run::currentMillis,
+            () -> false);
+    CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
+    trial.begin(answer);
+    return trial.finish(answer) instanceof CallResult.Retry retry
+        ? Optional.of(retry.why())
+        : Optional.empty();
+  }
+
+  private String whyNoOnResult(Delivery call) {
+    return "%s, but node %s has not started that type with an onResult for the call %s: add it to the type's DurableEffects"
+        .formatted(AWAITED, run.self(), call.getCall().getKind());
+  }
+
   CallTurns turnsOf(String kind) {
     return turns.computeIfAbsent(
         kind,
         any ->
-            new CallTurns(() -> policyOf(kind), run.clock(), run::currentMillis, work::schedule));
+            new CallTurns(
+                new CallTurns.Limits(() -> policyOf(kind), () -> asksEntities(kind), this::share),
+                run.clock(),
+                run::currentMillis,
+                work::schedule));
+  }
+
+  private boolean asksEntities(String kind) {
+    ServedCall<?, ?> known = served.get(kind);
+    return known != null && known.receiver().isPresent();
+  }
+
+  void addLedShards(int shards) {
+    ledShards += shards;
+  }
+
+  private double share() {
+    return (double) Math.max(1, ledShards) / access.placedNow().orElseThrow().all().size();
+  }
+
+  CallLease leaseOf(LeaderWork.Lead lead) {
+    return new CallLease(
+        hasLeases, run.clock(), () -> lead.shard().group().claimLease(lead.term()), dispatcher);
   }
 
   private CallPolicy policyOf(String kind) {
@@ -117,8 +188,10 @@ public final class NodeCalls {
    *
    * @param call with its request
    * @param onResult is called once, at the timeout at the latest, and maybe before this returns
+   * @return what cancels the attempt, which then has no result
    */
-  void attempt(Delivery call, CallTurns.Turn turn, Consumer<CallResult> onResult) {
+  Runnable attempt(
+      Delivery call, CallTurns.Turn turn, CallLease lease, Consumer<CallResult> onResult) {
     boolean isEnding = turn.purpose() == CallTurns.Purpose.ENDING;
     Optional<CallResult> known = resultWithoutCode(call, isEnding);
     if (known.isPresent()) {
@@ -126,9 +199,9 @@ public final class NodeCalls {
       turn.end();
       measure(call, isEnding, known.get(), 0);
       onResult.accept(known.get());
-    } else {
-      new Running(call, turn, onResult).start(isEnding);
+      return () -> {};
     }
+    return new Running(call, turn, onResult).start(isEnding, lease);
   }
 
   private void measure(Delivery call, boolean isEnding, CallResult result, long nanos) {
@@ -136,6 +209,9 @@ public final class NodeCalls {
     boolean hasFailed = result instanceof CallResult.Retry;
     if (!isEnding) {
       run.measurements().callAttempted(kind, hasFailed, nanos);
+      if (result.isFailure()) {
+        run.measurements().callFailed(kind);
+      }
     } else if (!hasFailed) {
       run.measurements().callGivenUp(kind);
     }
@@ -143,7 +219,9 @@ public final class NodeCalls {
 
   private Optional<CallResult> resultWithoutCode(Delivery call, boolean isEnding) {
     if (isEnding && !call.getCall().getAwaitsOutcome()) {
-      return Optional.of(new CallResult.Ended(Optional.of(CallSteps.whyGivenUp(call))));
+      return Optional.of(
+          new CallResult.Ended(
+              Optional.of(CallSteps.whyGivenUp(call, policyOf(call.getCall().getKind())))));
     }
     boolean isUnusable =
         !isEnding
@@ -165,10 +243,7 @@ public final class NodeCalls {
               .formatted(kind, RowLimits.WHY_NOT_SERVED, run.self()));
     } else if (call.getCall().getAwaitsOutcome() && outcomesOf(call).isEmpty()) {
       access.usedTypes().of(type).asked();
-      return Optional.of(
-          ("its entity awaits the outcome, but node %s has not started that type with an onResult"
-                  + " for the call %s: add it to the type's DurableEffects")
-              .formatted(run.self(), kind));
+      return Optional.of(whyNoOnResult(call));
     } else if (!isEnding && running.contains(call.getId().getNumber())) {
       return Optional.of("its function has not returned from an earlier attempt");
     }
@@ -199,13 +274,20 @@ public final class NodeCalls {
       this.policy = policyOf(call.getCall().getKind());
     }
 
-    private void start(boolean endsCall) {
+    private Runnable start(boolean endsCall, CallLease lease) {
       isEnding = endsCall;
       Optional<ServedCall<?, ?>> function =
           isEnding ? Optional.empty() : Optional.ofNullable(served.get(call.getCall().getKind()));
       CallAttempt attempt =
           new CallAttempt(
-              new CallSteps(call, policy, function, outcomesOf(call), codec, run::currentMillis),
+              new CallSteps(
+                  call,
+                  policy,
+                  function,
+                  outcomesOf(call),
+                  codec,
+                  run::currentMillis,
+                  lease::isHeld),
               Trace.fromBytes(call.getCall().getTrace().toByteArray()),
               threads,
               result -> work.execute(() -> onEnd(result)),
@@ -214,35 +296,41 @@ public final class NodeCalls {
         running.add(call.getId().getNumber());
       }
       Duration time = isEnding ? UNSERVED.timeout() : policy.timeout();
-      timeout = work.schedule(time, () -> onTimeout(attempt, time));
-      attempt.start();
+      Cancellable alarm = work.schedule(time, () -> onTimeout(attempt, time));
+      timeout = alarm;
+      lease.renewBefore(attempt::start);
+      return () -> {
+        alarm.cancel();
+        attempt.abort();
+      };
     }
 
     private void onEnd(CallResult result) {
       if (timeout != null) {
         timeout.cancel();
       }
+      note(result);
       release();
       report(result);
     }
 
     private void onTimeout(CallAttempt attempt, Duration time) {
-      CallAttempt.AtTimeout found = attempt.timeOut();
-      if (found == CallAttempt.AtTimeout.ENDED) {
+      CallAttempt.AtAbort found = attempt.abort();
+      if (found == CallAttempt.AtAbort.ENDED) {
         return;
-      } else if (found == CallAttempt.AtTimeout.WAITING) {
-        release();
       }
       String why =
           "the attempt has not ended within %s ms%s"
               .formatted(
                   time.toMillis(),
-                  found == CallAttempt.AtTimeout.BLOCKED ? ", and its thread is interrupted" : "");
+                  found == CallAttempt.AtAbort.BLOCKED ? ", and its thread is interrupted" : "");
       long now = run.currentMillis();
-      report(
+      CallResult result =
           isEnding
               ? CallSteps.retrySoon(call, why, false, now)
-              : new CallResult.Retry(why, CallTimes.afterFailure(call, policy, now), false));
+              : CallSteps.retryByPolicy(call, policy, why, now);
+      note(result);
+      report(result);
     }
 
     private void onLateReturn() {
@@ -257,9 +345,14 @@ public final class NodeCalls {
       turn.end();
     }
 
+    private void note(CallResult result) {
+      if (!(result instanceof CallResult.NotBegun)) {
+        turn.note(!(result instanceof CallResult.Retry));
+        measure(call, isEnding, result, run.clock().getAsLong() - startNanos);
+      }
+    }
+
     private void report(CallResult result) {
-      turn.note(!(result instanceof CallResult.Retry));
-      measure(call, isEnding, result, run.clock().getAsLong() - startNanos);
       onResult.accept(result);
       begin();
     }

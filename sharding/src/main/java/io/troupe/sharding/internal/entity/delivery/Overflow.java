@@ -11,11 +11,16 @@ import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
  * older filter goes when all its deliveries have been read again.
  */
 final class Overflow {
-  private ReceiverFilter older = new ReceiverFilter();
-  private ReceiverFilter newer = older.next();
+  private ReceiverFilter older;
+  private ReceiverFilter newer;
   private DuePlace lastOfOlder = DuePlace.BEFORE_ALL;
   private DuePlace lastOfNewer = DuePlace.BEFORE_ALL;
   private DuePlace first = DuePlace.AFTER_ALL;
+
+  Overflow(ReceiverFilter empty) {
+    this.older = empty;
+    this.newer = empty.next();
+  }
 
   /** Leaves the deliveries of a receiver on disk, from one place up to and including another. */
   void add(String receiver, DuePlace from, DuePlace to) {

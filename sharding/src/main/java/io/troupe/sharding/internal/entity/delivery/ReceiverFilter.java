@@ -21,17 +21,26 @@ final class ReceiverFilter {
   private Set<Long> few = new HashSet<>();
   private final long salt;
 
+  /** The number of times by which the memory is halved. */
+  private final int halvings;
+
   ReceiverFilter() {
-    this(0);
+    this(0, 0);
   }
 
-  private ReceiverFilter(long salt) {
+  private ReceiverFilter(long salt, int halvings) {
     this.salt = salt;
+    this.halvings = halvings;
+  }
+
+  /** Returns a filter of 32 KiB, which errs as often with an eighth of the receivers. */
+  static ReceiverFilter small() {
+    return new ReceiverFilter(0, 3);
   }
 
   /** Returns an empty filter with other hashes, which therefore errs about other receivers. */
   ReceiverFilter next() {
-    return new ReceiverFilter(salt + MULTIPLIER);
+    return new ReceiverFilter(salt + MULTIPLIER, halvings);
   }
 
   boolean isEmpty() {
@@ -42,7 +51,7 @@ final class ReceiverFilter {
     long hash = hashOf(receiver, salt);
     if (!bits.isEmpty()) {
       setBits(hash);
-    } else if (few.add(hash) && few.size() > FEW) {
+    } else if (few.add(hash) && few.size() > (FEW >> halvings)) {
       few.forEach(this::setBits);
       few = Set.of();
     }
@@ -50,7 +59,7 @@ final class ReceiverFilter {
 
   private void setBits(long hash) {
     for (int i = 0; i < HASHES; i++) {
-      bits.set(cellOf(hash, i, BITS_OF_HASH));
+      bits.set(cellOf(hash, i, BITS_OF_HASH - halvings));
     }
   }
 
@@ -63,7 +72,7 @@ final class ReceiverFilter {
       return few.contains(hash);
     }
     for (int i = 0; i < HASHES; i++) {
-      if (!bits.get(cellOf(hash, i, BITS_OF_HASH))) {
+      if (!bits.get(cellOf(hash, i, BITS_OF_HASH - halvings))) {
         return false;
       }
     }

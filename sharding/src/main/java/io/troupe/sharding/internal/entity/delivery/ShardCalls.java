@@ -4,6 +4,7 @@ import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.cluster.maintenance.Rest;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.entity.delivery.OpenCall.Stage;
 import io.troupe.sharding.internal.entity.delivery.ReceiverQueue.Item;
 import io.troupe.sharding.internal.proto.rows.CallPause;
 import io.troupe.sharding.internal.proto.rows.Delivery;
@@ -14,14 +15,13 @@ import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.machine.rows.CallKinds;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,24 +49,16 @@ final class ShardCalls implements CallTurns.Sender {
   private final LeaderWork.Lead lead;
   private final EndedAttempts ended;
   private final Queues queues;
+  private final CallLease lease;
 
   /** The queues that have a next call. */
   private final Set<ReceiverQueue> ready = new LinkedHashSet<>();
 
-  /**
-   * The attempts that run, and the outcomes that the shard does not have yet, by the calls'
-   * numbers. A call that leaves its queue and comes back is therefore not made again.
-   */
-  private final Map<Long, CompletableFuture<CallResult>> results = new HashMap<>();
-
-  /** For each entity, the outcomes in their first delivery. */
-  private final Map<String, Integer> delivering = new HashMap<>();
+  /** By their numbers. */
+  private final Map<Long, OpenCall> open = new LinkedHashMap<>();
 
   /** Null until this term has a call. */
   private @Nullable CallHandOver handOver;
-
-  /** The calls whose function runs, or whose outcome is in its first delivery. */
-  private final Set<Item> underWay = new LinkedHashSet<>();
 
   /** As the queues were last told. It may be newer than the replica's, after a read. */
   private PausedCalls paused = PausedCalls.getDefaultInstance();
@@ -85,6 +77,8 @@ final class ShardCalls implements CallTurns.Sender {
     this.lead = lead;
     this.ended = ended;
     this.queues = queues;
+    this.lease = node.leaseOf(lead);
+    node.addLedShards(1);
   }
 
   /** Call it after each change of a queue of calls. */
@@ -94,14 +88,18 @@ final class ShardCalls implements CallTurns.Sender {
     } else {
       ready.remove(queue);
     }
-    node.turnsOf(queue.name().receiver()).update(queue, this, mayBegin && !isPaused(queue));
+    turnsOf(queue).update(queue, this, mayBegin && !isPaused(queue));
+  }
+
+  private CallTurns turnsOf(ReceiverQueue queue) {
+    return node.turnsOf(DueKind.callOf(queue.name()));
   }
 
   /** A call that is given up gets its outcome also while its kind is paused. */
   private boolean isPaused(ReceiverQueue queue) {
     return !queue.name().kind().isGivenUp()
         && CallKinds.isPaused(
-            newer(paused, lead.shard().link().dueFeed().paused()), queue.name().receiver());
+            newer(paused, lead.shard().link().dueFeed().paused()), DueKind.callOf(queue.name()));
   }
 
   private static PausedCalls newer(PausedCalls one, PausedCalls other) {
@@ -110,17 +108,27 @@ final class ShardCalls implements CallTurns.Sender {
 
   /** Takes a call that has ended, or whose outcome is stored. */
   void closed(Delivery call) {
-    results.remove(call.getId().getNumber());
+    OpenCall known = open.remove(call.getId().getNumber());
+    if (known != null) {
+      known.close();
+    }
   }
 
   /** Changes of the shard were missed, so any call may have ended. */
   void forgetResults() {
-    results.clear();
+    open.values().forEach(OpenCall::missedChanges);
+    open.values().removeIf(OpenCall::isToForget);
   }
 
-  /** Returns whether a hand-over waits for the outcomes to be written. */
+  /** Returns whether a hand-over or the node's stop waits for the outcomes to be written. */
   boolean isStopping() {
-    return handOver != null && handOver.isStopping();
+    return handOver != null && (handOver.isStopping() || work.isFinishing());
+  }
+
+  /** Returns whether the next leader would repeat no attempt. Sends may keep the shard writing. */
+  boolean isFinished() {
+    return open.values().stream()
+        .noneMatch(it -> it.isUnderWay() || (it.isQueued() && !ended.isWritten()));
   }
 
   /** Begins what can begin. Call it after the queues have taken the changes of the shard. */
@@ -130,21 +138,30 @@ final class ShardCalls implements CallTurns.Sender {
         return;
       }
       handOver = node.handOverOf(lead.shard());
-      handOver.watch(lead::wake);
+      handOver.watch(
+          () -> {
+            lease.drop();
+            lead.wake();
+          });
       catchUp();
     }
-    boolean may = isCurrent && !handOver.isStopping() && !ended.isHalfFull();
+    refresh();
+    if (!ready.isEmpty()) {
+      node.begin();
+    }
+    if (handOver.isStopping() && ended.isWritten() && isFinished()) {
+      handOver.letGo();
+    }
+  }
+
+  /** Tells the turns which queues may begin, if that has changed. */
+  private void refresh() {
+    boolean may = isCurrent && !isStopping() && !ended.isHalfFull();
     PausedCalls pausedNow = newer(paused, lead.shard().link().dueFeed().paused());
     if (may != mayBegin || pausedNow.getVersion() != paused.getVersion()) {
       paused = pausedNow;
       mayBegin = may;
       List.copyOf(ready).forEach(this::update);
-    }
-    if (!ready.isEmpty()) {
-      node.begin();
-    }
-    if (handOver.isStopping() && underWay.isEmpty() && ended.isWritten()) {
-      handOver.letGo();
     }
   }
 
@@ -162,151 +179,175 @@ final class ShardCalls implements CallTurns.Sender {
           paused = newer(paused, reply.getCalls().getPaused());
           isCurrent = true;
         },
-        cause -> work.schedule(ShardDeliveries.PAUSES.first(), () -> lead.execute(this::catchUp)));
+        cause -> catchUpSoon());
   }
 
-  /** Returns the calls that are due or under way. Their queues know when there are more. */
+  private void catchUpSoon() {
+    work.schedule(ShardDeliveries.PAUSES.first(), () -> lead.execute(this::catchUp));
+  }
+
+  /** Returns the calls that are due or under way. One that lacks room waits for those under way. */
   Rest rest() {
-    List<Delivery> calls = underWay.stream().map(item -> item.delivery).toList();
-    boolean isDue = !ready.stream().allMatch(this::isPaused);
-    return new Rest(isDue || !calls.isEmpty(), calls, List.of(), begun, Long.MAX_VALUE);
+    boolean isDue = false;
+    long untilMillis = Long.MAX_VALUE;
+    for (ReceiverQueue queue : ready.stream().filter(it -> !isPaused(it)).toList()) {
+      CallTurns turns = turnsOf(queue);
+      long waitMillis = turns.rateWaitMillis();
+      isDue |= !mayBegin || (waitMillis == 0 && !turns.waitsForAsks());
+      untilMillis =
+          waitMillis == 0 ? untilMillis : Math.min(untilMillis, run.currentMillis() + waitMillis);
+    }
+    List<Delivery> calls =
+        open.values().stream().filter(OpenCall::isUnderWay).map(OpenCall::row).toList();
+    return new Rest(isDue, calls, List.of(), begun, untilMillis);
   }
 
   void end() {
+    node.addLedShards(-1);
+    lease.drop();
     if (handOver != null) {
       handOver.watch(null);
     }
   }
 
   @Override
-  @SuppressWarnings("FutureReturnValueIgnored") // results never fail
   public void attempt(ReceiverQueue queue, Item item, CallTurns.Turn turn) {
-    if (isPaused(queue)) { // the pause is stored, and this term has not advanced yet
-      turn.end();
-      return;
-    }
     queues.begin(queue, item);
-    underWay.add(item);
     begun++;
     long number = item.delivery.getId().getNumber();
-    CompletableFuture<CallResult> earlier = results.get(number);
-    if (earlier != null) {
+    OpenCall known = open.get(number);
+    if (known != null) {
       turn.end();
-      earlier.thenAcceptAsync(result -> onEarlierResult(queue, item, result), work);
+      known.cameBack(queue, item);
+      if (known.stage() == Stage.ANSWERED) {
+        conclude(known);
+      }
       return;
     }
-    CompletableFuture<CallResult> result = new CompletableFuture<>();
-    results.put(number, result);
-    Consumer<CallResult> onResult = it -> onResult(queue, item, result, it);
+    OpenCall call = new OpenCall(queue, item);
+    open.put(number, call);
     if (item.delivery.hasCommand()) {
-      node.attempt(item.delivery, turn, onResult);
+      runIfWanted(call, item.delivery, turn);
     } else {
       queues
           .withCommand(item.delivery)
-          .whenCompleteAsync(
-              (whole, failure) -> onRead(item, whole, failure, turn, onResult), work);
+          .whenCompleteAsync((whole, failure) -> onRead(call, whole, failure, turn), work);
     }
   }
 
   /** The row may have changed since the queue got it. */
   private void onRead(
-      Item item,
-      @Nullable Delivery whole,
-      @Nullable Throwable failure,
-      CallTurns.Turn turn,
-      Consumer<CallResult> onResult) {
+      OpenCall call, @Nullable Delivery whole, @Nullable Throwable failure, CallTurns.Turn turn) {
     if (whole != null && CallRows.isOpen(whole)) {
-      node.attempt(whole, turn, onResult);
+      runIfWanted(call, whole, turn);
     } else {
       turn.end();
       String why = failure == null ? "it has its outcome" : Stages.causeOf(failure).toString();
-      onResult.accept(CallSteps.retrySoon(item.delivery, why, false, run.currentMillis()));
+      onResult(call, CallSteps.retrySoon(call.row(), why, false, run.currentMillis()));
     }
     node.begin();
   }
 
-  private void onResult(
-      ReceiverQueue queue, Item item, CompletableFuture<CallResult> attempt, CallResult result) {
-    if (result instanceof CallResult.Retry) {
-      results.remove(item.delivery.getId().getNumber(), attempt);
-    }
-    attempt.complete(result);
-    conclude(queue, item, result);
-  }
-
-  /** A call that was given up during an attempt gets that attempt's outcome, if there is one. */
-  private void onEarlierResult(ReceiverQueue queue, Item item, CallResult result) {
-    if (result instanceof CallResult.Retry
-        && CallRows.isGivenUp(item.delivery)
-        && queue.has(item)) {
-      queues.putBack(queue, item, 0);
-      finish(item);
+  private void runIfWanted(OpenCall call, Delivery whole, CallTurns.Turn turn) {
+    boolean isWanted =
+        call.stage() == Stage.PREPARING && call.isQueued() && !call.isGivenUpMeanwhile();
+    if (isWanted && isCurrent && !isStopping() && !isPaused(call.queue())) {
+      call.run(() -> node.attempt(whole, turn, lease, result -> onResult(call, result)));
     } else {
-      conclude(queue, item, result);
+      refresh();
+      onResult(call, new CallResult.NotBegun());
+      turn.end();
     }
   }
 
-  private void conclude(ReceiverQueue queue, Item item, CallResult result) {
-    Delivery call = item.delivery;
-    if (!queue.has(item)) {
-      finish(item);
-    } else if (result instanceof CallResult.Outcome outcome) {
-      deliver(queue, item, outcome.command());
-    } else if (result instanceof CallResult.Retry retry) {
-      log.attemptFailed(call, retry.why());
-      ended.failed(call.getId(), retry.nextAttempt(), retry.why(), pauseOf(call, retry));
-      finish(item);
+  private void onResult(OpenCall call, CallResult result) {
+    if (call.stage() == Stage.CLOSED) {
+      return;
+    } else if (result instanceof CallResult.Outcome || result instanceof CallResult.Ended) {
+      call.answer(result);
+      conclude(call);
+      return;
+    }
+    if (result instanceof CallResult.NotBegun && lease.isDenied() && isCurrent) {
+      isCurrent = false; // the shard takes no further turn until it has answered a read
+      catchUpSoon();
+      refresh();
+    }
+    Delivery row = call.row();
+    closed(row);
+    lead.wake();
+    if (!call.isQueued()) {
+      return;
+    } else if (result instanceof CallResult.Retry retry && !call.isGivenUpMeanwhile()) {
+      log.attemptFailed(row, retry.why());
+      ended.failed(row.getId(), retry.nextAttempt(), retry.why(), pauseOf(row, retry));
     } else {
-      ((CallResult.Ended) result).failure().ifPresent(why -> log.callFailed(call, why));
-      ended.delivered(call.getId());
-      finish(item);
+      queues.putBack(call.queue(), call.item(), 0);
     }
   }
 
   private CallPause pauseOf(Delivery call, CallResult.Retry retry) {
     CallPause.Builder pause =
-        CallPause.newBuilder()
+        CallRows.countsOf(call)
             .setSince(run.currentMillis())
             .setIsAfterGivingUp(CallRows.isGivenUp(call));
+    switch (retry.pause()) {
+      case NAMED -> pause.setNamedPauses(pause.getNamedPauses() + 1);
+      case OF_TIMER -> pause.setWithoutAttempt(pause.getWithoutAttempt() + 1);
+      case OF_POLICY -> {}
+    }
     return (retry.isUnusable() ? pause.setUnusableInRun(run.id()) : pause).build();
   }
 
-  /** An entity that is slow to take its outcomes leaves room for those of other entities. */
-  private void deliver(ReceiverQueue queue, Item item, Serialized command) {
-    String entity = item.delivery.getId().getPersistenceId();
-    if (delivering.getOrDefault(entity, 0) >= Turns.WINDOW_OF_RECEIVER) {
-      ended.outcome(item.delivery.getId(), command, run.currentMillis());
-      finish(item);
+  /** A call that is not queued keeps its outcome until it comes back, as after it is given up. */
+  private void conclude(OpenCall call) {
+    if (call.isQueued() && call.outcome() instanceof CallResult.Outcome outcome) {
+      deliver(call, outcome.command());
+    } else if (call.isQueued() && call.outcome() instanceof CallResult.Ended end) {
+      end.failure().ifPresent(why -> log.callFailed(call.row(), why));
+      ended.delivered(call.row().getId());
+    }
+    settle(call);
+  }
+
+  private void deliver(OpenCall call, Serialized command) {
+    if (!turnsOf(call.queue()).beginDelivery(call.row().getId().getPersistenceId())) {
+      ended.outcome(call.row(), command, run.currentMillis());
       return;
     }
-    delivering.merge(entity, 1, Integer::sum);
-    node.turnsOf(queue.name().receiver()).addDelivering(1);
-    CompletableFuture.completedStage(item.delivery.toBuilder().setCommand(command).build())
+    call.moveTo(Stage.DELIVERING);
+    CompletableFuture.completedStage(call.row().toBuilder().setCommand(command).build())
         .thenCompose(
             timer ->
                 attempts.make(
                     timer, SendSeen.getDefaultInstance(), lead.term(), Attempts.Manner.OUTCOME))
         .whenCompleteAsync(
             (result, failure) ->
-                onDelivery(
-                    queue, item, command, failure == null && result.end() == Attempts.End.HANDLED),
+                onDelivery(call, command, failure == null && result.end() == Attempts.End.HANDLED),
             work);
   }
 
-  private void onDelivery(ReceiverQueue queue, Item item, Serialized command, boolean isHandled) {
-    delivering.compute(item.delivery.getId().getPersistenceId(), (id, n) -> n == 1 ? null : n - 1);
-    node.turnsOf(queue.name().receiver()).addDelivering(-1);
-    if (queue.has(item) && isHandled) { // its write deletes it; a cancellation that failed does not
-      queues.putBack(queue, item, ShardDeliveries.PAUSES.first().toMillis());
-    } else if (queue.has(item)) {
-      ended.outcome(item.delivery.getId(), command, run.currentMillis());
+  private void onDelivery(OpenCall call, Serialized command, boolean isHandled) {
+    turnsOf(call.queue()).endDelivery(call.row().getId().getPersistenceId());
+    if (call.stage() == Stage.DELIVERING) {
+      call.moveTo(Stage.ANSWERED);
+      if (call.isQueued()
+          && isHandled) { // its write deletes it; a cancellation that failed does not
+        queues.putBack(call.queue(), call.item(), ShardDeliveries.PAUSES.first().toMillis());
+      } else if (call.isQueued()) {
+        ended.outcome(call.row(), command, run.currentMillis());
+      }
+      settle(call);
     }
-    finish(item);
     node.begin();
   }
 
-  private void finish(Item item) {
-    underWay.remove(item);
-    lead.wake();
+  private void settle(OpenCall call) {
+    if (call.isToForget()) {
+      closed(call.row());
+    }
+    if (call.stage() != Stage.DELIVERING) {
+      lead.wake();
+    }
   }
 }

@@ -23,15 +23,11 @@ import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.Deque;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
@@ -52,11 +48,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, ShardCalls.Queues {
   static final Backoff PAUSES = new Backoff(Duration.ofMillis(200), Duration.ofMinutes(1));
-
-  /** The bound of {@link DueQueues} for one kind, in all shards together; and the least in one. */
-  private static final int MAX_QUEUES = 16_384;
-
-  private static final int MIN_QUEUES = 128;
 
   /** The clock is read at least so often while anything waits, as the clock may jump. */
   private static final long LONGEST_SLEEP_MILLIS = 5_000;
@@ -85,8 +76,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   private final DueFeed feed;
   private final EndedAttempts ended;
   private final ShardCalls calls;
-  private final Map<DueKind, DueQueues> queues = new EnumMap<>(DueKind.class);
-  private final Deque<DueKind> readers = new ArrayDeque<>(List.of(DueKind.values()));
+  private final ShardQueues queues;
   private final Queue<Pause> pauses =
       new PriorityQueue<>(Comparator.comparingLong(Pause::untilMillis));
 
@@ -139,20 +129,15 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     this.ended = new EndedAttempts(lead, setup.run().clock(), setup.log(), this::onShardFailure);
     this.calls = new ShardCalls(setup, lead, ended, this);
     int shards = setup.access().placedNow().orElseThrow().all().size();
-    for (DueKind kind : DueKind.values()) {
-      queues.put(
-          kind,
-          new DueQueues(
-              kind,
-              Math.max(MIN_QUEUES, MAX_QUEUES / shards),
-              setup.run().clock(),
-              kind.isOfCalls() ? calls::update : queue -> setup.turns().update(queue, this)));
-    }
+    this.queues =
+        new ShardQueues(
+            shards, setup.run().clock(), calls::update, queue -> setup.turns().update(queue, this));
     feed.watch(lead::wake);
   }
 
-  private DueQueues queuesOf(DueKind kind) {
-    return Objects.requireNonNull(queues.get(kind));
+  @Override
+  public boolean isFinished() {
+    return calls.isFinished();
   }
 
   @Override
@@ -163,7 +148,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   }
 
   private void startOver() {
-    queues.values().forEach(DueQueues::clear);
+    queues.all().forEach(DueQueues::clear);
     pauses.clear();
     unchecked = DuePlace.BEFORE_ALL;
     noReadBeforeMillis = 0;
@@ -196,8 +181,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     while (!pauses.isEmpty() && pauses.element().untilMillis() <= nowMillis) {
       Pause pause = pauses.remove();
       if (pause.queue().has(pause.item())) {
-        queuesOf(pause.queue().name().kind())
-            .change(pause.queue(), () -> pause.item().isPaused = false);
+        queues.of(pause.queue()).change(pause.queue(), () -> pause.item().isPaused = false);
       }
     }
     setup.turns().begin();
@@ -220,7 +204,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
         shard.link().deliveries().oldestDue() == WaitingDeliveries.NEVER
             ? Long.MAX_VALUE
             : LongStream.concat(
-                    queues.values().stream().mapToLong(DueQueues::nextReadMillis),
+                    queues.all().stream().mapToLong(DueQueues::nextReadMillis),
                     pauses.stream()
                         .filter(pause -> pause.queue().has(pause.item()))
                         .mapToLong(Pause::untilMillis))
@@ -242,7 +226,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     if (item instanceof DueFeed.Change change) {
       onChange(change.before(), change.after());
     } else if (item instanceof DueFeed.Range range) {
-      queues.values().forEach(kind -> kind.add(range, nowMillis));
+      queues.add(range, nowMillis);
       if (range.index() == DueOrder.FAILING && range.covers(unchecked)) {
         unchecked = range.until();
         range.deliveries().forEach(this::checkPause);
@@ -258,11 +242,11 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
         && after != null
         && DueKind.of(before) == DueKind.TIMERS
         && DueKind.of(after) == DueKind.TIMERS) {
-      queuesOf(DueKind.TIMERS).update(after);
+      queues.of(DueKind.TIMERS).update(after);
       return;
     }
     if (before != null) {
-      queuesOf(DueKind.of(before)).remove(before);
+      queues.of(before).remove(before);
       if (CallRows.isOpen(before) && (after == null || !CallRows.isOpen(after))) {
         calls.closed(before);
       }
@@ -273,7 +257,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
           kind == DueKind.NEW_SENDS
               && !after.hasCall() // an outcome is stored after its first delivery
               && setup.run().clock().getAsLong() - lead.sinceNanos() > TAKEOVER_NANOS;
-      queuesOf(kind).add(after, isUntried, nowMillis);
+      queues.of(after).add(after, isUntried, nowMillis);
       checkPause(after);
     }
   }
@@ -296,12 +280,13 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
    */
   private void checkPauseOfCall(Delivery call) {
     CallPause pause = call.getCall().getPause();
+    int withoutAttempt = pause.getWithoutAttempt() + 1;
     if (pause.getSince() > nowMillis + CLOCK_SLACK_MILLIS && call.getNextAttempt() != 0) {
       ended.failed(
           call.getId(),
           nowMillis + call.getNextAttempt() - pause.getSince(),
           call.getLastFailure(),
-          pause.toBuilder().setSince(nowMillis).build());
+          pause.toBuilder().setWithoutAttempt(withoutAttempt).setSince(nowMillis).build());
     } else if (call.getFailures() > 0
         && call.getNextAttempt() == 0
         && call.getDue() > nowMillis + CLOCK_SLACK_MILLIS) {
@@ -311,6 +296,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
           call.getLastFailure(),
           pause.toBuilder()
               .setSince(nowMillis)
+              .setWithoutAttempt(withoutAttempt)
               .setIsAfterGivingUp(CallRows.isGivenUp(call))
               .build());
     }
@@ -324,18 +310,18 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
       return nowMillis + PAUSES.first().toMillis();
     }
     long next = Long.MAX_VALUE;
-    for (int i = 0; i < readers.size(); i++) {
-      DueKind kind = readers.remove();
-      readers.add(kind);
+    for (int i = 0; i < queues.all().size(); i++) {
+      DueQueues reader = queues.nextReader();
+      DueKind kind = reader.kind();
       if (kind == DueKind.FAILED && !unchecked.equals(DuePlace.AFTER_ALL)) {
         read(DueOrder.FAILING, unchecked);
       } else {
-        queuesOf(kind).nextRead(nowMillis).ifPresent(from -> read(kind.index(), from));
+        reader.nextRead(nowMillis).ifPresent(from -> read(kind.index(), from));
       }
       if (isReading) {
         return Long.MAX_VALUE;
       }
-      next = Math.min(next, queuesOf(kind).nextReadMillis());
+      next = Math.min(next, reader.nextReadMillis());
     }
     return next;
   }
@@ -363,7 +349,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
 
   @Override
   public void begin(ReceiverQueue queue, Item item) {
-    queuesOf(queue.name().kind()).change(queue, () -> queue.begin(item));
+    queues.of(queue).change(queue, () -> queue.begin(item));
   }
 
   @Override
@@ -403,7 +389,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
 
   private boolean holdsOthersUp(ReceiverQueue queue, Turns.Turn turn) {
     boolean fillsWindow = queue.hasBacklog() || queue.size() >= Turns.WINDOW_OF_RECEIVER;
-    return fillsWindow || turn.hasOthersBehind() || queuesOf(queue.name().kind()).isCrowded();
+    return fillsWindow || turn.hasOthersBehind() || queues.of(queue).isCrowded();
   }
 
   @Override
@@ -448,7 +434,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     boolean isStashed = end == Attempts.End.STASHED;
     boolean isBusy = end == Attempts.End.UNANSWERED || (isStashed && hostsKnowManners());
     long pause = isBusy ? 0 : PAUSES.pause(item.delivery.getFailures()).toMillis();
-    DueQueues timers = queuesOf(DueKind.TIMERS);
+    DueQueues timers = queues.of(DueKind.TIMERS);
     boolean leavesOrder =
         end == Attempts.End.FAILED
             || (isStashed
@@ -471,6 +457,6 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     if (item.isPaused) {
       pauses.add(new Pause(nowMillis + pauseMillis, queue, item));
     }
-    queuesOf(queue.name().kind()).change(queue, () -> queue.putBack(item));
+    queues.of(queue).change(queue, () -> queue.putBack(item));
   }
 }

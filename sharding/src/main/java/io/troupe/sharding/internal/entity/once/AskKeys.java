@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AlreadyHandledException;
@@ -23,6 +24,7 @@ import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -97,6 +99,12 @@ public final class AskKeys {
                       () ->
                           CommandDigests.ofFields(
                               command, to.firstValues(), compatibility.level())));
+      key.get()
+          .pauseOfCall()
+          .filter(any -> compatibility.supports(Feature.SEEDS_AND_GROUPS))
+          .ifPresent(
+              pause ->
+                  keying.setSeed(Seeds.ofAsk(key.get().key())).setPauseMillis(pause.toMillis()));
     } else {
       byte[] fresh = ByteBuffer.allocate(16).putLong(run.id()).putLong(run.newRequest()).array();
       keying

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.sharding.internal.entity.once.Ticket.Stage;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import java.util.List;
@@ -21,7 +22,31 @@ final class AskTicket extends Ticket {
 
   @Override
   boolean mayGoOn() {
-    return true;
+    return !isOfCall() || !Suspicion.holdsBack(this);
+  }
+
+  /** Troupe repeats the ask of a call, so one that throws gets trials, as a send does. */
+  private boolean isOfCall() {
+    return keyed.keying().getPauseMillis() > 0;
+  }
+
+  @Override
+  boolean mayBeSuspected() {
+    return isOfCall() && stage().isBeforeHandler() && stage() != Stage.STASHED;
+  }
+
+  @Override
+  void crashed(String why) {
+    if (isOfCall()) {
+      Suspicion.crashed(this, refusal(why), why);
+    } else {
+      fail(why);
+    }
+  }
+
+  @Override
+  void writeRefusedForNow(String why) {
+    fail(why);
   }
 
   @Override
@@ -47,8 +72,16 @@ final class AskTicket extends Ticket {
 
   @Override
   boolean stash(StashedTimers further) {
+    endTrial();
     moveTo(Stage.STASHED);
     return true;
+  }
+
+  private void endTrial() {
+    if (isOfCall()) {
+      acquit();
+      entity.admitSoon();
+    }
   }
 
   /** The ask gets no answer, unless a side effect gives one. */
@@ -81,6 +114,7 @@ final class AskTicket extends Ticket {
   /** The first asker gets its reply from the entity, unless the entity has stopped. */
   @Override
   void stored(boolean isReplyToCome) {
+    endTrial();
     if (stage() == Stage.ORPHANED && receipt().getHasPersisted()) {
       answerFromReceipt();
       return;

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.StashedAsks;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.pekko.WrappedHandlers;
@@ -73,8 +75,12 @@ final class CommandWrapper implements WrappedHandlers.Wrapper {
       write = new CommandWrite(host, entityId, keyed, effect, numbers);
       eventsToApply = Math.max(1, effect.persisted().size());
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.STASH) {
+      NodeRun run = host.type().plugins().run();
       if (!keyed.stash(stashedTimers)) {
         effect.leaveUnstashed();
+      } else if (run.hasTestClock() && keyed.ticket.key().hasGiven()) {
+        StashedAsks asks = run.stashedAsks();
+        asks.add(keyed.ticket.key().getGiven(), keyed::isStashed);
       }
     } else if (keyed != null && effect.kind() == CommandEffect.Kind.UNHANDLED) {
       keyed.unhandled();

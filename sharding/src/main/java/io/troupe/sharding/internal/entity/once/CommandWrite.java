@@ -1,12 +1,14 @@
 package io.troupe.sharding.internal.entity.once;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.View;
 import io.troupe.sharding.internal.entity.views.TypeViews;
 import io.troupe.sharding.internal.pekko.CommandEffect;
 import io.troupe.sharding.internal.pekko.SequenceNumbers;
 import io.troupe.sharding.internal.plugins.journal.WithRows;
 import io.troupe.sharding.internal.proto.entity.Keying;
+import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import java.util.Objects;
@@ -14,6 +16,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorRef;
 import org.jspecify.annotations.Nullable;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * The rows of one command: its receipt with the reply, the sends and timers of its events, and the
@@ -24,6 +27,7 @@ final class CommandWrite implements WithRows.Source {
   private final OnceHost host;
   private final String entityId;
   private final @Nullable Envelope envelope;
+  private final WriteSeeds seeds;
   private final boolean persists;
   private final boolean deletes;
   private final Rows.Builder builder = Rows.newBuilder();
@@ -42,6 +46,10 @@ final class CommandWrite implements WithRows.Source {
     this.host = host;
     this.entityId = entityId;
     this.envelope = envelope;
+    this.seeds =
+        new WriteSeeds(
+            host.type().plugins().run(),
+            envelope == null ? ByteString.EMPTY : envelope.ticket.keyed.keying().getSeed());
     this.persists = effect.kind() != CommandEffect.Kind.NONE;
     this.deletes = effect.kind() == CommandEffect.Kind.DELETE;
     ActorRef asker = asker();
@@ -70,7 +78,17 @@ final class CommandWrite implements WithRows.Source {
         .handle(
             state,
             event,
-            new WriteOutbox<>(entityId, type.codec()::serialize, type::newCall, builder));
+            new WriteOutbox<>(entityId, type.codec()::serialize, this::newCall, builder));
+  }
+
+  private Call.Builder newCall(DurableCall<?, ?> call, Object request) {
+    Call.Builder made = host.type().newCall(call, request).setKey(seeds.keyOfCall(call.name()));
+    return hasSeedsAndGroups() ? made : made.clearGroup();
+  }
+
+  /** The sender of a seed knows that all nodes understand it, maybe before this node does. */
+  private boolean hasSeedsAndGroups() {
+    return seeds.hasCause() || host.shard().supports(Feature.SEEDS_AND_GROUPS);
   }
 
   /** Completes the rows, with the state after the command. */
@@ -93,6 +111,9 @@ final class CommandWrite implements WithRows.Source {
       }
       makeReply(state).flatMap(host.type()::serializeReply).ifPresent(receipt::setReply);
       envelope.ticket.addKeyTo(builder.setReceipt(receipt));
+    }
+    if (hasSeedsAndGroups()) {
+      seeds.addTo(builder);
     }
     rows = builder.build();
   }

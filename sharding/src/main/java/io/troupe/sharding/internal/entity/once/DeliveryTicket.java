@@ -36,25 +36,11 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
 
   @Override
   final boolean mayGoOn() {
-    KeyedAnswer cause = suspicion().orElse(null);
-    if (cause == null) {
-      return arrivals().add(this);
-    } else if (entity.trials().orElseThrow().add(this)) {
-      entity.admitSoon();
-    } else {
-      answerAll(cause);
-    }
-    return false;
+    return !Suspicion.holdsBack(this) && arrivals().add(this);
   }
 
-  /** Returns why the command is a suspect, if it is one. */
   private Optional<KeyedAnswer> suspicion() {
-    return entity.trials().flatMap(it -> it.causeOf(this));
-  }
-
-  /** Returns whether the command may throw as another one has, and may lose its place for that. */
-  boolean mayThrowLike(DeliveryTicket thrower) {
-    return false;
+    return Suspicion.of(this);
   }
 
   /** Returns the answer that says that this very command has failed. */
@@ -70,57 +56,13 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
 
   @Override
   final void crashed(String why) {
-    boolean isSuspect = suspicion().isPresent();
-    KeyedAnswer failure = failure(why);
-    List<DeliveryTicket> tooEarly =
-        (isSuspect ? entity.trials() : entity.trialsWithRoom())
-            .map(trials -> trials.threw(this, failure))
-            .orElse(List.of());
-    answerAll(failure);
-    tooEarly.forEach(other -> other.answerAll(other.suspicion().orElseThrow()));
-    if (!isSuspect) {
-      suspectAlike(why);
-    }
+    Suspicion.crashed(this, failure(why), why);
   }
 
   /** The command has not failed by itself, so it is no suspect, and a timer keeps its place. */
   @Override
   final void writeRefusedForNow(String why) {
     answerAll(KeyedAnswer.interrupted(why));
-  }
-
-  /** Their attempts end at once, so that their senders have room for other commands. */
-  private void suspectAlike(String why) {
-    KeyedAnswer notTried =
-        KeyedAnswer.interrupted("it waits for its turn, as another command has thrown " + why);
-    for (Ticket each : entity.all()) {
-      if (each instanceof DeliveryTicket other
-          && other.mayThrowLike(this)
-          && other.suspicion().isEmpty()) {
-        entity
-            .trialsWithRoom()
-            .ifPresent(
-                trials -> {
-                  trials.suspect(other, notTried);
-                  other.answerAll(notTried);
-                });
-      }
-    }
-  }
-
-  private void acquit() {
-    entity.trials().ifPresent(trials -> trials.acquit(this));
-  }
-
-  @Override
-  final boolean queueAgain() {
-    return entity.trials().filter(trials -> trials.putBack(this)).isPresent();
-  }
-
-  @Override
-  final void answerFromReceipt() {
-    acquit();
-    super.answerFromReceipt();
   }
 
   /** A further attempt takes the place of the earlier ones. */
@@ -270,7 +212,7 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
   @Override
   final void close() {
     entity.room().unstash(this);
-    entity.trials().ifPresent(trials -> trials.leave(this));
+
     arrivals().remove(this, stage().isWriting());
     entity.admitSoon();
     super.close();

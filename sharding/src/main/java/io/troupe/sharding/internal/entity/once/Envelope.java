@@ -82,6 +82,12 @@ final class Envelope implements NoSerializationVerificationNeeded {
     }
   }
 
+  boolean isStashed() {
+    synchronized (tickets) {
+      return ticket.stage() == Stage.STASHED;
+    }
+  }
+
   void unhandled() {
     synchronized (tickets) {
       if (isAtHandler()) {

@@ -35,6 +35,7 @@ public final class OnceType {
 
   private final DeclaredEffects effects;
   private final Kind kind;
+  private final CallGroups groups;
   private final Config config;
   private final Plugins plugins;
   private final PayloadCodec codec;
@@ -50,11 +51,13 @@ public final class OnceType {
    * @throws IllegalArgumentException if the type's name cannot be stored
    * @throws TroupeConfigurationException if this version of Pekko does not fit
    */
-  public OnceType(ActorSystem<?> system, DeclaredEffects declared, Duration keyRetention) {
+  public OnceType(
+      ActorSystem<?> system, DeclaredEffects declared, Duration keyRetention, CallGroups groups) {
     this(
         system,
         declared,
         keyRetention,
+        groups,
         Plugins.get(system.classicSystem()),
         system.settings().config());
   }
@@ -64,8 +67,10 @@ public final class OnceType {
       ActorSystem<?> system,
       DeclaredEffects declared,
       Duration keyRetention,
+      CallGroups groups,
       Plugins plugins,
       Config config) {
+    this.groups = groups;
     this.effects = declared;
     this.kind = declared.kind();
     this.config = config;
@@ -91,9 +96,10 @@ public final class OnceType {
     return effects.handler();
   }
 
-  Call.Builder newCall(DurableCall<?, ?> call) {
+  Call.Builder newCall(DurableCall<?, ?> call, Object request) {
     return Call.newBuilder()
-        .setKey(plugins.run().newKey())
+        .setGroup(
+            CallGroups.named(call, request).or(() -> groups.of(call.name(), request)).orElse(""))
         .setAwaitsOutcome(effects.outcomes().containsKey(call.name()));
   }
 

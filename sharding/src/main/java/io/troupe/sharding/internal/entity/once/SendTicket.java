@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.entity.once;
 
+import io.troupe.sharding.internal.entity.once.Ticket.Stage;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
-import io.troupe.sharding.internal.proto.serialized.Serialized;
 
 /** The ticket of a send. Its receipt may have expired, so the ticket keeps what look-ups show. */
 final class SendTicket extends DeliveryTicket {
@@ -75,18 +75,8 @@ final class SendTicket extends DeliveryTicket {
 
   /** A send that the entity has stashed has passed the handler before. */
   @Override
-  boolean mayThrowLike(DeliveryTicket thrower) {
-    return stage().isBeforeHandler()
-        && stage() != Stage.STASHED
-        && !awaitsRoom()
-        && classOf(this).equals(classOf(thrower));
-  }
-
-  /** Returns what is known of a command's class without deserializing the command. */
-  private static Object classOf(Ticket ticket) {
-    return ticket.keyed.command() instanceof Serialized bytes
-        ? bytes.toBuilder().clearPayload().build()
-        : ticket.keyed.command().getClass();
+  boolean mayBeSuspected() {
+    return stage().isBeforeHandler() && stage() != Stage.STASHED && !awaitsRoom();
   }
 
   /** A stashed send has not failed. */

@@ -27,7 +27,7 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
 
   /** The stages of a ticket, in their usual order. */
   enum Stage {
-    /** A send or a timer that waits in {@link Arrivals} or {@link Trials}. */
+    /** A command that waits in {@link Arrivals} or {@link Trials}. */
     QUEUED,
     /** In a confirmation round, or waiting for the entity's next incarnation. */
     WAITING,
@@ -185,13 +185,21 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
   }
 
   /** The store has no room for the command's write at the moment. */
-  void writeRefusedForNow(String why) {
-    crashed(why);
-  }
+  abstract void writeRefusedForNow(String why);
 
   /** Returns whether a command that the entity has lost is queued. If not, it goes on at once. */
-  boolean queueAgain() {
+  final boolean queueAgain() {
+    return entity.trials().filter(trials -> trials.putBack(this)).isPresent();
+  }
+
+  /** Returns whether the command may lose its place because another of its class has thrown. */
+  boolean mayBeSuspected() {
     return false;
+  }
+
+  /** The command is no suspect any more. */
+  final void acquit() {
+    entity.trials().ifPresent(trials -> trials.acquit(this));
   }
 
   /** The command's write may be stored or not. A look-up will tell. */
@@ -206,6 +214,13 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
   }
 
   void close() {
+    entity
+        .trials()
+        .ifPresent(
+            trials -> {
+              trials.leave(this);
+              entity.admitSoon();
+            });
     moveTo(Stage.CLOSED);
     entity.remove(this, 1 + repeats.size());
   }
@@ -333,7 +348,8 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
     KeyedAnswer.fromReceipt(receipt, keyedIn(copy).keying()).sendFor(copy.message());
   }
 
-  void answerFromReceipt() {
+  final void answerFromReceipt() {
+    acquit();
     answerFromReceipt(sent);
     repeats.forEach(this::answerFromReceipt);
     close();

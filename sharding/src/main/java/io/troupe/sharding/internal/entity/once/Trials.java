@@ -12,15 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sends and timers of one entity that are suspects: they have failed the entity, or they waited
- * beside a command of their class that did. The entity gets one suspect at a time, behind all other
- * messages, and gets no further message until that trial has ended. So a suspect takes nothing with
- * it when it throws. Guarded by the lock of its {@link Tickets}.
+ * The sends, timers and asks of calls of one entity that are suspects: they have failed the entity,
+ * or they waited beside a command of their class that did. The entity gets one suspect at a time,
+ * behind all other messages, and gets no further message until that trial has ended. So a suspect
+ * takes nothing with it when it throws. Guarded by the lock of its {@link Tickets}.
  */
 final class Trials {
   /**
@@ -41,13 +42,21 @@ final class Trials {
   /** A sender's pause is shorter. A suspect without an attempt for so long was dropped. */
   static final long MEMORY_NANOS = Duration.ofSeconds(90).toNanos();
 
+  /** The ask of a call is also remembered for the pause of its policy, up to this time. */
+  private static final Duration LONGEST_PAUSE = Duration.ofDays(1);
+
   private static final class Suspect {
     private final KeyedAnswer why;
     private final boolean hasThrown;
     private final long sinceNanos;
+    private final long memoryNanos;
     private long attemptNanos;
 
-    private Suspect(KeyedAnswer why, boolean hasThrown, long nowNanos) {
+    private Suspect(Ticket ticket, KeyedAnswer why, boolean hasThrown, long nowNanos) {
+      this.memoryNanos =
+          MEMORY_NANOS
+              + TimeUnit.MILLISECONDS.toNanos(
+                  Math.min(ticket.keyed.keying().getPauseMillis(), LONGEST_PAUSE.toMillis()));
       this.why = why;
       this.hasThrown = hasThrown;
       this.sinceNanos = nowNanos;
@@ -57,8 +66,8 @@ final class Trials {
 
   private final LongSupplier clock;
   private final Map<CommandKey, Suspect> suspects = new HashMap<>();
-  private final Map<DeliveryTicket, Suspect> waiting = new LinkedHashMap<>();
-  private @Nullable DeliveryTicket onTrial;
+  private final Map<Ticket, Suspect> waiting = new LinkedHashMap<>();
+  private @Nullable Ticket onTrial;
   private long threwNanos;
 
   /** Whether the entity has thrown, and has neither stopped nor restarted since. */
@@ -79,20 +88,20 @@ final class Trials {
   }
 
   /** Returns what an attempt hears while its command is not tried; empty if that is no suspect. */
-  Optional<KeyedAnswer> causeOf(DeliveryTicket ticket) {
+  Optional<KeyedAnswer> causeOf(Ticket ticket) {
     return Optional.ofNullable(suspects.get(ticket.key())).map(it -> it.why);
   }
 
   /** Notes a command that may throw, as one of its class has. */
-  void suspect(DeliveryTicket ticket, KeyedAnswer why) {
-    suspects.put(ticket.key(), new Suspect(why, false, clock.getAsLong()));
+  void suspect(Ticket ticket, KeyedAnswer why) {
+    suspects.put(ticket.key(), new Suspect(ticket, why, false, clock.getAsLong()));
   }
 
   /** Notes a command that has failed the entity. Returns the retries that are now too early. */
-  List<DeliveryTicket> threw(DeliveryTicket ticket, KeyedAnswer why) {
+  List<Ticket> threw(Ticket ticket, KeyedAnswer why) {
     threwNanos = clock.getAsLong();
     isFalling = true;
-    Suspect before = suspects.put(ticket.key(), new Suspect(why, true, threwNanos));
+    Suspect before = suspects.put(ticket.key(), new Suspect(ticket, why, true, threwNanos));
     hasRecovered = false;
     if (before != null && before.hasThrown) {
       failedRetries++;
@@ -104,7 +113,7 @@ final class Trials {
   }
 
   /** The handler has had a command without throwing, or the command is gone. */
-  void acquit(DeliveryTicket ticket) {
+  void acquit(Ticket ticket) {
     Suspect suspect = suspects.remove(ticket.key());
     if (suspect != null && suspect.hasThrown) {
       failedRetries = 0;
@@ -121,7 +130,7 @@ final class Trials {
    * Takes the new ticket of a suspect. Returns whether it waits for a trial. Suspects that have
    * thrown lately share one retry, whose pause grows.
    */
-  boolean add(DeliveryTicket ticket) {
+  boolean add(Ticket ticket) {
     Suspect suspect = Objects.requireNonNull(suspects.get(ticket.key()));
     suspect.attemptNanos = clock.getAsLong();
     boolean isRetryDue =
@@ -136,13 +145,13 @@ final class Trials {
   }
 
   /** Returns whether a ticket waits for its command's first trial. */
-  boolean isUntried(DeliveryTicket ticket) {
+  boolean isUntried(Ticket ticket) {
     Suspect suspect = waiting.get(ticket);
     return suspect != null && !suspect.hasThrown;
   }
 
   /** Returns whether a ticket was on trial. It then waits again, as the entity has lost it. */
-  boolean putBack(DeliveryTicket ticket) {
+  boolean putBack(Ticket ticket) {
     if (!ticket.equals(onTrial)) {
       return false;
     }
@@ -151,7 +160,7 @@ final class Trials {
     return true;
   }
 
-  void leave(DeliveryTicket ticket) {
+  void leave(Ticket ticket) {
     waiting.remove(ticket);
     if (ticket.equals(onTrial)) {
       onTrial = null;
@@ -163,7 +172,7 @@ final class Trials {
   }
 
   /** Begins a trial: of an untried command, or else of the one that has waited longest. */
-  Optional<DeliveryTicket> next() {
+  Optional<Ticket> next() {
     if (!hasNext()) {
       return Optional.empty();
     }
@@ -198,6 +207,8 @@ final class Trials {
     suspects
         .entrySet()
         .removeIf(
-            it -> now - it.getValue().attemptNanos > MEMORY_NANOS && !hasTicket.test(it.getKey()));
+            it ->
+                now - it.getValue().attemptNanos > it.getValue().memoryNanos
+                    && !hasTicket.test(it.getKey()));
   }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import troupe.shaded.protobuf.ByteString;
@@ -30,20 +31,21 @@ public final class WriteOutbox<M> implements Outbox<M> {
   private static final int MAX_TRACE_BYTES = 160;
 
   private final String entityId;
-  private final Function<DurableCall<?, ?>, Call.Builder> newCall;
+  private final BiFunction<DurableCall<?, ?>, Object, Call.Builder> newCall;
   private final Function<Object, Serialized> serializer;
   private final Rows.Builder rows;
 
   /**
    * Makes the outbox of one entity.
    *
-   * @param newCall gives a call its key, and says whether the entity awaits its outcome
+   * @param newCall gives the call of a request its key and its group, and says whether the entity
+   *     awaits its outcome
    * @param rows gets the sends and timers, and has the time of the write
    */
   public WriteOutbox(
       String entityId,
       Function<Object, Serialized> serializer,
-      Function<DurableCall<?, ?>, Call.Builder> newCall,
+      BiFunction<DurableCall<?, ?>, Object, Call.Builder> newCall,
       Rows.Builder rows) {
     this.newCall = newCall;
     this.entityId = entityId;
@@ -88,22 +90,26 @@ public final class WriteOutbox<M> implements Outbox<M> {
 
   @Override
   public <Q> void call(DurableCall<Q, ?> call, Q request) {
-    Call.Builder made = newCall.apply(call);
+    Call.Builder made = begin(call, request);
     add(change(made.getKey()), made, call, request);
   }
 
   @Override
   public <Q> void call(String name, DurableCall<Q, ?> call, Q request) {
-    add(change(name), newCall.apply(call), call, request);
+    add(change(name), begin(call, request), call, request);
   }
 
-  private void add(
-      TimerChange.Builder timer, Call.Builder made, DurableCall<?, ?> call, Object request) {
+  private Call.Builder begin(DurableCall<?, ?> call, Object request) {
     if (!call.requestClass().isInstance(Objects.requireNonNull(request, "request"))) {
       throw new IllegalArgumentException(
           "%s takes a %s, and not a %s"
               .formatted(call, call.requestClass().getName(), request.getClass().getName()));
     }
+    return newCall.apply(call, request);
+  }
+
+  private void add(
+      TimerChange.Builder timer, Call.Builder made, DurableCall<?, ?> call, Object request) {
     rows.addTimers(
         timer
             .setDue(rows.getTime())

@@ -13,8 +13,11 @@ import io.troupe.sharding.internal.proto.rows.FieldsDigest;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import io.troupe.sharding.spi.DeliveryFilter;
+import java.util.HexFormat;
 import java.util.List;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * The fields of the lines for keys, sends, timers and calls. They have no numbers, as an import
@@ -58,12 +61,14 @@ final class RowLines {
           .text("key", call.getKey())
           .number("timestamp", due)
           .verbatim("awaited", Boolean.toString(call.getAwaitsOutcome()))
-          .textUnlessEmpty("givenUp", call.getGivenUp());
+          .textUnlessEmpty("givenUp", call.getGivenUp())
+          .textUnlessEmpty("group", call.getGroup());
     } else if (id.hasTimer()) {
       line.text("name", id.getTimer()).number("due", due);
     } else {
       line.text("to", id.getReceiver()).number("timestamp", due);
     }
+    line.textUnlessEmpty("seed", HexFormat.of().formatHex(delivery.getSeed().toByteArray()));
     return line.verbatim("payload", Payloads.write(delivery.getCommand()));
   }
 
@@ -144,6 +149,7 @@ final class RowLines {
     Call.Builder call =
         Call.newBuilder()
             .setKind(kind)
+            .setGroup(fields.has("group") ? name(fields, "group") : "")
             .setKey(name(fields, "key"))
             .setAwaitsOutcome(flag(fields, "awaited"))
             .setGivenUp(fields.has("givenUp") ? name(fields, "givenUp") : "");
@@ -164,7 +170,16 @@ final class RowLines {
         .setId(id.setPersistenceId(entity(fields, "id")))
         .setDue(fields.number(time, 0, Long.MAX_VALUE))
         .setCommand(payload(fields))
+        .setSeed(fields.has("seed") ? seed(fields) : ByteString.EMPTY)
         .build();
+  }
+
+  private static ByteString seed(JsonFields fields) {
+    String digits = fields.text("seed");
+    if (digits.length() != 2 * Seeds.BYTES || !digits.chars().allMatch(HexFormat::isHexDigit)) {
+      throw JsonFields.wrong("seed", "must have " + 2 * Seeds.BYTES + " hexadecimal digits");
+    }
+    return ByteString.copyFrom(HexFormat.of().parseHex(digits));
   }
 
   private static String entity(JsonFields fields, String field) {

@@ -176,4 +176,18 @@ class RowsFormatTest {
         .hasSize(2)
         .allMatch(problem -> problem.endsWith("an impossible receipt, send or timer"));
   }
+
+  @Test
+  void a_seed_and_a_group_each_need_format_6() throws IOException {
+    BackupRecord.Builder send = waiting(SEND).toBuilder();
+    send.getDeliveryBuilder().setSeed(ByteString.copyFromUtf8("0123456789abcdef"));
+    BackupRecord.Builder call = waiting(TIMER).toBuilder();
+    call.getDeliveryBuilder().getCallBuilder().setKind("hook").setKey("k").setGroup("acme");
+    Manifest first = increment(backups.full(1), List.of(send.build()));
+    Manifest second = increment(backups.full(2), List.of(call.build()));
+
+    assertObjectsAre(GOLDEN.resolveSibling("backup-6-seeds.txt"));
+    assertThat(formatOf(backups.piece(first))).isEqualTo(6);
+    assertThat(formatOf(backups.piece(second))).isEqualTo(6);
+  }
 }

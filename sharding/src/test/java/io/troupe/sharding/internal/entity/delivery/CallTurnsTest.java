@@ -25,7 +25,11 @@ class CallTurnsTest {
   private long millis;
   private long numbers;
   private final CallTurns turns =
-      new CallTurns(() -> POLICY, () -> nanos, () -> millis, (delay, alarm) -> {});
+      new CallTurns(
+          new CallTurns.Limits(() -> POLICY, () -> false, () -> 1),
+          () -> nanos,
+          () -> millis,
+          (delay, alarm) -> {});
 
   /** Adds the queue of one more shard. */
   private void add(DueKind kind, int calls) {
@@ -110,11 +114,11 @@ class CallTurnsTest {
 
   @Test
   void no_call_begins_while_many_outcomes_are_on_their_way() {
-    turns.addDelivering(CallTurns.MAX_DELIVERING);
+    IntStream.range(0, CallTurns.MAX_DELIVERING).forEach(i -> turns.beginDelivery("Type|" + i));
     add(DueKind.NEW_CALLS, 1);
     assertThat(underWay).isEmpty();
 
-    turns.addDelivering(-1);
+    turns.endDelivery("Type|0");
     assertThat(endAll(true)).isOne();
   }
 
@@ -130,6 +134,6 @@ class CallTurnsTest {
         .allMatch(time -> time >= 50_000 && time <= 60_000);
     Duration never = ofSeconds(Long.MAX_VALUE);
     assertThat(CallTimes.afterNamedPause(call(1), POLICY, never, 0)).isEqualTo(100_000);
-    assertThat(CallTimes.afterNamedPause(call(1), POLICY, never.negated(), 7)).isEqualTo(8);
+    assertThat(CallTimes.afterNamedPause(call(1), POLICY, never.negated(), 7)).isEqualTo(10_007);
   }
 }

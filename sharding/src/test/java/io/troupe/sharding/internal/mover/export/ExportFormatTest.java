@@ -224,4 +224,13 @@ class ExportFormatTest {
     requireRefusal(
         golden.replace("at 2", "x".repeat(2 << 20)).getBytes(UTF_8), "line 9: it is longer");
   }
+
+  @Test
+  void seeds_and_groups_are_read_and_written_as_ever_and_a_wrong_one_is_named() throws IOException {
+    String file = Files.readString(WITH_ROWS.resolveSibling("export-5-seeds.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    requireRefusal(file.replace("0e0f", "0e").getBytes(UTF_8), "32 hexadecimal digits");
+    requireRefusal(file.replace("acme", "").getBytes(UTF_8), "must have 1 to 1024 bytes");
+  }
 }

@@ -133,11 +133,11 @@ public final class RowImport implements Closeable {
   /** Refuses rows that some nodes would not understand. */
   public void requireLevel() {
     if (needsLevel6) {
-      store.require(Feature.LISTED_MENDS);
+      store.require(Feature.LISTED_MENDS, hasCalls);
     } else if (hasCalls) {
-      store.require(Feature.CALLS);
+      store.require(Feature.CALLS, hasCalls);
     } else if (needsLevel4 || hasDeliveries || keys.count() > 0) {
-      store.require(needsLevel4 ? Feature.COMMAND_DIGESTS : Feature.ROWS);
+      store.require(needsLevel4 ? Feature.COMMAND_DIGESTS : Feature.ROWS, hasCalls);
     }
   }
 

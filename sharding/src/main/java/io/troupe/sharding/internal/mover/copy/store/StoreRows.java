@@ -19,12 +19,12 @@ import java.util.function.Consumer;
 /** The keys, sends and timers of the running store, as an import sees them. All methods block. */
 public record StoreRows(NodeRun run, Shards shards) {
   /** Throws a {@link Refusal} unless all nodes understand a feature that rows need. */
-  public void require(Feature needed) {
+  public void require(Feature needed, boolean hasCalls) {
     if (!shards.all().get(0).supports(needed)) {
       throw new Refusal(
           needed.refusal(
               "the file holds mends or has %s, which need"
-                  .formatted(needed == Feature.CALLS ? "calls" : "keys, sends or timers")));
+                  .formatted(hasCalls ? "calls" : "keys, sends or timers")));
     }
   }
 

@@ -31,7 +31,9 @@ public final class RowRecords {
 
   /** Returns whether a record needs format 6 of backups, version 5 of exports, and level 6. */
   public static boolean needsLevel6(BackupRecord record) {
-    return record.getSnapshot().getSnapshot().getMendsCount() > 0;
+    return record.getSnapshot().getSnapshot().getMendsCount() > 0
+        || !record.getDelivery().getSeed().isEmpty()
+        || !record.getDelivery().getCall().getGroup().isEmpty();
   }
 
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.rows;
 
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.CallOutcome;
+import io.troupe.sharding.internal.proto.rows.CallPause;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.FailedAttempt;
 
@@ -34,10 +35,20 @@ public final class CallRows {
 
   /** Ends the pause of a call, whose function then runs also if its last result was unusable. */
   static Delivery dueNow(Delivery call) {
+    CallPause counts = countsOf(call).build();
+    Call.Builder after = call.getCall().toBuilder().clearPause();
     return call.toBuilder()
         .clearNextAttempt()
-        .setCall(call.getCall().toBuilder().clearPause())
+        .setCall(counts.getSerializedSize() == 0 ? after : after.setPause(counts))
         .build();
+  }
+
+  /** Returns a pause that has only the counts of the call's last pause. */
+  public static CallPause.Builder countsOf(Delivery call) {
+    CallPause last = call.getCall().getPause();
+    return CallPause.newBuilder()
+        .setWithoutAttempt(last.getWithoutAttempt())
+        .setNamedPauses(last.getNamedPauses());
   }
 
   /** Returns a timer that is due, and has not failed. */
@@ -46,6 +57,7 @@ public final class CallRows {
         .setId(call.getId())
         .setCommand(outcome.getCommand())
         .setDue(outcome.getTime())
+        .setSeed(outcome.getSeed())
         .setConfirmed(offset)
         .setCall(
             Call.newBuilder()

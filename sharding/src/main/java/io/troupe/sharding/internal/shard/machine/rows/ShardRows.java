@@ -169,6 +169,7 @@ public final class ShardRows implements RowWriter {
           Delivery.newBuilder()
               .setId(newId(id, clock).setReceiver(send.getReceiver()))
               .setCommand(send.getCommand())
+              .setSeed(send.getSeed())
               .setDue(rows.getTime())
               .build());
     }
@@ -183,6 +184,7 @@ public final class ShardRows implements RowWriter {
             Delivery.newBuilder()
                 .setId(newId(id, clock).setTimer(timer.getName()))
                 .setCommand(timer.getCommand())
+                .setSeed(timer.getSeed())
                 .setDue(timer.getDue());
         Delivery set = (timer.hasCall() ? row.setCall(timer.getCall()) : row).build();
         waiting.add(set);

@@ -1,0 +1,62 @@
+package io.troupe.sharding.internal.entity.once;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.sharding.internal.proto.entity.Keying;
+import io.troupe.sharding.internal.proto.rows.Call;
+import io.troupe.sharding.internal.proto.rows.CallOutcome;
+import io.troupe.sharding.internal.proto.rows.CallPause;
+import io.troupe.sharding.internal.proto.rows.Delivery;
+import io.troupe.sharding.internal.proto.rows.NewSend;
+import io.troupe.sharding.internal.proto.rows.Rows;
+import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import troupe.shaded.protobuf.ByteString;
+import troupe.shaded.protobuf.MessageLite;
+
+class SeedsFormatTest {
+  private static final ByteString SEED = ByteString.copyFromUtf8("s");
+
+  /** A release that derived other values would charge again after a restore. */
+  @Test
+  void the_fields_of_seeds_and_groups_and_all_that_is_derived_keep_their_bytes()
+      throws IOException {
+    Stream<ByteString> fields =
+        Stream.<MessageLite.Builder>of(
+                NewSend.newBuilder().setSeed(SEED),
+                TimerChange.newBuilder().setSeed(SEED),
+                CallOutcome.newBuilder().setSeed(SEED),
+                Delivery.newBuilder().setSeed(SEED),
+                Call.newBuilder().setGroup("g"),
+                CallPause.newBuilder().setWithoutAttempt(1).setNamedPauses(2),
+                Keying.newBuilder().setSeed(SEED).setPauseMillis(3))
+            .map(it -> it.build().toByteString());
+    Delivery.Builder old = Delivery.newBuilder().setDue(9);
+    old.getIdBuilder().setPersistenceId("A|b").setNumber(7);
+    Rows.Builder rows = Rows.newBuilder();
+    rows.addSendsBuilder().setReceiver("A|b");
+    rows.addTimersBuilder().setName("t").setCommand(Serialized.getDefaultInstance());
+    WriteSeeds write = new WriteSeeds(null, SEED); // with a cause, it needs no node
+    write.addTo(rows);
+    Stream<ByteString> seeds =
+        Stream.of(
+            Seeds.of(old.build()),
+            Seeds.of(old.setCall(Call.newBuilder().setKey("k")).build()),
+            Seeds.ofAsk("k"),
+            rows.getSends(0).getSeed(),
+            rows.getTimers(0).getSeed());
+
+    assertThat(
+            Stream.concat(
+                Stream.concat(fields, seeds).map(it -> HexFormat.of().formatHex(it.toByteArray())),
+                Stream.of(write.keyOfCall("charge"), write.keyOfCall("charge"))))
+        .isEqualTo(Files.readAllLines(Path.of("src/test/resources/golden/deliveries-level-6.txt")));
+  }
+}
