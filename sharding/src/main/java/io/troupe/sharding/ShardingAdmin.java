@@ -522,8 +522,9 @@ public final class ShardingAdmin implements Extension {
   /**
    * Finds the entities of a type that cannot recover with this node's release, whether they run or
    * not. It recovers copies of their behaviors, which run their {@code setup} but get no command
-   * and no signal. Changes nothing. Refused for classic actors, if nothing is stored under {@code
-   * TYPE|id}, and while this node runs another search.
+   * and no signal. Changes nothing. Only persistence ids {@code TYPE|id} are tried. If none is
+   * stored, the behavior of a sample id must show that the type stores its entities so. Otherwise
+   * the search is refused, as it is for classic actors, and while this node runs another search.
    *
    * @param after empty, or a {@link Mend.Findings#next}
    */

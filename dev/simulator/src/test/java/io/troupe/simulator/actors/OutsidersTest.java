@@ -208,6 +208,10 @@ class OutsidersTest {
               .singleElement()
               .asString()
               .startsWith("Diary|longxxx");
+          String shown = summary(world, diaries).leftOutIds().get(0).substring("Diary|".length());
+          assertThat(leaveOut(world, diaries, id)).isInstanceOf(AdminResult.Done.class);
+          assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Done.class);
+          assertThat(leaveOut(world, diaries, "long...")).isInstanceOf(AdminResult.Refused.class);
           assertThat(problems(world)).contains("the view texts is read without");
         });
   }

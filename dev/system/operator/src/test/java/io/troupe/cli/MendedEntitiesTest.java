@@ -55,13 +55,20 @@ class MendedEntitiesTest {
     String file = directory.resolve("failing.txt").toString();
     String[] search = {"entities", "Notes", "--failing", "--try-all", "--write-ids", file};
 
-    assertThat(node.run(search).done())
+    Ran searched = node.run(search);
+
+    assertThat(searched.exitCode()).isZero();
+    assertThat(searched.err()).contains("than Notes|ID were not tried");
+    assertThat(searched.out())
         .contains("cannot recover: 1 of", "Smith, \"John\": at event 1", "failing.txt: 1");
 
     assertThat(node.run("mend", "Notes", "--ids", file, "--to-event", "0", "--plan").out())
         .contains("Notes 'Smith, \"John\"'");
     assertThat(node.run(search).failed(2)).contains("exists");
-    assertThat(node.run("entities", "Nothing").failed(1)).contains("Nothing|ID");
+    Ran none = node.run("entities", "Nothing");
+    assertThat(none.exitCode()).isZero();
+    assertThat(none.out()).isEmpty();
+    assertThat(none.err()).contains("Nothing|ID");
     assertThat(
             node.run("mend", "Notes", "anna", "--to-event", "1", "--taken-back", "3,2").failed(1))
         .contains("rising order");

@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,6 +32,10 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.DeleteSnapshotsFailure;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -237,6 +242,73 @@ class LastingMendTest {
   }
 
   @Test
+  void a_search_of_a_type_without_entities_finds_none() {
+    ReplicatedSharding sharding = ReplicatedSharding.get(node.system());
+    sharding.init(
+        Entity.of(
+            EntityTypeKey.create(Write.class, "numbered"),
+            it -> new Notebook("numbered|" + Long.parseLong(it.getEntityId()))));
+    sharding.init(
+        Entity.of(
+            EntityTypeKey.create(Write.class, "unique"),
+            it -> new Notebook("unique|" + UUID.fromString(it.getEntityId()))));
+
+    for (String type : List.of("numbered", "unique", "numbered")) {
+      assertThat(done(node.admin().findFailing(type, Optional.empty(), it -> {})).tried()).isZero();
+    }
+  }
+
+  @Test
+  @Tag("ci")
+  void an_import_of_a_later_snapshot_must_have_the_mend() {
+    List<String> ids = List.of("unmended", "otherwise", "alike");
+    Path early = directory.resolve("early.jsonl");
+    Path late = directory.resolve("late.jsonl");
+    try (Rig source = describe("source", "").start()) {
+      MendingNode there = new MendingNode(source.system("node-1"));
+      ids.forEach(id -> there.write(id, "abc"));
+      done(there.admin().export(early, it -> {}));
+      there.mend(Mend.toEvent("account", 2), "otherwise");
+      there.mend(Mend.toEvent("account", 1), "alike");
+      ids.forEach(id -> there.write(id, "def"));
+      done(there.admin().export(late, it -> {}));
+    }
+    done(node.admin().importFrom(early, it -> {}));
+    ids.forEach(id -> node.mend(Mend.toEvent("account", 1), id));
+
+    var copied = done(node.admin().importFrom(late, it -> {}));
+
+    assertThat(ids).map(node::read).containsExactly("a", "a", "adef");
+    assertThat(copied.refused().toString()).contains("unmended", "otherwise", "was mended here");
+  }
+
+  private static final class InMemory extends EventSourcedBehavior<Write, String, String> {
+    InMemory(String id) {
+      super(PersistenceId.ofUniqueId(id));
+    }
+
+    @Override
+    public String journalPluginId() {
+      return "pekko.persistence.journal.inmem";
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public CommandHandler<Write, String, String> commandHandler() {
+      return (state, command) -> Effect().none();
+    }
+
+    @Override
+    public EventHandler<String, String> eventHandler() {
+      return String::concat;
+    }
+  }
+
+  @Test
   void a_search_that_could_try_no_entity_is_refused() {
     EntityTypeKey<Write> type = EntityTypeKey.create(Write.class, "dashed");
     ReplicatedSharding.get(node.system())
@@ -247,6 +319,14 @@ class LastingMendTest {
         .isInstanceOf(AdminResult.Refused.class)
         .asString()
         .contains("dashed|ID");
+    ReplicatedSharding.get(node.system())
+        .init(
+            Entity.of(
+                EntityTypeKey.create(Write.class, "elsewhere"),
+                it -> new InMemory("elsewhere|" + it.getEntityId())));
+    assertThat(get(node.admin().findFailing("elsewhere", Optional.empty(), it -> {})))
+        .asString()
+        .contains("Refused", "journal.inmem");
   }
 
   @Test

@@ -10,11 +10,13 @@ public final class Printer implements AutoCloseable {
   private static final String CLEAR_SCREEN = "\u001b[H\u001b[J";
 
   private final PrintWriter out;
+  private final PrintWriter err;
   private final Screen screen;
   private final Ink ink = new Ink(Launcher.hasColours());
 
   public Printer(CommandSpec command) {
     this.out = command.commandLine().getOut();
+    this.err = command.commandLine().getErr();
     this.screen = new Screen(out, Launcher.hasTerminal());
   }
 
@@ -24,6 +26,12 @@ public final class Printer implements AutoCloseable {
 
   public void warning(String text) {
     screen.say(ink.warm(Printable.of(text)));
+  }
+
+  /** Prints to standard error, so that a script does not take the text for a result. */
+  public void note(String text) {
+    err.println(Printable.of(text));
+    err.flush();
   }
 
   public void table(Table table) {

@@ -31,8 +31,8 @@ import picocli.CommandLine.Spec;
       "List the ids of the entities of a type that have events or a durable state, in order.",
       "",
       "With --failing, list the entities that cannot recover. Exits with 1 if a node that may lead"
-          + " shards does not answer, the file of ids is incomplete, or nothing is stored under"
-          + " TYPE|ID."
+          + " shards does not answer, the file of ids is incomplete, or --try-all cannot"
+          + " look where the type stores its entities."
     })
 public final class EntitiesCommand implements Callable<Integer> {
 
@@ -164,17 +164,12 @@ public final class EntitiesCommand implements Callable<Integer> {
         }
         if (page.path("next").isTextual()) {
           out.warning("there are more: add --after " + page.path("next").asText());
+        } else if (!isMended && after.isEmpty() && page.path("ids").isEmpty()) {
+          out.note(
+              "nothing is stored under %s|ID. Entities with another persistence id or plugin are not listed"
+                  .formatted(type));
         }
       }
-    }
-    if (!isMended
-        && after.isEmpty()
-        && page.path("ids").isEmpty()
-        && !page.path("next").isTextual()) {
-      throw new CommandFailure(
-          ExitCode.NO,
-          "nothing is stored under %s|ID: check the name. Entities with another persistence id or plugin cannot be listed"
-              .formatted(type));
     }
   }
 }

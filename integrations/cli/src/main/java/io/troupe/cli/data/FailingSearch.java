@@ -90,6 +90,7 @@ final class FailingSearch {
     if (failing.size() > limit) {
       out.warning("%d more are not shown: raise --limit".formatted(failing.size() - limit));
     }
+    out.note("entities with another persistence id than %s|ID were not tried".formatted(type));
   }
 
   private void write(Path file) throws CommandFailure {

@@ -99,6 +99,11 @@ class IdFileTest {
         arguments("Cart|1,2\nCart|3,4\n", "--ids-as lines", List.of("1,2", "3,4")),
         arguments("anna, bob, carl", "--ids-as list", List.of("anna", "bob", "carl")),
         arguments("type;id\nCart;12\nLedger;7\n", "--ids-column id", List.of("12")),
+        arguments("ID;Diary ID;Note\n1;12;wrong\n", "--ids-column diary_id", List.of("12")),
+        arguments(
+            "\ufeffsep=;\r\nType;ID\r\nCart;12\r\nledger;7\r\n;\r\n",
+            "--ids-column id",
+            List.of("12")),
         arguments("Cart;12\nLedger;7\n", "--ids-column 2", List.of("12")),
         arguments("key;entity_id\nCart|12;12\nLedger|7;7\n", "--ids-column 2", List.of("12")),
         arguments("ID;Cart ID;Note\n1;12;wrong\n", "--ids-column cart_id", List.of("12")),

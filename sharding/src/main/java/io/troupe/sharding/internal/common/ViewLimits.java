@@ -24,7 +24,7 @@ public final class ViewLimits {
   public static final int MAX_VALUE_BYTES_BELOW_LEVEL = 16 << 10;
 
   /** Ends a {@link #shortened} id. */
-  private static final String ELLIPSIS = "...";
+  public static final String ELLIPSIS = "...";
 
   private ViewLimits() {}
 

@@ -18,10 +18,13 @@ import io.troupe.sharding.internal.entity.views.ViewReads;
 import io.troupe.sharding.internal.pekko.FailedRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Plugin;
+import io.troupe.sharding.internal.plugins.DerivedPlugins;
 import io.troupe.sharding.internal.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -118,15 +121,42 @@ public final class FailureSearch {
                 lists
                     .entities(type, IDS_IN_PAGE, Optional.ofNullable(next))
                     .thenCompose(this::tryAll))
-        .thenApply(
-            all -> {
-              if (tried.get() == 0 && after.isEmpty()) {
-                throw new Refusal(
-                    "nothing is stored under %s|ID, so no entity was tried. Entities with another persistence id or plugin cannot be tried: send each a message, and see `troupe entities --failing`"
-                        .formatted(Printable.of(type)));
+        .thenCompose(
+            all -> tried.get() == 0 && after.isEmpty() ? requireVisible() : completedStage(true))
+        .thenApply(all -> new Mend.Findings(tried.get(), failing, Optional.ofNullable(next)));
+  }
+
+  /**
+   * Tells a type without entities from one that stores them elsewhere, by the behavior of a sample
+   * id. An application may parse its ids as numbers or as UUIDs.
+   */
+  private CompletionStage<Boolean> requireVisible() {
+    return recover("1")
+        .exceptionallyCompose(noNumber -> recover(new UUID(0, 1).toString()))
+        .handleAsync(
+            (sample, failure) -> {
+              if (failure != null) {
+                throw cannotLook(
+                    "a sample id fails with " + FailedRecovery.describe(Stages.causeOf(failure)));
               }
-              return new Mend.Findings(tried.get(), failing, Optional.ofNullable(next));
-            });
+              Map<String, Plugin> plugins = sample.storage().orElseThrow().plugins();
+              String kind = plugins.containsKey("state") ? "state" : "journal";
+              Optional<String> other =
+                  DerivedPlugins.otherThanReplicated(
+                      system.settings().config(), kind, Objects.requireNonNull(plugins.get(kind)));
+              if (other.isPresent()) {
+                throw cannotLook("the behavior uses the plugin '" + other.get() + "'");
+              }
+              return true;
+            },
+            usersCode);
+  }
+
+  private Refusal cannotLook(String why) {
+    return new Refusal(
+        Printable.of(
+            "nothing is stored under %s|ID, and entities with another persistence id or plugin cannot be tried: send each a message, and see `troupe entities --failing`. The type may have such entities, as %s"
+                .formatted(type, why)));
   }
 
   private CompletionStage<Boolean> tryAll(EntityPage page) {
@@ -158,13 +188,17 @@ public final class FailureSearch {
   }
 
   private CompletionStage<Optional<Throwable>> failureOf(String entityId) {
-    return TrialRecovery.run(
-            system,
-            type + "|" + entityId,
-            () -> behaviors.apply(entityId),
-            stores,
-            (sequenceNr, state, event, handler) -> marking(sequenceNr, handler))
+    return recover(entityId)
         .handle((recovered, failure) -> Optional.ofNullable(failure).map(Stages::causeOf));
+  }
+
+  private CompletionStage<TrialRecovery.Recovered> recover(String entityId) {
+    return TrialRecovery.run(
+        system,
+        type + "|" + entityId,
+        () -> behaviors.apply(entityId),
+        stores,
+        (sequenceNr, state, event, handler) -> marking(sequenceNr, handler));
   }
 
   private static @Nullable Object marking(long sequenceNr, Supplier<@Nullable Object> handler) {

@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.mend;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import com.typesafe.config.Config;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.ScratchFile;
 import io.troupe.sharding.internal.admin.job.Refusal;
@@ -91,14 +90,12 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
   }
 
   private void requireReplicated(String kind, TrialRecovery.Plugin plugin) {
-    Config node = setup.system().settings().config();
-    String key = "pekko.persistence." + kind + ".plugin";
-    String id = plugin.id().isEmpty() ? node.getString(key) : plugin.id();
-    if (!DerivedPlugins.isReplicated(
-        plugin.config().map(it -> it.withFallback(node)).orElse(node), id)) {
+    Optional<String> other =
+        DerivedPlugins.otherThanReplicated(setup.system().settings().config(), kind, plugin);
+    if (other.isPresent()) {
       throw new Refusal(
           "its behavior uses the %s plugin '%s', which a mend does not reach: use that of troupe.sharding"
-              .formatted(kind, id));
+              .formatted(kind, other.get()));
     }
   }
 

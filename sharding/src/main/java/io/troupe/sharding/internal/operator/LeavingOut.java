@@ -1,10 +1,12 @@
 package io.troupe.sharding.internal.operator;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.entity.views.ViewReads;
 import io.troupe.sharding.internal.plugins.journal.Names;
 import io.troupe.sharding.internal.plugins.journal.Results;
@@ -16,8 +18,8 @@ import io.troupe.sharding.internal.proto.views.Listing;
 import io.troupe.sharding.internal.proto.views.RebuildRows;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
 import org.slf4j.Logger;
@@ -31,6 +33,9 @@ record LeavingOut(String view, String type, String entityId) {
       "the view does not wait for this entity: `troupe views` names an entity whose rows cannot be"
           + " made";
 
+  /** So many ids with one beginning are looked at in each shard. */
+  private static final int MAX_ALIKE = 100;
+
   CompletionStage<AdminResult<Done>> run(Job job, Shards shards) {
     if (view.isEmpty() || type.isEmpty() || entityId.isEmpty()) {
       throw new Refusal(
@@ -41,19 +46,42 @@ record LeavingOut(String view, String type, String entityId) {
     if (!shard.supports(Feature.VIEWS_OF_ALL_IDS)) {
       throw new Refusal(Feature.VIEWS_OF_ALL_IDS.refusal("that needs"));
     }
-    return marked(shard)
+    return marked(shard, entityId, 1)
         .thenCompose(
             marked ->
                 marked.stream().anyMatch(it -> it.getKey().toStringUtf8().equals(entityId))
                     ? leaveOut(job, shard, persistenceId)
-                    : CompletableFuture.failedStage(new Refusal(NOT_AWAITED)));
+                    : findShortened(shards, persistenceId)
+                        .thenCompose(whole -> leaveOut(job, shards.of(whole), whole)));
   }
 
-  private CompletionStage<List<KeyedValue>> marked(Shard shard) {
+  private CompletionStage<List<KeyedValue>> marked(Shard shard, String from, int limit) {
     return ViewReads.keptBy(shard)
         .thenCompose(
-            kept -> ViewReads.marked(shard, find(kept), ByteString.copyFromUtf8(entityId), 1))
+            kept -> ViewReads.marked(shard, find(kept), ByteString.copyFromUtf8(from), limit))
         .thenApply(Listing::getRowsList);
+  }
+
+  /**
+   * Returns a very long persistence id, first one that keeps the view closed, by the beginning that
+   * errors show. The beginning does not tell the shard. No such id can have rows, so any will do.
+   */
+  private CompletionStage<String> findShortened(Shards shards, String shown) {
+    List<Shard> asked = entityId.endsWith(ViewLimits.ELLIPSIS) ? shards.all() : List.of();
+    return Stages.all(asked.stream().map(shard -> marked(shard, beginning(), MAX_ALIKE)))
+        .thenApply(
+            marked ->
+                marked.stream()
+                    .flatMap(List::stream)
+                    .sorted(Comparator.comparing(KeyedValue::getIsLeftOut))
+                    .map(it -> type + "|" + it.getKey().toStringUtf8())
+                    .filter(id -> ViewLimits.shortened(id).equals(shown))
+                    .findFirst()
+                    .orElseThrow(() -> new Refusal(NOT_AWAITED)));
+  }
+
+  private String beginning() {
+    return entityId.substring(0, entityId.length() - ViewLimits.ELLIPSIS.length());
   }
 
   private KeptView find(KeptViews kept) {

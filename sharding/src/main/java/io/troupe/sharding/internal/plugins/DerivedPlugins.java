@@ -28,6 +28,14 @@ public final class DerivedPlugins {
         && config.getString(id + ".class").startsWith("io.troupe.sharding.plugin.");
   }
 
+  /** Returns the id of the plugin that a behavior uses for a kind, unless that is replicated. */
+  public static Optional<String> otherThanReplicated(Config node, String kind, Plugin own) {
+    String id =
+        own.id().isEmpty() ? node.getString("pekko.persistence." + kind + ".plugin") : own.id();
+    Config all = own.config().map(it -> it.withFallback(node)).orElse(node);
+    return isReplicated(all, id) ? Optional.empty() : Optional.of(id);
+  }
+
   /**
    * Returns a plugin of a class, in place of a behavior's own.
    *

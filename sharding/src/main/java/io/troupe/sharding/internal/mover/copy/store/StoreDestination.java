@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.Done;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.shard.client.Shards;
@@ -148,23 +149,42 @@ public final class StoreDestination implements Destination {
     }
   }
 
-  /** A source that has gone on to a snapshot of later events has the newer state. */
+  /** A snapshot of later events has the newer state, but must take back what our mends did. */
   private void requireKeepsMend(Entity entity, Done here) {
     boolean replaces = entity.staged().getIsSnapshotStoreRead();
     long number = entity.newestSnapshot();
-    if (number > here.getNewest() || (number < 0 && !replaces)) {
+    if (number < 0 && !replaces) {
       return;
     }
     Snapshot none = Snapshot.getDefaultInstance();
     Snapshot ours = store.snapshotFrom(entity.id(), 0).orElse(none);
     Snapshot theirs = entity.snapshots().reduce(none, (older, newer) -> newer);
-    if ((replaces ? !ours.equals(theirs) : number > ours.getSequenceNr())
-        && ((ours.getMendedAt() > theirs.getMendedAt()) || store.hasMendedSnapshots(entity.id()))
+    if (number > here.getNewest()) {
+      if (!hasMendsOf(ours, theirs)) {
+        throw new RefusedIdException(
+            "it was mended here, and the source's later snapshot does not list that mend: leave it"
+                + " out, bring only its events, or undo the mend");
+      }
+    } else if ((replaces ? !ours.equals(theirs) : number > ours.getSequenceNr())
+        && (!hasMendsOf(ours, theirs) || store.hasMendedSnapshots(entity.id()))
         && !(ours.hasState() && theirs.hasState() && areSame(entity, ours, theirs))) {
       throw new RefusedIdException(
           "it was mended here, and the source's snapshots would undo that: leave it out, or undo"
               + " the mend");
     }
+  }
+
+  /** Of a mend that is not listed, only the place can be compared. */
+  private static boolean hasMendsOf(Snapshot ours, Snapshot theirs) {
+    return ours.getMendedAt() <= theirs.getMendedAt()
+        && (theirs.getMendsCount() == 0
+            || ours.getMendsList().stream()
+                .filter(ListedMend::hasTo)
+                .allMatch(
+                    mend ->
+                        theirs.getMendsList().stream()
+                            .anyMatch(
+                                it -> it.getTo() <= mend.getTo() && it.getAt() >= mend.getAt())));
   }
 
   private void requireSame(Entity entity, long number) {
