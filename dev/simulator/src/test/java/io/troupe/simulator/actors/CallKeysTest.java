@@ -15,6 +15,7 @@ import io.troupe.simulator.actors.Payers.Attempt;
 import io.troupe.simulator.actors.Payers.Order;
 import java.net.URI;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -77,10 +78,7 @@ class CallKeysTest {
   private static URI backUpChain(Payers payers) {
     start(payers);
     beginChain(payers);
-    URI target = payers.world.path("backups").toUri();
-    assertThat(Stores.get(payers.world, payers.admin().backup(target, true, any -> {})))
-        .isInstanceOf(AdminResult.Done.class);
-    return target;
+    return backUp(payers, "backups");
   }
 
   @Test
@@ -113,6 +111,62 @@ class CallKeysTest {
 
           restore(payers, backup, 3);
           assertThat(keysOfChain(payers)).isEqualTo(keys);
+        });
+  }
+
+  private static Order monthly(int months) {
+    return out -> {
+      out.call("fee", CHARGE, "card");
+      if (months > 1) {
+        out.schedule("renew", ofSeconds(1), monthly(months - 1));
+      }
+    };
+  }
+
+  private static URI backUp(Payers payers, String folder) {
+    URI target = payers.world.path(folder).toUri();
+    assertThat(Stores.get(payers.world, payers.admin().backup(target, true, any -> {})))
+        .isInstanceOf(AdminResult.Done.class);
+    return target;
+  }
+
+  @Test
+  void a_periodic_timer_has_a_key_for_each_round_also_in_a_restore_of_a_restore() {
+    Payers.run(
+        1,
+        "",
+        payers -> {
+          start(payers);
+          payers.order("anna", out -> out.schedule("renew", ofSeconds(8), monthly(3)));
+          payers.world.pass(ofSeconds(1));
+          URI first = backUp(payers, "first");
+          restore(payers, first, 3);
+          payers.world.pass(ofSeconds(2));
+          URI second = backUp(payers, "second");
+          List<String> keys = keysOfChain(payers);
+
+          restore(payers, second, 2);
+          assertThat(keysOfChain(payers)).isEqualTo(keys);
+        });
+  }
+
+  @Test
+  void calls_of_an_earlier_level_keep_their_keys_and_cause_different_ones() {
+    Payers.run(
+        1,
+        "troupe.compatibility.max-level = 5",
+        payers -> {
+          start(payers);
+          payers.provider = request -> new CompletableFuture<>();
+          payers.callOften("anna", CHARGE, "card", 3);
+          payers.world.pass(ofSeconds(1));
+          URI backup = backUp(payers, "backups");
+          List<String> begun = payers.attempts.stream().map(Attempt::key).toList();
+          payers.attempts.clear();
+          payers.provider = CompletableFuture::completedFuture;
+
+          restore(payers, backup, 3);
+          assertThat(keysOfChain(payers)).containsAll(begun);
         });
   }
 }

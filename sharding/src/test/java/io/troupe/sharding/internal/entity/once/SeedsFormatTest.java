@@ -59,4 +59,25 @@ class SeedsFormatTest {
                 Stream.of(write.keyOfCall("charge"), write.keyOfCall("charge"))))
         .isEqualTo(Files.readAllLines(Path.of("src/test/resources/golden/deliveries-level-6.txt")));
   }
+
+  @Test
+  void a_timer_of_an_earlier_level_keeps_its_seed_when_an_import_gives_it_another_number() {
+    String seed = seedOfTimer("A|b", "renew", 9, 7);
+
+    assertThat(seedOfTimer("A|b", "renew", 9, 1))
+        .isEqualTo(seed)
+        .isEqualTo("04a8a78d853f8947c20308b409e79444");
+    assertThat(seed)
+        .isNotIn(
+            seedOfTimer("A|c", "renew", 9, 7),
+            seedOfTimer("A|b", "other", 9, 7),
+            seedOfTimer("A|b", "renew", 10, 7),
+            seedOfTimer("A|br", "enew", 9, 7));
+  }
+
+  private static String seedOfTimer(String entity, String name, long due, long number) {
+    Delivery.Builder timer = Delivery.newBuilder().setDue(due);
+    timer.getIdBuilder().setPersistenceId(entity).setTimer(name).setNumber(number);
+    return HexFormat.of().formatHex(Seeds.of(timer.build()).toByteArray());
+  }
 }

@@ -27,6 +27,10 @@ public final class Seeds {
       return delivery.getSeed();
     } else if (delivery.hasCall()) {
       return derive(ByteString.EMPTY, "outcome " + delivery.getCall().getKey(), 0);
+    } else if (id.hasTimer()) {
+      // An import changes the number. An entity has one timer of a name, and its next has a seed.
+      String entity = id.getPersistenceId();
+      return derive(pair(entity.length(), delivery.getDue()), "timer " + entity + id.getTimer(), 0);
     }
     return derive(pair(id.getNumber(), delivery.getDue()), "row " + id.getPersistenceId(), 0);
   }
