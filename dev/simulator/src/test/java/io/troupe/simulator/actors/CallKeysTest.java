@@ -15,6 +15,7 @@ import io.troupe.simulator.actors.Payers.Attempt;
 import io.troupe.simulator.actors.Payers.Order;
 import java.net.URI;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -110,6 +111,32 @@ class CallKeysTest {
           List<String> keys = keysOfChain(payers);
 
           restore(payers, backup, 3);
+          assertThat(keysOfChain(payers)).isEqualTo(keys);
+        });
+  }
+
+  @Test
+  void a_chain_through_a_random_id_has_the_same_keys_after_a_restore() {
+    Order charge = out -> out.call(CHARGE, "card");
+    Order renew =
+        out -> {
+          String payment = UUID.randomUUID().toString();
+          out.send(Payers.TYPE, payment, charge);
+          out.send(Payers.TYPE, "fee-" + payment, charge);
+          out.schedule(payment, ofSeconds(1), charge);
+        };
+    Payers.run(
+        1,
+        "",
+        payers -> {
+          start(payers);
+          payers.order("anna", out -> out.schedule("renew", ofSeconds(8), renew));
+          payers.world.pass(ofSeconds(1));
+          URI backup = backUp(payers, "backups");
+          List<String> keys = keysOfChain(payers);
+
+          restore(payers, backup, 3);
+
           assertThat(keysOfChain(payers)).isEqualTo(keys);
         });
   }

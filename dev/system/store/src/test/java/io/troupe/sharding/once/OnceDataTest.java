@@ -5,6 +5,7 @@ import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Purse;
@@ -23,6 +24,7 @@ import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.RowCommands;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -198,6 +200,46 @@ class OnceDataTest {
       assertThat(again.warnings()).singleElement().asString().startsWith("3 sends and timers");
       requireToGoOn(restarted);
     }
+  }
+
+  @Test
+  @Tag("ci")
+  void rows_of_an_earlier_level_keep_their_seeds_in_an_import() {
+    Path early = directory.resolve("early.jsonl");
+    Path file = directory.resolve("all.jsonl");
+    List<?> seeds;
+    try (Rig cluster = withoutVaults("source").build()) {
+      ActorSystem<?> node = cluster.start("node-1", "troupe.compatibility.max-level = 5");
+      ask(node, "pay", PAY);
+      done(ShardingAdmin.get(node).export(early, UNSEEN));
+      assertThat(early).content().doesNotContain("\"seed\"");
+      cluster.stop("node-1");
+
+      ActorSystem<?> risen = cluster.start("node-1", "troupe.compatibility.max-level = 6");
+      awaitSeeds(risen);
+      seeds = waiting(risen, "Purse|anna").stream().map(Seeds::of).toList();
+      done(ShardingAdmin.get(risen).export(file, UNSEEN));
+    }
+
+    try (Rig cluster = withoutVaults("destination").start()) {
+      awaitSeeds(cluster.system());
+      done(ShardingAdmin.get(cluster.system()).importFrom(file, UNSEEN));
+
+      assertThat(waiting(cluster.system(), "Purse|anna").stream().map(Seeds::of))
+          .hasSize(5)
+          .isEqualTo(seeds);
+    }
+  }
+
+  private Rig.Builder withoutVaults(String name) {
+    return Rig.of(1, directory.resolve(name))
+        .settings(NodeSettings.NO_NETWORK + "troupe.sharding.shards = 2")
+        .onStart(Purse::init);
+  }
+
+  private static void awaitSeeds(ActorSystem<?> node) {
+    untilAsserted(
+        () -> assertThat(shardOf(node, "Purse|anna").supports(Feature.SEEDS_AND_GROUPS)).isTrue());
   }
 
   /** The timers take several pages, and their names have the opposite order. */

@@ -4,14 +4,16 @@ import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.util.HashMap;
 import java.util.Map;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * Gives the rows of one write their seeds and keys. Only rows of one name are counted together, so
- * a release that adds a mail to an event leaves the key of its charge as it is.
+ * Gives the rows of one write their seeds and keys. Only rows of one kind are counted together, so
+ * a release that adds a mail to an event leaves the key of its charge as it is. The id of a
+ * receiver and the name of a timer have no part in a seed, as they may be random.
  */
 final class WriteSeeds {
   private final NodeRun run;
@@ -38,19 +40,20 @@ final class WriteSeeds {
   void addTo(Rows.Builder rows) {
     for (int i = 0; i < rows.getSendsCount(); i++) {
       NewSend send = rows.getSends(i);
-      rows.setSends(i, send.toBuilder().setSeed(next("send " + send.getReceiver())));
+      String type = EntityTypes.of(send.getReceiver());
+      rows.setSends(i, send.toBuilder().setSeed(next("send " + type)));
     }
     for (int i = 0; i < rows.getTimersCount(); i++) {
       TimerChange timer = rows.getTimers(i);
       if (timer.hasCommand() && !timer.hasCall()) {
-        rows.setTimers(i, timer.toBuilder().setSeed(next("timer " + timer.getName())));
+        rows.setTimers(i, timer.toBuilder().setSeed(next("timer")));
       }
     }
   }
 
-  private ByteString next(String name) {
+  private ByteString next(String kind) {
     return hasCause()
-        ? Seeds.derive(cause, name, counts.merge(name, 1, Integer::sum))
+        ? Seeds.derive(cause, kind, counts.merge(kind, 1, Integer::sum))
         : Seeds.fresh(run);
   }
 }

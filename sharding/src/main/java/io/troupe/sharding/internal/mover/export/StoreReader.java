@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.mover.export;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
@@ -18,10 +19,13 @@ import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.SendKey;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,7 +67,8 @@ public final class StoreReader {
     try (ExportFile file = new ExportFile(path, fileAccess)) {
       job.onStop(file::abandon);
       ExportWriter writer = new ExportWriter(file.content());
-      read(scope, record -> add(record, scope, writer), job::report);
+      boolean hasSeeds = shards().all().get(0).supports(Feature.SEEDS_AND_GROUPS);
+      read(scope, record -> add(hasSeeds ? withSeed(record) : record, scope, writer), job::report);
       if (writer.isEmpty() && scope.type().isPresent()) {
         throw new IOException(
             "nothing is stored for "
@@ -74,6 +79,14 @@ public final class StoreReader {
       file.complete(writer.firstLine());
       return counts;
     }
+  }
+
+  /** An older row's seed may follow from its number or its call, which the file does not keep. */
+  private static BackupRecord withSeed(BackupRecord record) {
+    Delivery row = record.getDelivery();
+    return record.hasDelivery() && !CallRows.isOpen(row)
+        ? record.toBuilder().setDelivery(row.toBuilder().setSeed(Seeds.of(row))).build()
+        : record;
   }
 
   /** A receiver that stays in this store gets its send here, so an import would repeat the send. */

@@ -75,6 +75,19 @@ class SeedsFormatTest {
             seedOfTimer("A|br", "enew", 9, 7));
   }
 
+  @Test
+  void a_send_of_an_earlier_level_that_gets_the_number_of_another_does_not_get_its_seed() {
+    assertThat(seedOfSend("B|a", "pay"))
+        .isNotIn(seedOfSend("B|b", "pay"), seedOfSend("B|a", "tip"));
+  }
+
+  private static String seedOfSend(String receiver, String command) {
+    Delivery.Builder send = Delivery.newBuilder().setDue(9);
+    send.getIdBuilder().setPersistenceId("A|b").setReceiver(receiver).setNumber(7);
+    send.getCommandBuilder().setPayload(ByteString.copyFromUtf8(command));
+    return HexFormat.of().formatHex(Seeds.of(send.build()).toByteArray());
+  }
+
   private static String seedOfTimer(String entity, String name, long due, long number) {
     Delivery.Builder timer = Delivery.newBuilder().setDue(due);
     timer.getIdBuilder().setPersistenceId(entity).setTimer(name).setNumber(number);

@@ -32,7 +32,10 @@ public final class Seeds {
       String entity = id.getPersistenceId();
       return derive(pair(entity.length(), delivery.getDue()), "timer " + entity + id.getTimer(), 0);
     }
-    return derive(pair(id.getNumber(), delivery.getDue()), "row " + id.getPersistenceId(), 0);
+    // The import of an older export may give this number to another send of the same write.
+    ByteString content = derive(delivery.getCommand().getPayload(), "to " + id.getReceiver(), 0);
+    return derive(
+        pair(id.getNumber(), delivery.getDue()).concat(content), "row " + id.getPersistenceId(), 0);
   }
 
   /** Returns the seed of the command with which a call asks an entity. */
