@@ -185,7 +185,7 @@ public final class AskKeys {
                   + " it. The first command stands, and this one has changed nothing. If both are"
                   + " the same request, that request has taken effect, and would count twice under"
                   + " another key. If a field may differ in a repeat, as a trace id or a temporary"
-                  + " path does, ask with CommandComparison.byFingerprint");
+                  + " path does, make it transient, or ask with CommandComparison.byFingerprint");
       case FAILED ->
           new CommandFailedException(
               entity + " has not handled the command: " + outcome.getWhy(),
