@@ -33,7 +33,7 @@ step() {
   local name=$1 result=passed TIMEFORMAT='%R %U %S' LC_NUMERIC=C
   shift
   echo "$name begins: $*"
-  { time "$@" > "$logs/$name.log" 2>&1 < /dev/null 9>&-; } 2> "$logs/$name.time" || result=FAILED
+  (time "$@" > "$logs/$name.log" 2>&1 < /dev/null 9>&-) 2> "$logs/$name.time" || result=FAILED
   awk -v name="$name" -v result="$result" \
     'END { printf "%-16s %s %5d s, %5d s of CPU\n", name, result, $1, $2 + $3 }' "$logs/$name.time" |
     tee -a "$logs/summary"
