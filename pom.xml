@@ -75,7 +75,7 @@
     <!-- Only for tests and benchmarks, with Pekko's own LevelDB plugin. -->
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
     <protobuf.version>4.36.2</protobuf.version>
-    <netty.version>4.1.141.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <tink.version>1.24.0</tink.version>
     <jackson.version>2.23.0</jackson.version>
     <picocli.version>4.7.7</picocli.version>

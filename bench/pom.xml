@@ -24,6 +24,7 @@
     <asm.version>9.7.1</asm.version>
     <pekko.persistence.jdbc.version>1.1.1</pekko.persistence.jdbc.version>
     <postgresql.version>42.7.15</postgresql.version>
+    <sofajraft.netty.version>4.1.141.Final</sofajraft.netty.version>
     <jmh.version>1.37</jmh.version>
     <errorprone.extra>-XepExcludedPaths:.*/generated-sources/.*</errorprone.extra>
   </properties>
@@ -34,7 +35,12 @@
         <!-- SOFAJRaft asks for 4.1.42 of 2019, with everything in one jar. -->
         <groupId>io.netty</groupId>
         <artifactId>netty-all</artifactId>
-        <version>${netty.version}</version>
+        <version>${sofajraft.netty.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-handler</artifactId>
+        <version>${sofajraft.netty.version}</version>
       </dependency>
       <dependency>
         <!-- SOFAJRaft's generated code is slower on protobuf 4. Troupe has its own copy. -->

@@ -150,6 +150,18 @@
             <type>pom</type>
             <scope>import</scope>
           </dependency>
+          <!-- This Pekko asks for org.lz4, which gets no more fixes. Its successor is below. -->
+          <dependency>
+            <groupId>org.apache.pekko</groupId>
+            <artifactId>pekko-serialization-jackson_2.13</artifactId>
+            <version>${pekko.version}</version>
+            <exclusions>
+              <exclusion>
+                <groupId>org.lz4</groupId>
+                <artifactId>lz4-java</artifactId>
+              </exclusion>
+            </exclusions>
+          </dependency>
         </dependencies>
       </dependencyManagement>
       <dependencies>
@@ -161,6 +173,11 @@
         <dependency>
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-discovery_2.13</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>at.yawk.lz4</groupId>
+          <artifactId>lz4-java</artifactId>
+          <version>1.11.2</version>
         </dependency>
       </dependencies>
       <build>

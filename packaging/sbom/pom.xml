@@ -60,7 +60,7 @@
       <groupId>org.jctools</groupId>
       <artifactId>jctools-core</artifactId>
       <!-- Netty contains it; ShadedLibrariesTest compares the versions. -->
-      <version>4.0.5</version>
+      <version>4.0.7</version>
     </dependency>
 
     <!-- In troupe-leveldb. -->

@@ -92,10 +92,6 @@
                     <!-- Scanners recognise a library and its version by this file. -->
                     <include>META-INF/maven/**/pom.properties</include>
                   </includes>
-                  <!-- Not used, and under further licences than META-INF/NOTICE names. -->
-                  <excludes>
-                    <exclude>io/netty/handler/codec/compression/**</exclude>
-                  </excludes>
                 </filter>
                 <filter>
                   <artifact>com.google.crypto.tink:*</artifact>

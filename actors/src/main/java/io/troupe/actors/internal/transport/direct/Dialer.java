@@ -111,6 +111,7 @@ final class Dialer {
             .group(loop)
             .channelFactory(() -> new OutgoingChannel(tls != null))
             .option(ChannelOption.TCP_NODELAY, true)
+            .option(ChannelOption.ALLOCATOR, DirectPort.BUFFERS)
             .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, connectMillis)
             .option(
                 ChannelOption.WRITE_BUFFER_WATER_MARK,

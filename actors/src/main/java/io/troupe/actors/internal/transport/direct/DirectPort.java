@@ -23,12 +23,15 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.io.netty.bootstrap.ServerBootstrap;
+import troupe.shaded.io.netty.buffer.ByteBufAllocator;
+import troupe.shaded.io.netty.buffer.PooledByteBufAllocator;
 import troupe.shaded.io.netty.channel.Channel;
 import troupe.shaded.io.netty.channel.ChannelFuture;
 import troupe.shaded.io.netty.channel.ChannelInitializer;
 import troupe.shaded.io.netty.channel.ChannelOption;
 import troupe.shaded.io.netty.channel.EventLoopGroup;
-import troupe.shaded.io.netty.channel.nio.NioEventLoopGroup;
+import troupe.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import troupe.shaded.io.netty.channel.nio.NioIoHandler;
 import troupe.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import troupe.shaded.io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import troupe.shaded.io.netty.util.concurrent.DefaultThreadFactory;
@@ -42,6 +45,9 @@ public final class DirectPort implements AutoCloseable {
   /** Before each frame stands its length. */
   static final int LENGTH_BYTES = Integer.BYTES;
 
+  /** The budgets of memory were measured with this allocator, which is not the default. */
+  static final ByteBufAllocator BUFFERS = PooledByteBufAllocator.DEFAULT;
+
   /**
    * Bounds the hosts that are remembered: a node without shards may have a new one at each start.
    */
@@ -52,7 +58,10 @@ public final class DirectPort implements AutoCloseable {
   private final WireSerializer serializer;
   private final Resolver resolver;
   private final EventLoopGroup loop =
-      new NioEventLoopGroup(1, new DefaultThreadFactory("troupe-direct", /* daemon= */ true));
+      new MultiThreadIoEventLoopGroup(
+          1,
+          new DefaultThreadFactory("troupe-direct", /* daemon= */ true),
+          NioIoHandler.newFactory());
   private final Channel server;
   private final DirectAccess access;
   private final Dialer dialer;
@@ -76,6 +85,7 @@ public final class DirectPort implements AutoCloseable {
             .group(loop)
             .channel(NioServerSocketChannel.class)
             .childOption(ChannelOption.TCP_NODELAY, true)
+            .childOption(ChannelOption.ALLOCATOR, BUFFERS)
             // Lets the kernel free a connection that the other node has replaced in a partition.
             .childOption(ChannelOption.SO_KEEPALIVE, true)
             .childHandler(initializer(this::receiveFrom))

@@ -14,11 +14,12 @@ import org.junit.jupiter.api.Test;
 import troupe.shaded.io.netty.buffer.ByteBuf;
 import troupe.shaded.io.netty.buffer.Unpooled;
 import troupe.shaded.io.netty.channel.EventLoopGroup;
-import troupe.shaded.io.netty.channel.nio.NioEventLoopGroup;
+import troupe.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
+import troupe.shaded.io.netty.channel.nio.NioIoHandler;
 
 /** A connection whose Netty thread stands still until the test lets it go. */
 class OutgoingChannelTest {
-  private final EventLoopGroup loop = new NioEventLoopGroup(1);
+  private final EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final CompletableFuture<Boolean> nettyGoesOn = new CompletableFuture<>();
   private final OutgoingChannel channel = new OutgoingChannel(/* isEncrypted= */ false);
   private final Socket peer;
