@@ -124,3 +124,181 @@ tests:
         eval_time: 65m
         exp_samples:
           - { labels: '{alertname="TroupeCallsPaused",job="troupe",kind="hook"}', value: 1 }
+
+  - name: writes that may be lost page at once, a warning waits, and a paused call raises neither
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_health_findings{job="troupe",instance="a",code="writes-may-be-lost",severity="critical"}', values: 0 1x10 }
+      - { series: 'troupe_health_findings{job="troupe",instance="b",code="writes-may-be-lost",severity="critical"}', values: 0 1x10 }
+      - { series: 'troupe_health_findings{job="troupe",instance="a",code="disk-lost",severity="warning"}', values: 0 1x10 }
+      - { series: 'troupe_health_findings{job="troupe",instance="a",code="calls-paused",severity="info"}', values: 1x11 }
+      - { series: 'troupe_health_problems{job="troupe",instance="a"}', values: 1 3x10 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 0m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{alertname="TroupeHealthCritical",job="troupe",code="writes-may-be-lost"}', value: 1 }
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - { labels: '{alertname="TroupeHealthCritical",job="troupe",code="writes-may-be-lost"}', value: 1 }
+          - { labels: '{alertname="TroupeHealthProblems",job="troupe",code="disk-lost"}', value: 1 }
+    alert_rule_test:
+      - alertname: TroupeHealthCritical
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: { job: troupe, code: writes-may-be-lost, severity: critical }
+            exp_annotations:
+              summary: troupe reports writes-may-be-lost
+              description: "Data or service is at risk. Restart nothing before you have read `troupe status`."
+              runbook: "docs/operate/findings.md#writes-may-be-lost"
+
+  - name: a node of an earlier release has problems without codes
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_health_problems{job="troupe",instance="a"}', values: 2x10 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - { labels: '{alertname="TroupeHealthProblems",job="troupe"}', value: 1 }
+
+  - name: shards are unavailable, and not only for a node that is cut off
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_shards_led{job="troupe",node="cut"}', values: 0x10 }
+      - { series: 'troupe_shards_unavailable{job="troupe",node="cut"}', values: 31x10 }
+      - { series: 'troupe_health_findings{job="troupe",node="cut",code="shards-unavailable",severity="critical"}', values: 1x10 }
+      - { series: 'troupe_shards_led{job="troupe",node="a"}', values: 9x10 }
+      - { series: 'troupe_shards_unavailable{job="troupe",node="a"}', values: 0x3 2x6 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="TroupeShardsUnavailable",job="troupe"}', value: 1 }
+
+  - name: one node is down, and another is not ready for longer than a start takes
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'up{job="troupe",instance="a"}', values: 1x3 0x6 }
+      - { series: 'troupe_ready{job="troupe",node="b"}', values: 0x10 }
+      - { series: 'troupe_ready{job="troupe",node="c"}', values: 0x2 1x8 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 3m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 6m
+        exp_samples:
+          - { labels: '{alertname="TroupeNodeDown",job="troupe",instance="a"}', value: 1 }
+          - { labels: '{alertname="TroupeNodeNotReady",job="troupe",node="b"}', value: 1 }
+
+  - name: writes keep failing, messages are dropped, and asks keep being refused
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_persist_failures_total{job="troupe",type="Cart"}', values: 0+9x20 }
+      - { series: 'troupe_persist_failures_total{job="troupe",type="Item"}', values: 0+1x20 }
+      - { series: 'troupe_dropped_messages_total{job="troupe",type="Cart"}', values: 0x5 1x15 }
+      - { series: 'troupe_refused_asks_total{job="troupe",type="Cart"}', values: 0+9x20 }
+      - { series: 'troupe_refused_asks_total{job="troupe",type="Item"}', values: 0 50x20 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 2m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="TroupePersistsFail",job="troupe",type="Cart"}', value: 1 }
+          - { labels: '{alertname="TroupeMessagesDropped",job="troupe",type="Cart"}', value: 1 }
+          - { labels: '{alertname="TroupeOverloaded",job="troupe",type="Cart"}', value: 1 }
+
+  - name: the writes and the syncs of one node are slow
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_persist_seconds_bucket{job="troupe",node="slow",le="0.25"}', values: 0+90x30 }
+      - { series: 'troupe_persist_seconds_bucket{job="troupe",node="slow",le="5"}', values: 0+100x30 }
+      - { series: 'troupe_persist_seconds_bucket{job="troupe",node="slow",le="+Inf"}', values: 0+100x30 }
+      - { series: 'troupe_persist_seconds_bucket{job="troupe",node="fast",le="0.25"}', values: 0+100x30 }
+      - { series: 'troupe_persist_seconds_bucket{job="troupe",node="fast",le="5"}', values: 0+100x30 }
+      - { series: 'troupe_persist_seconds_bucket{job="troupe",node="fast",le="+Inf"}', values: 0+100x30 }
+      - { series: 'troupe_journal_sync_seconds_bucket{job="troupe",node="slow",le="0.05"}', values: 0+90x30 }
+      - { series: 'troupe_journal_sync_seconds_bucket{job="troupe",node="slow",le="5"}', values: 0+100x30 }
+      - { series: 'troupe_journal_sync_seconds_bucket{job="troupe",node="slow",le="+Inf"}', values: 0+100x30 }
+      - { series: 'troupe_journal_sync_seconds_bucket{job="troupe",node="fast",le="0.05"}', values: 0+100x30 }
+      - { series: 'troupe_journal_sync_seconds_bucket{job="troupe",node="fast",le="5"}', values: 0+100x30 }
+      - { series: 'troupe_journal_sync_seconds_bucket{job="troupe",node="fast",le="+Inf"}', values: 0+100x30 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 9m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 12m
+        exp_samples:
+          - { labels: '{alertname="TroupePersistsSlow",job="troupe",node="slow"}', value: 1 }
+          - { labels: '{alertname="TroupeSyncsSlow",job="troupe",node="slow"}', value: 1 }
+
+  - name: a send stays due
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_deliveries_oldest_due_seconds{job="troupe"}', values: 0+60x10 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 8m
+        exp_samples:
+          - { labels: '{alertname="TroupeDeliveriesStuck",job="troupe"}', value: 1 }
+
+  - name: leaders keep changing
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_shards{job="troupe"}', values: 31x60 }
+      - { series: 'troupe_elections_total{job="troupe"}', values: 0+10x60 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 30m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 45m
+        exp_samples:
+          - { labels: '{alertname="TroupeLeadersUnstable",job="troupe"}', value: 1 }
+
+  - name: a follower lags, a disk fills, and the backup gets old
+    interval: 1m
+    input_series:
+      - { series: 'up{job="troupe"}', values: 1x60 }
+      - { series: 'troupe_replica_lag_entries{job="troupe",peer="a"}', values: 20000x10 }
+      - { series: 'troupe_replica_lag_entries{job="troupe",peer="b"}', values: 9000x10 }
+      - { series: 'troupe_disk_free_bytes{job="troupe",node="a"}', values: 14x10 }
+      - { series: 'troupe_disk_size_bytes{job="troupe",node="a"}', values: 100x10 }
+      - { series: 'troupe_disk_free_bytes{job="troupe",node="b"}', values: 16x10 }
+      - { series: 'troupe_disk_size_bytes{job="troupe",node="b"}', values: 100x10 }
+      - { series: 'troupe_backup_age_seconds{job="troupe"}', values: 93600+60x10 }
+    promql_expr_test:
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 4m
+        exp_samples: []
+      - expr: sum without (alertstate, severity) (ALERTS{alertstate="firing"})
+        eval_time: 7m
+        exp_samples:
+          - { labels: '{alertname="TroupeFollowerLags",job="troupe",peer="a"}', value: 1 }
+          - { labels: '{alertname="TroupeDiskFilling",job="troupe",node="a"}', value: 1 }
+          - { labels: '{alertname="TroupeBackupOld",job="troupe"}', value: 1 }

@@ -13,6 +13,7 @@ groups:
         annotations:
           summary: "Shards of {{ $labels.job }} are not served"
           description: "They have no majority. Start the nodes that are away; `troupe status` names them."
+          runbook: "docs/operate/findings.md#shards-unavailable"
 
       - alert: TroupeTargetsMissing
         # A target that service discovery drops has no series at all, so no other rule sees it.
@@ -25,6 +26,15 @@ groups:
           summary: 'Prometheus finds no node of {{ or $labels.job "any Troupe cluster" }}'
           description: "Start the nodes, or correct the job's service discovery."
 
+      - alert: TroupeHealthCritical
+        # TroupeShardsUnavailable has that code, and ignores a node that is cut off.
+        expr: max by (job, code) (troupe_health_findings{severity="critical", code!="shards-unavailable"}) > 0
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.job }} reports {{ $labels.code }}"
+          description: "Data or service is at risk. Restart nothing before you have read `troupe status`."
+          runbook: "docs/operate/findings.md#{{ $labels.code }}"
+
       - alert: TroupeNodeDown
         expr: up{job=~"troupe.*"} == 0
         for: 30s
@@ -32,6 +42,7 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} does not answer"
           description: "Start it again, and stop no other node until it is ready."
+          runbook: "docs/operate/findings.md#node-down"
 
       - alert: TroupeNodeNotReady
         expr: troupe_ready == 0
@@ -40,14 +51,19 @@ groups:
         annotations:
           summary: "{{ $labels.node }} of {{ $labels.job }} is not ready"
           description: "Its route /troupe/ready says what it waits for."
+          runbook: "docs/operate/findings.md#not-ready"
 
       - alert: TroupeHealthProblems
-        expr: max by (job) (troupe_health_problems) > 0
+        # Nodes of earlier releases have no codes.
+        expr: >-
+          max by (job, code) (troupe_health_findings{severity="warning", code!="entities-fail"}) > 0
+          or max by (job) (troupe_health_problems unless on (job, instance) troupe_health_findings) > 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.job }} has {{ $value }} problems"
+          summary: '{{ $labels.job }} reports {{ or $labels.code "problems" }}'
           description: "`troupe status` and the dashboard name each, and say what to do."
+          runbook: 'docs/operate/findings.md#{{ or $labels.code "other" }}'
 
       - alert: TroupeEntitiesFail
         expr: sum by (job, type) (troupe_entities_failing) > 0
@@ -56,6 +72,7 @@ groups:
         annotations:
           summary: "{{ $value }} entities of {{ $labels.type }} in {{ $labels.job }} cannot recover"
           description: "`troupe entities --failing` shows which, and why."
+          runbook: "docs/operate/findings.md#entities-fail"
 
       - alert: TroupePersistsFail
         expr: sum by (job, type) (increase(troupe_persist_failures_total[5m])) > 10
@@ -103,6 +120,7 @@ groups:
         annotations:
           summary: "A send, a timer or a call in {{ $labels.job }} has been due for {{ $value | humanizeDuration }}"
           description: "`troupe deliveries` shows which, and why it fails."
+          runbook: "docs/operate/findings.md#delivery-overdue"
 
       - alert: TroupeCallsFail
         expr: sum by (job, kind) (rate(troupe_call_failures_total[15m])) > 0.5 * sum by (job, kind) (rate(troupe_call_attempt_seconds_count[15m]))
@@ -126,6 +144,7 @@ groups:
         annotations:
           summary: "Calls of {{ $labels.kind }} in {{ $labels.job }} have been paused for an hour"
           description: "`troupe calls resume {{ $labels.kind }}` lets them go on."
+          runbook: "docs/operate/findings.md#calls-paused"
 
       - alert: TroupeProjectionLags
         expr: max by (job, projection) (troupe_projection_lag_seconds unless troupe_projection_paused == 1) > 300
@@ -142,6 +161,7 @@ groups:
         annotations:
           summary: "The projection {{ $labels.projection }} of {{ $labels.job }} fails"
           description: "`troupe projection list` names the node, whose log has the cause."
+          runbook: "docs/operate/findings.md#projection-fails"
 
       - alert: TroupeViewNotReady
         expr: min by (job, view) (troupe_view_ready) == 0
@@ -158,6 +178,7 @@ groups:
         annotations:
           summary: "Rows of the view {{ $labels.view }} of {{ $labels.job }} cannot be made"
           description: "`troupe views` names the entity and the cause."
+          runbook: "docs/operate/findings.md#view-incomplete"
 
       - alert: TroupeLeadersUnstable
         expr: sum by (job) (increase(troupe_elections_total[10m])) > 2 * max by (job) (troupe_shards)
@@ -174,6 +195,7 @@ groups:
         annotations:
           summary: "{{ $labels.peer }} of {{ $labels.job }} lacks {{ $value | humanize }} entries"
           description: "Stop no other node until it has caught up."
+          runbook: "docs/operate/findings.md#replicas-behind"
 
       - alert: TroupeSyncsSlow
         expr: histogram_quantile(0.99, sum by (job, node, le) (rate(troupe_journal_sync_seconds_bucket[5m]))) > 0.1
@@ -190,6 +212,7 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.node }} has {{ $value | humanizePercentage }} left"
           description: "Enlarge it, delete events, or add nodes."
+          runbook: "docs/operate/findings.md#disk-low"
 
       - alert: TroupeBackupOld
         expr: min by (job) (troupe_backup_age_seconds) > 26 * 3600
@@ -198,3 +221,4 @@ groups:
         annotations:
           summary: "The last good backup of {{ $labels.job }} is {{ $value | humanizeDuration }} old"
           description: "Run `troupe backup create TARGET`, and see why it fails."
+          runbook: "docs/operate/findings.md#backup-overdue"

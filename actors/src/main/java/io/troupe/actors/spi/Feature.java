@@ -139,6 +139,8 @@ public enum Feature {
   // Level 6
   /** A query by offset limits what its page examines. */
   SHORT_PAGES(6),
+  /** A health report has findings with codes in the place of lines. */
+  CODED_FINDINGS(6),
   /** On LevelDB, a replica stores large values apart from its other keys. */
   LARGE_VALUES_APART(6),
   /** Sends and timers have seeds, and calls have groups and count their attempts. */

@@ -8,8 +8,19 @@ import java.util.List;
  * not simply be treated as lost disks. Implemented by Troupe only. Thread-safe; nothing blocks.
  */
 public interface OldCopies {
-  /** Returns lines for health; mostly none. */
-  List<String> problems();
+  /** A line for health about a node. */
+  record Problem(Kind kind, NodeId node, String summary, String remedy) {}
+
+  /** The kinds of {@link Problem}. */
+  enum Kind {
+    /** The copy has not voted. */
+    OLD_COPY,
+    WRITES_MAY_BE_LOST,
+    REPLICAS_SET_ASIDE
+  }
+
+  /** Returns the problems for health; mostly none. */
+  List<Problem> problems();
 
   /**
    * Returns whether replicas of this node stay stopped, because they may hold acknowledged writes

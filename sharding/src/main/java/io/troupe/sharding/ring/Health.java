@@ -2,8 +2,11 @@ package io.troupe.sharding.ring;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.PlacementReport;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.common.RackRisk;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * The problems of the sharded store. A node judges by the nodes that it can reach, and by what they
@@ -21,6 +24,7 @@ import java.util.List;
  * @param here the problems of the state on this node's disk, and others that only it can see
  * @param ofNodes the problems that the reports of the nodes show, such as a lost disk, and what to
  *     do about the shards that are not served
+ * @param findings all that is wrong, the gravest first, with one finding for each cause
  */
 public record Health(
     List<NodeId> away,
@@ -30,7 +34,8 @@ public record Health(
     PlacementReport report,
     List<NodeId> refilled,
     List<String> here,
-    List<String> ofNodes) {
+    List<String> ofNodes,
+    List<Finding> findings) {
 
   public Health {
     away = List.copyOf(away);
@@ -39,6 +44,29 @@ public record Health(
     refilled = List.copyOf(refilled);
     here = List.copyOf(here);
     ofNodes = List.copyOf(ofNodes);
+    findings = List.copyOf(findings);
+  }
+
+  /** Creates a health whose findings all have the code {@code other}. */
+  public Health(
+      List<NodeId> away,
+      List<Integer> unavailable,
+      List<Integer> degraded,
+      boolean canMove,
+      PlacementReport report,
+      List<NodeId> refilled,
+      List<String> here,
+      List<String> ofNodes) {
+    this(
+        away,
+        unavailable,
+        degraded,
+        canMove,
+        report,
+        refilled,
+        here,
+        ofNodes,
+        withoutCodes(away, unavailable, degraded, canMove, report, refilled, here, ofNodes));
   }
 
   /** Creates the health of a store whose nodes report no problem. */
@@ -63,8 +91,20 @@ public record Health(
     this(away, unavailable, degraded, canMove, report, List.of(), List.of());
   }
 
-  /** Returns a line for each thing that is wrong, or none if all is well. */
+  /** Returns the {@linkplain Finding#line line} of each finding, or none if all is well. */
   public List<String> problems() {
+    return findings.stream().map(Finding::line).collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  private static List<Finding> withoutCodes(
+      List<NodeId> away,
+      List<Integer> unavailable,
+      List<Integer> degraded,
+      boolean canMove,
+      PlacementReport report,
+      List<NodeId> refilled,
+      List<String> here,
+      List<String> ofNodes) {
     List<String> problems = new ArrayList<>(here);
     if (!refilled.isEmpty()) {
       problems.add(
@@ -85,15 +125,7 @@ public record Health(
     if (!canMove) {
       problems.add("the group ring has no majority: no node can join, be drained or be replaced");
     }
-    report.findings().stream()
-        .filter(Health::risksMajority)
-        .forEach(finding -> problems.add(finding.toString()));
-    return problems;
-  }
-
-  /** Five replicas in three racks share racks, and still survive the loss of any rack. */
-  private static boolean risksMajority(PlacementReport.Finding finding) {
-    return finding instanceof PlacementReport.TooFewRacks few
-        && 2 * few.replicasPerRack() >= few.replicas();
+    RackRisk.in(report).forEach(finding -> problems.add(finding.summary()));
+    return problems.stream().map(FindingCode::ofLine).toList();
   }
 }

@@ -2,8 +2,12 @@ package io.troupe.sharding.spi;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.ConfigLists;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -32,5 +36,11 @@ public final class StorePresence {
    */
   public static List<NodeHealth> nodes(ActorSystem<?> system) {
     return StoreNode.get(system).health().nodes();
+  }
+
+  /** Returns the codes that health can report, with their severities. */
+  public static Map<String, Finding.Severity> findingCodes() {
+    return Stream.of(FindingCode.values())
+        .collect(Collectors.toMap(FindingCode::code, FindingCode::severity));
   }
 }

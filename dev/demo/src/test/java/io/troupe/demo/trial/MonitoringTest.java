@@ -115,6 +115,12 @@ class MonitoringTest {
     Program.run("", "promtool", "check", "rules", "--lint=all", "--lint-fatal", RULES.toString());
     Program.run(
         "", "promtool", "test", "rules", RULES.resolveSibling("alerts-test.yml").toString());
+    assertThat(
+            all(
+                "alertname(?:=\"|: )(\\w+)",
+                Files.readString(RULES.resolveSibling("alerts-test.yml"))))
+        .as("the alerts that a test fires")
+        .containsAll(all("alert: (\\w+)", Files.readString(RULES)));
     String scraped =
         Program.send("GET", cluster.management("node-1").resolve("metrics"), "").body();
     Program.run(scraped, "promtool", "check", "metrics");
@@ -180,6 +186,7 @@ class MonitoringTest {
     assertThat(firing.findValuesAsText("instance")).containsExactly(down);
     prometheus.await("max_over_time(troupe_replica_lag_entries{peer='node-3'}[2m]) > 0");
     prometheus.await("max_over_time(troupe_nodes_unreachable[2m]) == 1");
+    prometheus.await("max_over_time(troupe_health_findings{code='node-down'}[2m]) == 1");
     prometheus.await("increase(troupe_elections_total[2m]) > 0");
     prometheus.await("increase(troupe_shard_moves_total[2m]) > 0");
     browser.checkLayouts("moved");

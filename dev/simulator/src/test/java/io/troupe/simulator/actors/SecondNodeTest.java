@@ -47,7 +47,7 @@ class SecondNodeTest {
           world.all().get(0).restart();
           world.pass(Duration.ofSeconds(5));
           assertThat(world.problemsAt(0).toString())
-              .contains("To go back to one node, start n2 with its data directory, and stop it");
+              .contains("to go back to one node, start n2 with its data directory, and stop it");
 
           world.all().get(1).restart();
           awaitHolders(world, 2);
@@ -84,7 +84,7 @@ class SecondNodeTest {
           world -> {
             leave(world, 1);
             assertThat(placement(world).members()).hasSize(2);
-            assertThat(world.problemsAt(0).toString()).doesNotContain("To go back to one node");
+            assertThat(world.problemsAt(0).toString()).doesNotContain("to go back to one node");
           });
     }
   }

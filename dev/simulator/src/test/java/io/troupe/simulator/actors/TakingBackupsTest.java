@@ -20,6 +20,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.simulator.Loss;
 import java.io.File;
@@ -446,6 +447,7 @@ class TakingBackupsTest {
 
   private List<String> problems(int node) {
     return store(node).health().problems().now().stream()
+        .map(Finding::line)
         .filter(it -> it.contains("backup"))
         .toList();
   }

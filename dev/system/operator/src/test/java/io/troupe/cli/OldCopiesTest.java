@@ -11,7 +11,9 @@ import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,6 +89,19 @@ class OldCopiesTest {
 
     awaitProblem(B, "acknowledged writes may be lost: node node-3", "node-1 has set 3 replicas");
     awaitProblem(A, "acknowledged writes may be lost: node node-3", "node-1 has set 3 replicas");
+    awaitProblem(
+        B,
+        "writes-may-be-lost (critical)",
+        "replicas-set-aside (critical)",
+        "docs/operate/findings.md#writes-may-be-lost");
+    until(
+        "the metric has the code",
+        () -> metrics(B),
+        text ->
+            text.lines()
+                .anyMatch(
+                    it ->
+                        it.matches("troupe_health_findings.*writes-may-be-lost.*critical.* 1.0")));
     assertThat(troupe(B, "admit", C, "--old-copy").failed(2)).contains("without the acknowledged");
     troupe(B, "admit", C, "--old-copy", "--yes").done();
     until(
@@ -229,6 +244,14 @@ class OldCopiesTest {
   private String at(String node) {
     return "127.0.0.1:"
         + get(TroupeManagement.get(cluster.system(node)).address()).orElseThrow().getPort();
+  }
+
+  private String metrics(String node) {
+    try (InputStream in = URI.create("http://" + at(node) + "/metrics").toURL().openStream()) {
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private Ran troupe(String node, String... arguments) {

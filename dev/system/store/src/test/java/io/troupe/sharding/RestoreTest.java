@@ -247,7 +247,7 @@ class RestoreTest {
       get(StoreNode.get(cluster.system(careless)).shards().open());
       cluster.stop("node-2");
       assertThat(get(first)).isInstanceOf(AdminResult.Unknown.class);
-      awaitProblem(cluster, "node-3", "If that was interrupted");
+      awaitProblem(cluster, "node-3", "if that was interrupted");
 
       done(admin(cluster, "node-3").restore(target, progress -> {}));
 

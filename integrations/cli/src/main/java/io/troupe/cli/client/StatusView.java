@@ -36,6 +36,10 @@ public record StatusView(JsonNode json) {
     }
   }
 
+  /** One thing that is wrong. The remedy may be empty. */
+  public record Finding(
+      String code, String severity, String summary, String remedy, String manual) {}
+
   /** Returns the node that was asked. */
   public String self() {
     return json.path("node").asText();
@@ -61,6 +65,19 @@ public record StatusView(JsonNode json) {
 
   public List<String> problems() {
     return Json.texts(json.path("problems"));
+  }
+
+  /** Returns the finding of each of the {@link #problems}; none from earlier releases. */
+  public List<Finding> findings() {
+    return Json.list(
+        json.path("findings"),
+        it ->
+            new Finding(
+                it.path("code").asText(),
+                it.path("severity").asText(),
+                it.path("summary").asText(),
+                it.path("remedy").asText(),
+                it.path("manual").asText()));
   }
 
   /** Returns what has failed lately, also if all is well again. */

@@ -19,11 +19,22 @@ final class StatusTable {
             status.shards() + " shards" + moving + ", as " + from + " knows them",
             List.of("node", "rack", "weight", "holds", "leads", "state"),
             status.nodes().stream().map(StatusTable::row).toList()));
-    status.problems().forEach(out::warning);
+    if (status.findings().isEmpty()) {
+      status.problems().forEach(out::warning);
+    }
+    status.findings().forEach(finding -> print(finding, out));
     status.recentProblems().forEach(out::warning);
     if (status.problems().isEmpty()) {
       out.line(status.recentProblems().isEmpty() ? "no problems" : "no problems now");
     }
+  }
+
+  private static void print(StatusView.Finding finding, Printer out) {
+    out.warning("%s (%s): %s".formatted(finding.code(), finding.severity(), finding.summary()));
+    if (!finding.remedy().isEmpty()) {
+      out.line("    to do: " + finding.remedy());
+    }
+    out.line("    steps: " + finding.manual());
   }
 
   private static List<Cell> row(StatusView.Node node) {

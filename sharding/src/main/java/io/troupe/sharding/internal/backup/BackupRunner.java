@@ -11,11 +11,13 @@ import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.format.NewestChain;
 import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.ring.BackupRun;
 import io.troupe.sharding.internal.proto.ring.EndBackup;
 import io.troupe.sharding.internal.proto.ring.GoodBackup;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
@@ -71,7 +73,7 @@ final class BackupRunner {
   private record Taken(BackupTask.Result asked, BackupTask.Result newest) {}
 
   /** An object that the schedule's chain has lost. */
-  private record Damage(String what, long foundNanos) {}
+  private record Damage(Finding what, long foundNanos) {}
 
   private final Setup setup;
   private final Steps steps;
@@ -120,7 +122,7 @@ final class BackupRunner {
   }
 
   /** Returns a line for the operator if this node has found a broken chain in a full interval. */
-  Optional<String> problem() {
+  Optional<Finding> problem() {
     Duration shown = setup.settings().fullInterval();
     return Optional.ofNullable(damage)
         .filter(last -> Duration.ofNanos(steps.nowNanos() - last.foundNanos()).compareTo(shown) < 0)
@@ -323,14 +325,14 @@ final class BackupRunner {
   }
 
   private void onDamage(URI target, String what) {
-    String line =
-        "a chain of backups is broken, so a new one is begun: "
-            + what
-            + ". Find out what changes the target; `troupe backup verify TARGET` says which backups"
-            + " are lost";
-    LOG.warn("The target needs attention: {}", line);
+    Finding broken =
+        FindingCode.BACKUP_DAMAGED.of(
+            "a chain of backups is broken, so a new one is begun: " + what,
+            "find out what changes the target; `troupe backup verify TARGET` says which backups are"
+                + " lost");
+    LOG.warn("The target needs attention: {}", broken.line());
     if (isOfSchedule(target)) {
-      damage = new Damage(line, steps.nowNanos());
+      damage = new Damage(broken, steps.nowNanos());
     }
   }
 

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.ring.Finding;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -119,7 +120,7 @@ public final class NodeBackups {
   }
 
   /** Returns what is wrong with the scheduled backups, for the operator. Does not block. */
-  public List<String> problems() {
+  public List<Finding> problems() {
     Schedule regular = schedule;
     return regular == null ? List.of() : regular.problems();
   }

@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.backup;
 
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.ring.Finding;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,17 +78,21 @@ final class Schedule {
   }
 
   /** Returns what is wrong with the cluster's backups. */
-  List<String> problems() {
-    List<String> problems = new ArrayList<>();
+  List<Finding> problems() {
+    List<Finding> problems = new ArrayList<>();
     String failed = ring.newestState().getBackups().getFailure();
     if (!failed.isEmpty()) {
-      problems.add("the last scheduled backup has failed: " + failed);
+      problems.add(
+          FindingCode.BACKUP_FAILED.of(
+              "the last scheduled backup has failed: " + failed,
+              "check the target and its credentials"));
     }
     runner.problem().ifPresent(problems::add);
     if (age.withoutBackup().compareTo(settings.interval().plus(settings.overdueAfter())) > 0) {
       problems.add(
-          "a scheduled backup is later than troupe.sharding.backup.overdue-after allows: see the"
-              + " log of the node that leads the ring group");
+          FindingCode.BACKUP_OVERDUE.of(
+              "a scheduled backup is later than troupe.sharding.backup.overdue-after allows",
+              "see the log of the node that leads the ring group"));
     }
     return problems;
   }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.common;
 
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.FailingEntity;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,7 @@ public final class FailingEntities {
   /**
    * Returns one line for health, or none. Health is open to all, so the line has no id or cause.
    */
-  public List<String> problems(NodeId self) {
+  public List<Finding> problems(NodeId self) {
     List<String> types =
         counts().entrySet().stream()
             .filter(count -> count.getValue() > 0)
@@ -65,10 +66,12 @@ public final class FailingEntities {
     return types.isEmpty()
         ? List.of()
         : List.of(
-            "entities cannot recover on %s: %s%s. `troupe entities --failing` shows which, and why"
-                .formatted(
-                    self,
-                    types.stream().limit(MAX_NAMED_TYPES).collect(Collectors.joining(", ")),
-                    types.size() > MAX_NAMED_TYPES ? ", and others" : ""));
+            FindingCode.ENTITIES_FAIL.of(
+                "entities cannot recover on %s: %s%s"
+                    .formatted(
+                        self,
+                        types.stream().limit(MAX_NAMED_TYPES).collect(Collectors.joining(", ")),
+                        types.size() > MAX_NAMED_TYPES ? ", and others" : ""),
+                "`troupe entities --failing` shows which, and why"));
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.common;
 
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +27,7 @@ public final class OverdueStops {
   }
 
   /** Returns one line for health, or none. Health is open to all, so the line has no id. */
-  public synchronized List<String> problems(NodeId self) {
+  public synchronized List<Finding> problems(NodeId self) {
     if (byType.isEmpty()) {
       return List.of();
     }
@@ -36,9 +37,10 @@ public final class OverdueStops {
             .map(count -> count.getValue() + " of type " + Printable.of(count.getKey()))
             .collect(Collectors.joining(", "));
     return List.of(
-        ("entities on %s have not stopped a minute after their stop message, and get no messages:"
-                + " %s%s. The node's log has their ids. Restart the node, and set"
-                + " troupe.sharding.entities.passivation-timeout to bound the wait")
-            .formatted(self, types, byType.size() > MAX_NAMED_TYPES ? ", and others" : ""));
+        FindingCode.ENTITIES_DO_NOT_STOP.of(
+            "entities on %s have not stopped a minute after their stop message, and get no messages: %s%s. The node's log has their ids"
+                .formatted(self, types, byType.size() > MAX_NAMED_TYPES ? ", and others" : ""),
+            "restart the node, and set troupe.sharding.entities.passivation-timeout to bound the"
+                + " wait"));
   }
 }

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.node.OwnRoom.Level;
 import io.troupe.sharding.internal.shard.client.ShortNodes;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
+import io.troupe.sharding.ring.Finding;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,7 @@ final class DiskWatch {
   private final OwnRoom room = new OwnRoom();
   private boolean wasShort;
   private long toldNanos;
-  private volatile List<String> problems = List.of();
+  private volatile List<Finding> problems = List.of();
 
   DiskWatch(
       Config config,
@@ -69,8 +70,8 @@ final class DiskWatch {
     }
   }
 
-  /** Returns the lines for health. Does not block. */
-  List<String> problems() {
+  /** Returns the findings for health. Does not block. */
+  List<Finding> problems() {
     return problems;
   }
 
@@ -108,7 +109,7 @@ final class DiskWatch {
       toldNanos = now;
     }
     if (isShort && !wasShort) {
-      LOG.warn("node {}: {}", self, problems.get(0));
+      LOG.warn("node {}: {}", self, problems.get(0).line());
     } else if (wasShort && !isShort) {
       LOG.info("node {} has room on its disk again", self);
     }

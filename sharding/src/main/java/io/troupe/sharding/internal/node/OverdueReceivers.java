@@ -1,11 +1,13 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 
 /**
@@ -15,15 +17,17 @@ import java.time.Duration;
 final class OverdueReceivers {
   private OverdueReceivers() {}
 
-  static String describe(Delivery delivery, Duration limit, Shards shards) {
+  static Finding describe(Delivery delivery, Duration limit, Shards shards) {
     if (delivery.hasCall()) {
-      return ("a call of the kind %1$s has been due for over %2$d s: `troupe deliveries --call"
-              + " %1$s` shows which, and why")
-          .formatted(Printable.of(delivery.getCall().getKind()), limit.toSeconds());
+      String kind = Printable.of(delivery.getCall().getKind());
+      return FindingCode.DELIVERY_OVERDUE.of(
+          "a call of the kind %s has been due for over %d s".formatted(kind, limit.toSeconds()),
+          "`troupe deliveries --call %s` shows which, and why".formatted(kind));
     }
-    return ("a send or a timer has been due for over %d s: `troupe deliveries` shows which, and"
-            + " why. Its receiver is %s")
-        .formatted(limit.toSeconds(), receiverOf(delivery, shards));
+    return FindingCode.DELIVERY_OVERDUE.of(
+        "a send or a timer has been due for over %d s".formatted(limit.toSeconds()),
+        "`troupe deliveries` shows which, and why. Its receiver is "
+            + receiverOf(delivery, shards));
   }
 
   private static String receiverOf(Delivery delivery, Shards shards) {

@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.node;
 import static io.troupe.persistence.DiskSpace.inMib;
 
 import io.troupe.persistence.DiskSpace;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -64,16 +66,28 @@ final class OwnRoom {
     return Duration.ofMillis(Math.max(MIN_PAUSE_MILLIS, Math.min(MAX_PAUSE_MILLIS, millis)));
   }
 
-  /** Returns a line for the operator, unless there is enough room. */
-  Optional<String> problem() {
-    return level == Level.ENOUGH
-        ? Optional.empty()
-        : Optional.of(
-            ("this node has reached the reserve of its disk. A shard refuses writes unless most of"
-                 + " its nodes have room. Enlarge the volume, or delete data, until %s are free and"
-                 + " the engine can merge its tables. troupe.sharding.disk-reserve sets the"
-                 + " reserve")
-                .formatted(inMib(disk.resumeBytes())));
+  /** Returns the finding for health, unless there is enough room. */
+  Optional<Finding> problem() {
+    String goal =
+        " until "
+            + inMib(disk.resumeBytes())
+            + " are free and the engine can merge its tables. troupe.sharding.disk-reserve sets the"
+            + " reserve";
+    return switch (level) {
+      case ENOUGH -> Optional.empty();
+      case SHORT ->
+          Optional.of(
+              FindingCode.DISK_RESERVE.of(
+                  "this node has reached the reserve of its disk. A shard refuses writes unless"
+                      + " most of its nodes have room",
+                  "enlarge the volume, or delete data with `troupe erase` or in the application,"
+                      + goal));
+      case FULL ->
+          Optional.of(
+              FindingCode.DISK_FULL.of(
+                  "the disk of this node is full, so its replicas wait and cannot even delete",
+                  "enlarge the volume, or remove other programs' files from it," + goal));
+    };
   }
 
   /** Returns why the replicas must wait, if they must. */

@@ -1,10 +1,12 @@
 package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -56,7 +58,7 @@ public final class RestoreGate {
   }
 
   /** Returns why the application cannot use the store yet, and what to do; empty if it can. */
-  public List<String> problems() {
+  public List<Finding> problems() {
     if (!isEnabled) {
       return List.of();
     }
@@ -65,20 +67,22 @@ public final class RestoreGate {
       case RESTORED -> List.of();
       case LOADING ->
           List.of(
-              "this node serves nothing until backup "
-                  + status.getBackupId()
-                  + " is restored. If that was interrupted, run `troupe restore SOURCE` again");
+              FindingCode.RESTORE_AWAITED.of(
+                  "this node serves nothing until backup %s is restored"
+                      .formatted(status.getBackupId()),
+                  "if that was interrupted, run `troupe restore SOURCE` again"));
       case IN_USE ->
           List.of(
-              "this node serves nothing, because "
-                  + KEY
-                  + " is on, but the cluster has data and cannot be restored. Switch it off, or"
-                  + " start all nodes with it and with empty data directories");
+              FindingCode.RESTORE_AWAITED.of(
+                  "this node serves nothing, because %s is on, but the cluster has data and cannot be restored"
+                      .formatted(KEY),
+                  "switch it off, or start all nodes with it and with empty data directories"));
       case EMPTY, UNRECOGNIZED ->
           List.of(
-              "this node serves nothing until a backup is restored, because "
-                  + KEY
-                  + " is on: run `troupe restore SOURCE`");
+              FindingCode.RESTORE_AWAITED.of(
+                  "this node serves nothing until a backup is restored, because %s is on"
+                      .formatted(KEY),
+                  "run `troupe restore SOURCE`"));
     };
   }
 

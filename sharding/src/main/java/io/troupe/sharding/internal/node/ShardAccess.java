@@ -20,6 +20,7 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -119,7 +120,7 @@ public final class ShardAccess {
   }
 
   /** Describes up to three of the oldest of those deliveries, if due for longer than a limit. */
-  List<String> overdue(long nowMillis, Duration limit) {
+  List<Finding> overdue(long nowMillis, Duration limit) {
     return ledLinks()
         .filter(link -> link.reportedDeliveries().oldestDue() < nowMillis - limit.toMillis())
         .flatMap(link -> link.oldestDelivery().stream())

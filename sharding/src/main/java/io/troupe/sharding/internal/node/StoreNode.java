@@ -35,6 +35,7 @@ import io.troupe.sharding.internal.shard.client.ShortNodes;
 import io.troupe.sharding.internal.shard.database.EngineChange;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.internal.shard.machine.OffsetClock;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
 import java.util.List;
@@ -136,7 +137,7 @@ public final class StoreNode implements Extension {
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,
                 engineChange::progress,
-                restoreGate::problems,
+                () -> restoreGate.problems().stream().map(Finding::line).toList(),
                 new LeaderQuota(isCold())));
     LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
     this.fitness =

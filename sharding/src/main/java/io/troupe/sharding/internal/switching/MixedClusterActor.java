@@ -1,11 +1,14 @@
 package io.troupe.sharding.internal.switching;
 
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SwitchSettings;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -32,7 +35,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>All members are asked when a type starts, or else when this node has joined. If Pekko runs the
  * type by then, this node is the newcomer, and ends. After that, one member is asked in each round,
- * and a finding is only reported, so that a wrong newcomer cannot end the nodes that serve.
+ * and a conflict is only reported, so that a wrong newcomer cannot end the nodes that serve.
  */
 final class MixedClusterActor extends AbstractActorWithTimers {
   private static final Logger LOG = LoggerFactory.getLogger(MixedClusterActor.class);
@@ -48,14 +51,15 @@ final class MixedClusterActor extends AbstractActorWithTimers {
 
   private record Round() implements NoSerializationVerificationNeeded {}
 
-  private record Finding(String member, Counterpart counterpart) {
-    String text() {
-      return "only some nodes are switched: %s is on Troupe here, and on Pekko at %s, %s. %s"
-          .formatted(
-              counterpart.what(),
-              member,
-              counterpart.isProxy() ? "whose messages do not reach it" : "so it may run twice",
-              FIX);
+  private record Conflict(String member, Counterpart counterpart) {
+    Finding finding() {
+      return FindingCode.PARTLY_SWITCHED.of(
+          "only some nodes are switched: %s is on Troupe here, and on Pekko at %s, %s"
+              .formatted(
+                  counterpart.what(),
+                  member,
+                  counterpart.isProxy() ? "whose messages do not reach it" : "so it may run twice"),
+          FIX);
     }
   }
 
@@ -63,7 +67,7 @@ final class MixedClusterActor extends AbstractActorWithTimers {
   private final List<Counterpart> counterparts = new ArrayList<>();
 
   /** One for each member, by its address. Health reads it. */
-  private final Map<String, Finding> findings;
+  private final Map<String, Conflict> conflicts;
 
   /** The number of counterparts for which all members have been asked. */
   private int askedOfAll;
@@ -71,19 +75,25 @@ final class MixedClusterActor extends AbstractActorWithTimers {
   private int round;
   private boolean isEnding;
 
-  private MixedClusterActor(Map<String, Finding> findings) {
-    this.findings = findings;
+  private MixedClusterActor(Map<String, Conflict> conflicts) {
+    this.conflicts = conflicts;
   }
 
   /** Starts the actor, and the store if need be. */
   static ActorRef start(ExtendedActorSystem system) {
-    Map<String, Finding> findings = new ConcurrentHashMap<>();
+    Map<String, Conflict> conflicts = new ConcurrentHashMap<>();
     StoreNode.get(Adapter.toTyped(system))
         .health()
         .problems()
-        .add("the switch", () -> findings.values().stream().map(Finding::text).sorted().toList());
+        .add(
+            "the switch",
+            () ->
+                conflicts.values().stream()
+                    .map(Conflict::finding)
+                    .sorted(Comparator.comparing(Finding::summary))
+                    .toList());
     return system.systemActorOf(
-        Props.create(MixedClusterActor.class, () -> new MixedClusterActor(findings))
+        Props.create(MixedClusterActor.class, () -> new MixedClusterActor(conflicts))
             .withDispatcher(ShardingDispatcher.ID),
         "troupe-switch");
   }
@@ -133,7 +143,7 @@ final class MixedClusterActor extends AbstractActorWithTimers {
 
   private void onRound() {
     List<String> others = others();
-    findings.keySet().retainAll(others);
+    conflicts.keySet().retainAll(others);
     if (!others.isEmpty()) {
       String member = others.get(Math.floorMod(round++, others.size()));
       for (int counterpart = 0; counterpart < askedOfAll; counterpart++) {
@@ -162,22 +172,22 @@ final class MixedClusterActor extends AbstractActorWithTimers {
 
   private void onAnswer(ActorIdentity answer) {
     String[] question = answer.correlationId().toString().split(" ", -1);
-    Finding finding = new Finding(question[0], counterparts.get(Integer.parseInt(question[1])));
+    Conflict conflict = new Conflict(question[0], counterparts.get(Integer.parseInt(question[1])));
     if (answer.getActorRef().isEmpty()) {
-      findings.remove(finding.member(), finding);
+      conflicts.remove(conflict.member(), conflict);
       return;
     }
-    boolean isNew = findings.putIfAbsent(finding.member(), finding) == null;
+    boolean isNew = conflicts.putIfAbsent(conflict.member(), conflict) == null;
     if (isEnding) {
       return;
     }
-    if (Boolean.parseBoolean(question[2]) && !finding.counterpart().isProxy()) {
+    if (Boolean.parseBoolean(question[2]) && !conflict.counterpart().isProxy()) {
       isEnding = true;
-      LOG.error("This node ends, as {}", finding.text());
+      LOG.error("This node ends, as {}", conflict.finding().line());
       CoordinatedShutdown.get(getContext().getSystem())
           .runAll(CoordinatedShutdown.clusterJoinUnsuccessfulReason());
     } else if (isNew) {
-      LOG.error("In this cluster, {}", finding.text());
+      LOG.error("In this cluster, {}", conflict.finding().line());
     }
   }
 

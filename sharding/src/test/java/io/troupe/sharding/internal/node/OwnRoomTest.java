@@ -42,7 +42,7 @@ class OwnRoomTest {
   @Test
   void a_node_is_short_and_then_full_at_once() {
     assertThat(see(64, 63, 32, 31)).containsExactly(ENOUGH, SHORT, SHORT, FULL);
-    assertThat(room.problem().orElseThrow()).contains("until 96 MiB are free");
+    assertThat(room.problem().orElseThrow().line()).contains("until 96 MiB are free");
     assertThat(room.whyFull()).contains("less than 64 MiB are free");
   }
 

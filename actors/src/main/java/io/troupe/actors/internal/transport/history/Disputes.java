@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.transport.history;
 
+import io.troupe.actors.spi.OldCopies;
 import io.troupe.protocols.NodeId;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,16 +26,27 @@ record Disputes(List<Dispute> all) {
       return fork.copy().node();
     }
 
-    String describe() {
+    OldCopies.Problem describe() {
       return fork.isLate()
-          ? ("acknowledged writes may be lost: node %1$s has voted on an old copy of its data"
-                  + " directory before a node could tell. The nodes that can tell do not follow"
-                  + " it. Read \"An old copy of a disk\" in docs/operate/recovery.md, and then run"
-                  + " `troupe admit %1$s --old-copy`")
-              .formatted(copy())
-          : ("node %s runs on an old copy of its data directory, and is ignored until it has"
-                  + " stored that: wait, and if this lasts, check its disk")
-              .formatted(copy());
+          ? new OldCopies.Problem(
+              OldCopies.Kind.WRITES_MAY_BE_LOST,
+              copy(),
+              "acknowledged writes may be lost: node "
+                  + copy()
+                  + " has voted on an old copy of its data directory before a node could tell. The"
+                  + " nodes that can tell do not follow it",
+              "read \"An old copy of a disk\" in docs/operate/recovery.md, and then run `troupe"
+                  + " admit "
+                  + copy()
+                  + " --old-copy`")
+          : new OldCopies.Problem(
+              OldCopies.Kind.OLD_COPY,
+              copy(),
+              "node "
+                  + copy()
+                  + " runs on an old copy of its data directory, and is ignored until it has stored"
+                  + " that",
+              "wait, and if this lasts, check its disk");
     }
   }
 

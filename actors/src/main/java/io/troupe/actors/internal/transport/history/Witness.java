@@ -120,7 +120,8 @@ public final class Witness implements OldCopies {
       if (before.all().stream().noneMatch(it -> it.describe().equals(dispute.describe()))) {
         setup.surroundings().oldCopyFound(dispute.copy());
         if (dispute.fork().isLate()) {
-          LOG.error("node {}: {}", setup.self(), dispute.describe());
+          Problem problem = dispute.describe();
+          LOG.error("node {}: {}; {}", setup.self(), problem.summary(), problem.remedy());
         }
       }
     }
@@ -240,15 +241,18 @@ public final class Witness implements OldCopies {
   }
 
   @Override
-  public List<String> problems() {
-    List<String> lines =
+  public List<Problem> problems() {
+    List<Problem> lines =
         new ArrayList<>(disputes.all().stream().map(Dispute::describe).distinct().toList());
     if (hasSetAsideReplicas()) {
       lines.add(
-          ("node %s has set %d replicas aside, which may hold acknowledged writes that their groups"
-                  + " have lost: keep its data directory, and see \"An old copy of a disk\" in"
-                  + " docs/operate/recovery.md")
-              .formatted(setup.self(), setAside.size()));
+          new Problem(
+              Kind.REPLICAS_SET_ASIDE,
+              setup.self(),
+              "node %s has set %d replicas aside, which may hold acknowledged writes that their groups have lost"
+                  .formatted(setup.self(), setAside.size()),
+              "keep its data directory, and see \"An old copy of a disk\" in"
+                  + " docs/operate/recovery.md"));
     }
     return lines;
   }

@@ -27,6 +27,7 @@ import io.troupe.sharding.ViewQuery;
 import io.troupe.sharding.ViewRow;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.StoredViews;
 import java.net.URI;
 import java.nio.file.Path;
@@ -127,6 +128,7 @@ class ViewsTest {
       assertThatThrownBy(() -> get(ask(own.system(), type, "anna", "c")))
           .hasStackTraceContaining("not TYPE|id");
       assertThat(StoreNode.get(own.system()).health().problems().now())
+          .map(Finding::line)
           .anyMatch(it -> it.contains("the views of type Dashed"));
     }
   }

@@ -34,7 +34,7 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
 final class FillingMain {
   private static final Duration BRIEFLY = Duration.ofSeconds(1);
   private static final String SHORT = "this node has reached the reserve";
-  private static final String WAITING = "the disk of this node fails or is full";
+  private static final String WAITING = "the disk of this node is full";
 
   private final Path directory;
   private final List<Volume> volumes = new ArrayList<>();

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.troupe.management.internal.metrics.Sample;
+import io.troupe.management.internal.routes.FindingView;
 import io.troupe.management.internal.routes.Problems;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeNotes;
 import io.troupe.sharding.spi.StoreMetrics;
@@ -50,6 +52,7 @@ public final class Dashboard {
       ClusterFigures.@Nullable Now now,
       NodeFigures.@Nullable Own own,
       List<String> problems,
+      List<FindingView> findings,
       List<GoneNodes.Gone> gone,
       List<ClusterFigures.Point> points,
       List<Change> changes) {}
@@ -60,7 +63,8 @@ public final class Dashboard {
   private final GoneNodes goneNodes = new GoneNodes();
   private final DashboardFiles files = new DashboardFiles();
   private final Viewers viewers = new Viewers();
-  private Message all = new Message(null, null, null, List.of(), List.of(), List.of(), List.of());
+  private Message all =
+      new Message(null, null, null, List.of(), List.of(), List.of(), List.of(), List.of());
   private @Nullable ReportExchange exchange;
   private long samples;
   private volatile Problems problems = Problems.NONE;
@@ -134,7 +138,9 @@ public final class Dashboard {
     NodeFigures.Own own = ownFigures.own();
     problems =
         new Problems(now.failed().timedOut(), now.failed().refused(), now.projections().failing());
-    List<String> lines = new ArrayList<>(problems.with(sample.problems(), sample.readiness()));
+    List<Finding> found = problems.with(sample.findings(), sample.readiness());
+    List<FindingView> findings = FindingView.of(found);
+    List<String> lines = new ArrayList<>(Problems.lines(found));
     lines.addAll(problems.recent());
     synchronized (viewers) { // a viewer that joins gets each message once: in its first, or later
       ClusterView before = all.cluster();
@@ -146,6 +152,7 @@ public final class Dashboard {
               now,
               own,
               lines,
+              findings,
               gone,
               newest(all.points(), point, MAX_POINTS),
               newest(all.changes(), changes, MAX_CHANGES));
@@ -155,7 +162,14 @@ public final class Dashboard {
       viewers.publish(
           encode(
               new Message(
-                  cluster.equals(before) ? null : cluster, now, own, lines, gone, point, changes)));
+                  cluster.equals(before) ? null : cluster,
+                  now,
+                  own,
+                  lines,
+                  findings,
+                  gone,
+                  point,
+                  changes)));
     }
     if (samples++ % SAMPLES_BETWEEN_LEADER_SEARCHES == 0) {
       StoreMetrics.get(system).findLeaders();

@@ -3,9 +3,12 @@ package io.troupe.management.internal.metrics;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.Tags;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
+import io.troupe.sharding.spi.StorePresence;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
@@ -23,6 +26,7 @@ final class LevelMeters {
     this.moves = meters.counter(Metric.MOVES, Tags.empty());
     gauge(Metric.READY, now -> now.readiness().isYes() ? 1 : 0);
     gauge(Metric.PROBLEMS, now -> now.problems().size());
+    StorePresence.findingCodes().forEach(this::countFindings);
     gauge(
         Metric.BACKUP_AGE,
         now -> now.reading().backupAge().map(age -> age.toMillis() / 1e3).orElse(Double.NaN));
@@ -46,6 +50,13 @@ final class LevelMeters {
 
   private void gauge(Metric metric, Function<Sample, Number> value) {
     meters.gauge(metric, Tags.empty(), () -> value.apply(newest));
+  }
+
+  private void countFindings(String code, Finding.Severity severity) {
+    meters.gauge(
+        Metric.FINDINGS,
+        Tags.of("code", code, "severity", severity.name().toLowerCase(Locale.ROOT)),
+        () -> newest.findings().stream().filter(it -> it.code().equals(code)).count());
   }
 
   void update(Sample now) {

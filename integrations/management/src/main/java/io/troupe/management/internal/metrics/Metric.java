@@ -152,6 +152,8 @@ public enum Metric {
       "Steps of background work that have got a turn on this node",
       "work"),
   PROBLEMS("health.problems", Kind.GAUGE, "Problems that this node's health names"),
+  FINDINGS(
+      "health.findings", Kind.GAUGE, "Findings that this node's health names", "code", "severity"),
   READY("ready", Kind.GAUGE, "1 if this node is ready, else 0"),
   BACKUP_AGE(
       "backup.age.seconds",

@@ -2,6 +2,7 @@ package io.troupe.management.internal.metrics;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.StoreReading;
@@ -30,6 +31,10 @@ public record Sample(
   /** Returns the nodes that are members or hold shards. */
   public List<NodeId> nodes() {
     return placement().map(Placement::nodes).orElse(List.of());
+  }
+
+  public List<Finding> findings() {
+    return health.map(Health::findings).orElse(List.of());
   }
 
   public List<String> problems() {

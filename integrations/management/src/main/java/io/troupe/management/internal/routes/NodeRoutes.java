@@ -11,6 +11,7 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ShardingStatus;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.StorePresence;
@@ -27,7 +28,8 @@ public final class NodeRoutes {
   private final Store store;
   private final Supplier<Problems> inFigures;
 
-  record HealthView(String node, boolean healthy, List<String> problems) {}
+  record HealthView(
+      String node, boolean healthy, List<String> problems, List<FindingView> findings) {}
 
   record AnswerView(String node, boolean yes, List<String> reasons) {}
 
@@ -40,8 +42,8 @@ public final class NodeRoutes {
   public void addTo(Router router) {
     // Answers a [status](#status).
     router.get("/troupe/status", Access.OPEN, call -> status());
-    // Answers `{node, healthy, problems[]}`, of the store alone: without the failing projections
-    // that a status has.
+    // Answers `{node, healthy, problems[], findings[]}`, of the store alone: without the failing
+    // projections that a status has.
     router.get("/troupe/health", Access.OPEN, call -> health());
     // Whether this node is ready: `{node, yes, reasons[]}`, with 200 for yes and 503 for no.
     router.get("/troupe/ready", Access.OPEN, call -> store.readiness().thenApply(this::ofSelf));
@@ -79,10 +81,18 @@ public final class NodeRoutes {
 
   private CompletionStage<HttpResponse> health() {
     ShardingAdmin admin = store.admin();
-    List<String> problems =
-        admin.health().map(Health::problems).orElseGet(() -> admin.readiness().reasons());
+    List<Finding> findings =
+        admin
+            .health()
+            .map(Health::findings)
+            .orElseGet(() -> admin.readiness().reasons().stream().map(Problems::notReady).toList());
     return CompletableFuture.completedStage(
-        Json.ok(new HealthView(admin.self().value(), problems.isEmpty(), problems)));
+        Json.ok(
+            new HealthView(
+                admin.self().value(),
+                findings.isEmpty(),
+                Problems.lines(findings),
+                FindingView.of(findings))));
   }
 
   private CompletionStage<HttpResponse> canStop(NodeId node) {
@@ -91,8 +101,8 @@ public final class NodeRoutes {
 
   private HttpResponse response(Placement placement, ShardingStatus status) {
     Problems found = inFigures.get();
-    List<String> problems =
-        found.with(status.health().problems(), ShardingAdmin.get(system).readiness());
+    List<Finding> problems =
+        found.with(status.health().findings(), ShardingAdmin.get(system).readiness());
     return Json.ok(
         StatusView.of(placement, status, problems, found.recent(), StorePresence.nodes(system)));
   }

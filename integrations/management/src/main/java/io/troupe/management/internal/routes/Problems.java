@@ -1,7 +1,9 @@
 package io.troupe.management.internal.routes;
 
 import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.ring.Finding;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,21 +18,32 @@ public record Problems(long timedOutAsks, long refusedAsks, long failingWorkers)
   /** The figures before the first report. */
   public static final Problems NONE = new Problems(0, 0, 0);
 
-  /** Returns one line for each problem that lasts. A line names commands between backticks. */
-  public List<String> with(List<String> ofStore, HealthAnswer readiness) {
-    List<String> all = new ArrayList<>(ofStore);
+  /** Returns a finding for each problem that lasts, the gravest first. */
+  public List<Finding> with(List<Finding> ofStore, HealthAnswer readiness) {
+    List<Finding> all = new ArrayList<>(ofStore);
     if (!readiness.isYes()) {
       readiness.reasons().stream()
-          .filter(reason -> !ofStore.contains(reason))
-          .forEach(reason -> all.add("not ready: " + reason));
+          .filter(reason -> ofStore.stream().noneMatch(it -> reason.startsWith(it.summary())))
+          .forEach(reason -> all.add(notReady("not ready: " + reason)));
     }
     if (failingWorkers > 0) {
       all.add(
-          "Workers of projections that fail: "
-              + failingWorkers
-              + ". See `troupe projection list`.");
+          new Finding(
+              "projection-fails",
+              Finding.Severity.WARNING,
+              List.of(),
+              "Workers of projections that fail: " + failingWorkers,
+              "see `troupe projection list`"));
     }
-    return List.copyOf(all);
+    return all.stream().sorted(Comparator.comparing(Finding::severity)).toList();
+  }
+
+  static Finding notReady(String reason) {
+    return new Finding("not-ready", Finding.Severity.WARNING, List.of(), reason, "");
+  }
+
+  public static List<String> lines(List<Finding> findings) {
+    return findings.stream().map(Finding::line).toList();
   }
 
   /** Returns the lines about what has failed lately. Nothing that an operator does ends them. */

@@ -3,6 +3,7 @@ package io.troupe.management.internal.routes;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.ShardingStatus;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param replicasPerShard how many replicas each shard shall have
  * @param moving how many are on their way to other nodes
  * @param current whether the ring group has answered this node since it started
- * @param problems empty if all is well
+ * @param problems the line of each finding; empty if all is well
  * @param recentProblems the asks that have failed lately, also if all is well again
  * @param replicas those on this node
  */
@@ -33,6 +34,7 @@ public record StatusView(
     boolean current,
     List<String> ringVoters,
     List<String> problems,
+    List<FindingView> findings,
     List<String> recentProblems,
     List<NodeView> nodes,
     List<ShardView> table,
@@ -78,7 +80,7 @@ public record StatusView(
   public static StatusView of(
       Placement placement,
       ShardingStatus status,
-      List<String> problems,
+      List<Finding> findings,
       List<String> recentProblems,
       List<NodeHealth> reports) {
     int shards = placement.table().keys().shards();
@@ -99,7 +101,8 @@ public record StatusView(
         placement.moves().size(),
         placement.isCurrent(),
         GroupView.names(placement.ringVoters()),
-        problems,
+        Problems.lines(findings),
+        FindingView.of(findings),
         recentProblems,
         Stream.concat(placement.nodes().stream(), placement.drained().stream())
             .distinct()

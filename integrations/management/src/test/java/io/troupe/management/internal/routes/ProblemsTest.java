@@ -3,6 +3,7 @@ package io.troupe.management.internal.routes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -11,11 +12,14 @@ class ProblemsTest {
   void each_problem_of_the_store_of_readiness_and_of_the_figures_has_one_line() {
     HealthAnswer notReady = new HealthAnswer(false, List.of("b is away", "it is stopping"));
 
-    assertThat(new Problems(1, 1_200, 2).with(List.of("b is away"), notReady))
+    Finding away = new Finding("node-down", Finding.Severity.WARNING, List.of(), "b is away", "");
+
+    assertThat(new Problems(1, 1_200, 2).with(List.of(away), notReady))
+        .map(Finding::line)
         .containsExactly(
             "b is away",
             "not ready: it is stopping",
-            "Workers of projections that fail: 2. See `troupe projection list`.");
+            "Workers of projections that fail: 2. See `troupe projection list`");
     assertThat(Problems.NONE.with(List.of(), new HealthAnswer(true, List.of()))).isEmpty();
   }
 

@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.pekko.UnreachableMembers;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +34,7 @@ public final class OutsideNodes {
   }
 
   /** Returns the source of these problems for the health of a node that has Pekko Cluster. */
-  public static Supplier<List<String>> problems(ActorSystem system, LongSupplier clock) {
+  public static Supplier<List<Finding>> problems(ActorSystem system, LongSupplier clock) {
     Cluster cluster = Cluster.get(system);
     LocalStore store = LocalStore.get(system);
     OutsideNodes outside = new OutsideNodes(timeToJoin(cluster.settings()));
@@ -64,7 +66,7 @@ public final class OutsideNodes {
   /**
    * @param members the addresses of the reachable members; none if this node is in no cluster
    */
-  synchronized List<String> check(StoreView store, Set<String> members, long nowNanos) {
+  synchronized List<Finding> check(StoreView store, Set<String> members, long nowNanos) {
     List<NodeId> outside =
         store.nodes().stream()
             .filter(node -> store.peers().containsKey(node))
@@ -80,9 +82,11 @@ public final class OutsideNodes {
     return overdue.isEmpty()
         ? List.of()
         : List.of(
-            ("the store may span two Pekko Clusters, and singletons may run twice: %s and %s run,"
-                    + " but do not reach each other as members of one. %s")
-                .formatted(overdue, store.self(), advice(store)));
+            FindingCode.CLUSTER_SPLIT.of(
+                overdue,
+                "the store may span two Pekko Clusters, and singletons may run twice: %s and %s run, but do not reach each other as members of one"
+                    .formatted(overdue, store.self()),
+                advice(store)));
   }
 
   private static String advice(StoreView store) {

@@ -6,6 +6,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
 import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +48,7 @@ public final class FitnessActor extends AbstractBehavior<Object> {
   private final RandomGenerator random;
   private final FitnessWatch watch;
   private List<NodeId> logged = List.of();
-  private volatile List<String> problems = List.of();
+  private volatile List<Finding> problems = List.of();
 
   private FitnessActor(
       ActorContext<Object> context,

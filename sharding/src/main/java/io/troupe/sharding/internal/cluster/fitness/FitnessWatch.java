@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.cluster.fitness;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -118,13 +120,14 @@ final class FitnessWatch {
   }
 
   /** Also during the probation: a node that leads nothing may need little CPU, and seem well. */
-  List<String> problems() {
+  List<Finding> problems() {
     return wasStarved
         ? List.of(
-            ("node %s has run much later than the other nodes, and leaves its shards to them for"
-                    + " now: raise its CPU limit, and check it for CPU throttling, swapping and"
-                    + " garbage collection")
-                .formatted(self))
+            FindingCode.CPU_STARVED.of(
+                "node %s has run much later than the other nodes, and leaves its shards to them for now"
+                    .formatted(self),
+                "raise its CPU limit, and check it for CPU throttling, swapping and garbage"
+                    + " collection"))
         : List.of();
   }
 }

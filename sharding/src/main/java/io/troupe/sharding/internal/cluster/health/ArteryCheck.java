@@ -5,6 +5,8 @@ import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,17 +42,21 @@ final class ArteryCheck {
         || answered.contains(node);
   }
 
-  /** Returns a line for the operator if some of the nodes are heard, but not through Artery. */
-  List<String> problems(List<NodeId> nodes) {
+  /** Returns a finding if some of the nodes are heard, but not through Artery. */
+  List<Finding> problems(List<NodeId> nodes) {
     List<NodeId> without =
         nodes.stream().filter(node -> host.contactWith(node) == Contact.WITHOUT_ARTERY).toList();
     return without.isEmpty()
         ? List.of()
         : List.of(
-            ("node %s reaches %s, but not through Artery, so Pekko Cluster does not work between"
-                    + " them: open Artery's port. If it is open, or Pekko has logged a quarantine,"
-                    + " restart one end, such as this node after `troupe can-stop %1$s`")
-                .formatted(host.self().orElseThrow(), without));
+            FindingCode.ARTERY_BLOCKED.of(
+                without,
+                "node %s reaches %s, but not through Artery, so Pekko Cluster does not work between them"
+                    .formatted(host.self().orElseThrow(), without),
+                "open Artery's port. If it is open, or Pekko has logged a quarantine, restart one"
+                    + " end, such as this node after `troupe can-stop "
+                    + host.self().orElseThrow()
+                    + "`"));
   }
 
   private void send(NodeId node, String topic) {

@@ -3,14 +3,20 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.PlacementReport;
 import io.troupe.protocols.ring.ShardPlanner;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.common.RackRisk;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +50,7 @@ public record HealthCheck(
    * @param isRefilling whether this node is being refilled: the ring group may not know that yet
    * @param problemsHere those that only this node can see
    */
-  Health health(boolean isRefilling, List<String> problemsHere) {
+  Health health(boolean isRefilling, List<Finding> problemsHere) {
     Placement placement = now.placement();
     List<Integer> unavailable = new ArrayList<>();
     Map<Remedy, List<Integer>> remedies = new EnumMap<>(Remedy.class);
@@ -72,39 +78,47 @@ public record HealthCheck(
     Map<NodeId, List<GroupView>> held = groupsByNode();
     Stream<NodeId> reported = placement.refilled().stream().filter(nodes::contains);
     List<NodeId> away = nodes.stream().filter(isReachable.negate()).toList();
-    return new Health(
-        away,
-        unavailable,
-        degraded,
-        isServed(now.group(Survey.RING).orElseThrow()),
-        planner.report(placement.members()),
+    List<NodeId> refilled =
         isRefilling
             ? Stream.concat(reported, Stream.of(self)).distinct().sorted().toList()
-            : reported.toList(),
-        problemsHere,
-        Stream.of(
-                links.problems(away).stream(),
-                nodes.stream()
-                    .flatMap(
-                        node ->
-                            problemsOf(node, held.getOrDefault(node, List.of()), problemsHere)
-                                .stream()),
-                remedies.entrySet().stream().map(each -> each.getKey().of(each.getValue())),
-                remedies.isEmpty() ? remedyOfRing().stream() : Stream.<String>of(),
-                ReplicaCountCheck.problems(placement, !away.isEmpty() || !degraded.isEmpty())
-                    .stream())
-            .flatMap(lines -> lines)
-            .toList());
+            : reported.toList();
+    boolean canMove = isServed(now.group(Survey.RING).orElseThrow());
+    PlacementReport racks = planner.report(placement.members());
+
+    List<Finding> found = new ArrayList<>(reportedBy(nodes, problemsHere));
+    found.addAll(links.problems(away, degraded.size()));
+    nodes.forEach(
+        node ->
+            found.addAll(
+                problemsOf(node, held.getOrDefault(node, List.of()), refilled.contains(node))));
+    remedies.forEach((remedy, shards) -> found.add(remedy.of(shards, away)));
+    if (!canMove && remedies.isEmpty()) { // the remedies of the shards mend the ring group, too
+      found.add(ringWithoutMajority(away));
+    }
+    found.addAll(ReplicaCountCheck.problems(placement, !away.isEmpty() || !degraded.isEmpty()));
+    List<String> here = problemsHere.stream().map(Finding::line).toList();
+    List<String> ofNodes =
+        found.stream().map(Finding::line).filter(line -> !here.contains(line)).toList();
+    found.addAll(RackRisk.in(racks));
+    return new Health(
+        away, unavailable, degraded, canMove, racks, refilled, here, ofNodes, Causes.among(found));
   }
 
-  /** The remedies of the shards mend the ring group, too. */
-  private Optional<String> remedyOfRing() {
-    return !isServed(now.group(Survey.RING).orElseThrow())
-            && remedyIn(now, Survey.RING) == Remedy.RECOVER
-        ? Optional.of(
-            "the group ring has lost the disks of a majority: run `troupe recover`, which gives up"
-                + " no write of a shard that is served")
-        : Optional.empty();
+  private List<Finding> reportedBy(List<NodeId> nodes, List<Finding> problemsHere) {
+    Map<NodeId, List<Finding>> byNode = new LinkedHashMap<>(Map.of(self, problemsHere));
+    nodes.forEach(node -> reportOf(node).ifPresent(it -> byNode.putIfAbsent(node, it.problems())));
+    return Causes.reported(self, byNode);
+  }
+
+  private Finding ringWithoutMajority(List<NodeId> away) {
+    return remedyIn(now, Survey.RING) == Remedy.RECOVER
+        ? FindingCode.RING_UNAVAILABLE.of(
+            "the group ring has lost the disks of a majority",
+            "run `troupe recover`, which gives up no write of a shard that is served")
+        : FindingCode.RING_UNAVAILABLE.of(
+            away,
+            "the group ring has no majority, so no node can join, be drained or be replaced",
+            "bring back its voters " + now.placement().ringVoters());
   }
 
   /**
@@ -209,22 +223,19 @@ public record HealthCheck(
     return held;
   }
 
-  private List<String> problemsOf(NodeId node, List<GroupView> held, List<String> problemsHere) {
-    List<String> problems = new ArrayList<>();
+  /** Returns what the reports show of a node, with one finding of each code. */
+  private Collection<Finding> problemsOf(NodeId node, List<GroupView> held, boolean isRefilled) {
     Set<Trouble> troubles = EnumSet.noneOf(Trouble.class);
     held.forEach(group -> trouble(group, node).ifPresent(troubles::add));
-    troubles.forEach(trouble -> problems.add(trouble.of(node)));
-    reportOf(node)
-        .ifPresent(
-            report -> {
-              if (report.disk().isShort()) {
-                problems.add(Trouble.FULL.of(node));
-              }
-              report.problems().stream()
-                  .filter(line -> !node.equals(self) && !problemsHere.contains(line))
-                  .forEach(line -> problems.add("node " + node + " says: " + line));
-            });
-    return problems;
+    if (isRefilled) {
+      troubles.add(Trouble.LACKS_STATE);
+    }
+    if (reportOf(node).filter(report -> report.disk().isShort()).isPresent()) {
+      troubles.add(Trouble.FULL);
+    }
+    Map<String, Finding> byCode = new LinkedHashMap<>();
+    troubles.stream().map(it -> it.findingOf(node)).forEach(it -> byCode.put(it.code(), it));
+    return byCode.values();
   }
 
   private Optional<NodeReport> reportOf(NodeId node) {
@@ -259,7 +270,11 @@ public record HealthCheck(
         report.isEmpty() ? 0 : held.stream().mapToLong(group -> lag(group, node)).max().orElse(0),
         disk.freeBytes(),
         disk.totalBytes(),
-        problemsOf(node, held, List.of()));
+        Stream.concat(
+                problemsOf(node, held, /* isRefilled= */ false).stream(),
+                reportedBy(List.of(node), List.of()).stream())
+            .map(Finding::line)
+            .toList());
   }
 
   private static long lag(GroupView group, NodeId node) {

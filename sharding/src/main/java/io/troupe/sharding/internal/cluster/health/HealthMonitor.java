@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.actors.Group;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.protocols.GroupId;
@@ -11,16 +12,19 @@ import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.SystemActors;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
 import java.io.File;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,7 +89,7 @@ public final class HealthMonitor {
 
   private record View(Survey now, Optional<Survey> earlier) {}
 
-  private record Problems(List<String> lines, long nanos) {}
+  private record Problems(List<Finding> findings, long nanos) {}
 
   private final Setup setup;
   private final LastResult<Placement, Survey> noSurvey = new LastResult<>(Survey::none);
@@ -141,7 +145,9 @@ public final class HealthMonitor {
   /** Begins to answer other nodes, and to ask them. Call it once. */
   public void start(ActorSystem<?> system) {
     ownProblems.add("Artery", () -> artery.problems(knownNodes()));
-    ownProblems.add("old copies", host.oldCopies()::problems);
+    ownProblems.add(
+        "old copies",
+        () -> host.oldCopies().problems().stream().map(HealthMonitor::finding).toList());
     surveyor.listen(system);
     tickLater();
   }
@@ -304,8 +310,9 @@ public final class HealthMonitor {
         entityTypes.stream().sorted().toList(),
         reserved,
         problemsToReport(isRoutine).stream()
+            .sorted(Comparator.comparing(Finding::severity))
             .limit(MAX_PROBLEMS)
-            .map(line -> line.substring(0, Math.min(line.length(), MAX_PROBLEM_CHARS)))
+            .map(this::forReport)
             .toList(),
         survivors.shown(),
         host.compatibility().supports(Feature.FURTHER_HEALTH_FACTS)
@@ -316,15 +323,35 @@ public final class HealthMonitor {
         replicas);
   }
 
+  private static Finding finding(OldCopies.Problem problem) {
+    return FindingCode.valueOf(problem.kind().name())
+        .of(List.of(problem.node()), problem.summary(), problem.remedy());
+  }
+
+  private Finding forReport(Finding own) {
+    return host.compatibility().supports(Feature.CODED_FINDINGS)
+        ? new Finding(
+            own.code(),
+            own.severity(),
+            own.nodes(),
+            shortened(own.summary()),
+            shortened(own.remedy()))
+        : FindingCode.ofLine(shortened(own.line()));
+  }
+
+  private static String shortened(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_PROBLEM_CHARS));
+  }
+
   /** Some sources go over all shards. The lines are for people, and no decision rests on them. */
-  private List<String> problemsToReport(boolean isRoutine) {
+  private List<Finding> problemsToReport(boolean isRoutine) {
     Problems known = reportedProblems;
     long now = clock.getAsLong();
     if (known == null || !isRoutine || now - known.nanos() >= INTERVAL.toNanos()) {
       known = new Problems(ownProblems.now(), now);
       reportedProblems = known;
     }
-    return known.lines();
+    return known.findings();
   }
 
   private List<Integer> wholeShards() {

@@ -8,12 +8,15 @@ import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Origin;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Question;
 import io.troupe.sharding.internal.cluster.health.HealthMessage.Release;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.LastResult;
+import io.troupe.sharding.internal.proto.health.FindingRecord;
 import io.troupe.sharding.internal.proto.health.HealthEnvelope;
 import io.troupe.sharding.internal.proto.health.NodeRecord;
 import io.troupe.sharding.internal.proto.health.NodeSet;
 import io.troupe.sharding.internal.proto.health.ReplicaRecord;
 import io.troupe.sharding.internal.proto.health.StopRecord;
+import io.troupe.sharding.ring.Finding;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,6 +27,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 
@@ -96,8 +100,20 @@ public class HealthSerializer extends SerializerWithStringManifest {
             .addAllWholeShards(report.wholeShards())
             .setFreeBytes(report.disk().freeBytes())
             .setTotalBytes(report.disk().totalBytes())
-            .addAllEntityTypes(report.entityTypes())
-            .addAllProblems(report.problems());
+            .addAllEntityTypes(report.entityTypes());
+    for (Finding finding : report.problems()) {
+      if (finding.equals(FindingCode.ofLine(finding.summary()))) {
+        record.addProblems(finding.summary());
+      } else {
+        record
+            .addFindingsBuilder()
+            .setCode(finding.code())
+            .setSeverity(FindingRecord.Severity.valueOf(finding.severity().name()))
+            .addAllNodes(finding.nodes().stream().map(NodeId::value).toList())
+            .setSummary(finding.summary())
+            .setRemedy(finding.remedy());
+      }
+    }
     report.unreachable().forEach(node -> record.addUnreachable(node.value()));
     report.survivors().forEach(node -> record.addSurvivors(node.value()));
     report.reserved().forEach(stop -> record.addReserved(record(stop)));
@@ -166,6 +182,15 @@ public class HealthSerializer extends SerializerWithStringManifest {
     }
   }
 
+  private static Finding finding(FindingRecord read) {
+    return new Finding(
+        read.getCode(),
+        Finding.Severity.valueOf(read.getSeverity().name()),
+        read.getNodesList().stream().map(NodeId::new).toList(),
+        read.getSummary(),
+        read.getRemedy());
+  }
+
   private static NodeReport.Stop stop(StopRecord read) {
     return new NodeReport.Stop(new NodeId(read.getNode()), read.getRun());
   }
@@ -201,7 +226,10 @@ public class HealthSerializer extends SerializerWithStringManifest {
         read.getUnreachableList().stream().map(NodeId::new).toList(),
         List.copyOf(read.getEntityTypesList()),
         read.getReservedList().stream().map(HealthSerializer::stop).toList(),
-        List.copyOf(read.getProblemsList()),
+        Stream.concat(
+                read.getFindingsList().stream().map(HealthSerializer::finding),
+                read.getProblemsList().stream().map(FindingCode::ofLine))
+            .toList(),
         read.getSurvivorsList().stream().map(NodeId::new).toList(),
         read.getLacksRing(),
         read.getLeaderQuotaPlusOne() == 0

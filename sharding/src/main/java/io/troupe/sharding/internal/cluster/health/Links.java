@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,30 +34,40 @@ record Links(HealthCheck check) {
         : Absence.UNKNOWN;
   }
 
-  /** Returns a line for each node with cut links, and for the other nodes that are away. */
-  List<String> problems(List<NodeId> away) {
+  /**
+   * Returns a finding for each node with cut links, and for the other nodes that are away.
+   *
+   * @param degraded the number of shards that are served but lack a replica
+   */
+  List<Finding> problems(List<NodeId> away, int degraded) {
+    String effect = degraded == 0 ? "" : "; shards that are served but lack a replica: " + degraded;
     return Stream.of(
             Survey.nodesOf(check.now().placement()).stream().flatMap(this::cutLinksOf),
-            line(
-                away,
-                Absence.ENDED,
-                "the machines of the nodes %s refuse connections: start those nodes, unless they"
-                    + " run behind a firewall"),
-            line(
-                away,
-                Absence.UNKNOWN,
-                "the nodes %s are silent, and may still run: check their machines and the network"))
-        .flatMap(lines -> lines)
+            having(Absence.ENDED, away)
+                .map(
+                    nodes ->
+                        FindingCode.NODE_DOWN.of(
+                            nodes,
+                            "the machines of the nodes " + nodes + " refuse connections" + effect,
+                            "start those nodes, unless they run behind a firewall")),
+            having(Absence.UNKNOWN, away)
+                .map(
+                    nodes ->
+                        FindingCode.NODE_UNREACHABLE.of(
+                            nodes,
+                            "the nodes " + nodes + " are silent, and may still run" + effect,
+                            "check their machines and the network")))
+        .flatMap(findings -> findings)
         .toList();
   }
 
-  private Stream<String> line(List<NodeId> away, Absence absence, String words) {
+  private Stream<List<NodeId>> having(Absence absence, List<NodeId> away) {
     List<NodeId> nodes = away.stream().filter(node -> absenceOf(node) == absence).toList();
-    return nodes.isEmpty() ? Stream.of() : Stream.of(words.formatted(nodes));
+    return nodes.isEmpty() ? Stream.of() : Stream.of(nodes);
   }
 
   /** Names each link once, at the first of its ends, so that all nodes have the same line. */
-  private Stream<String> cutLinksOf(NodeId node) {
+  private Stream<Finding> cutLinksOf(NodeId node) {
     Set<NodeId> others = new TreeSet<>();
     check.now().report(node).ifPresent(report -> others.addAll(report.unreachable()));
     check.now().reports().stream()
@@ -65,9 +77,11 @@ record Links(HealthCheck check) {
     return others.isEmpty()
         ? Stream.of()
         : Stream.of(
-            ("the link between node %s and %s is cut, although both ends run: check the network,"
-                    + " and look for a quarantine in their logs")
-                .formatted(node, others));
+            FindingCode.LINK_CUT.of(
+                Stream.concat(Stream.of(node), others.stream()).toList(),
+                "the link between node %s and %s is cut, although both ends run"
+                    .formatted(node, others),
+                "check the network, and look for a quarantine in their logs"));
   }
 
   private boolean isCut(NodeId from, NodeId to) {

@@ -4,6 +4,7 @@ import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.persistence.DiskSpace;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.SortedMap;
@@ -34,7 +35,7 @@ public record NodeReport(
     List<NodeId> unreachable,
     List<String> entityTypes,
     List<Stop> reserved,
-    List<String> problems,
+    List<Finding> problems,
     List<NodeId> survivors,
     boolean lacksRing,
     OptionalInt leaderQuota,

@@ -3,7 +3,9 @@ package io.troupe.sharding.internal.cluster.health;
 import io.troupe.actors.spi.ReplicaReport;
 import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -11,37 +13,41 @@ import java.util.function.Predicate;
 /** The way to have a shard served again that gives up least. Pure. */
 enum Remedy {
   UNCLEAR(
-      "it is not clear yet what the shards %s need: wait, and if this lasts, see the logs of their"
-          + " nodes"),
+      "it is not clear yet what the shards %s need",
+      "wait, and if this lasts, see the logs of their nodes"),
   WAIT(
-      "the running nodes can serve the shards %s without a recovery: wait, and if this lasts, see"
-          + " their logs"),
+      "the running nodes can serve the shards %s without a recovery",
+      "wait, and if this lasts, see their logs"),
   MEND_LINKS(
-      "the shards %s need nodes that run, but that this node does not reach: mend the network"),
+      "the shards %s need nodes that run, but that this node does not reach", "mend the network"),
   FIND_NODES(
-      "the shards %s need nodes that are away, and may still run: check the network, and start"
-          + " those that have stopped"),
+      "the shards %s need nodes that are away, and may still run",
+      "check the network, and start those that have stopped"),
   START_NODES(
-      "the shards %s need nodes that are away: start those. Only if their disks are lost for good,"
-          + " run `troupe recover`, which gives up the writes that only they had"),
+      "the shards %s need nodes that are away",
+      "start those. Only if their disks are lost for good, run `troupe recover`, which gives up the"
+          + " writes that only they had"),
   START_OR_RESTORE(
-      "no reachable node has a whole state of the shards %s: bring back the nodes that are away. If"
-          + " their disks are lost for good, keep this store's data directories, and restore a"
-          + " backup"),
+      "no reachable node has a whole state of the shards %s",
+      "bring back the nodes that are away. If their disks are lost for good, keep this store's data"
+          + " directories, and restore a backup"),
   RECOVER(
-      "the shards %s have lost the disks of a majority: run `troupe recover`, which gives up the"
-          + " writes that only those disks had"),
+      "the shards %s have lost the disks of a majority",
+      "run `troupe recover`, which gives up the writes that only those disks had"),
   RESTORE_WITHOUT_RING(
-      "the shards %s cannot be recovered, as all disks of the group ring are lost: bring one back,"
-          + " or keep the nodes' data directories and restore a backup"),
+      "the shards %s cannot be recovered, as all disks of the group ring are lost",
+      "bring one back, or keep the nodes' data directories and restore a backup"),
   RESTORE(
-      "no node has a whole state of the shards %s that it can read: check the disks. If that does"
-          + " not help, keep the nodes' data directories, and restore a backup");
+      "no node has a whole state of the shards %s that it can read",
+      "check the disks. If that does not help, keep the nodes' data directories, and restore a"
+          + " backup");
 
-  private final String words;
+  private final String summary;
+  private final String advice;
 
-  Remedy(String words) {
-    this.words = words;
+  Remedy(String summary, String advice) {
+    this.summary = summary;
+    this.advice = advice;
   }
 
   /**
@@ -124,8 +130,8 @@ enum Remedy {
                 it -> it.condition() == Condition.LACKS_STATE && it.storedIndex() > newestState);
   }
 
-  /** Returns a line for the operator. */
-  String of(List<Integer> shards) {
-    return words.formatted(shards);
+  Finding of(List<Integer> shards, List<NodeId> away) {
+    return FindingCode.SHARDS_UNAVAILABLE.of(
+        away, "shards are not served; " + summary.formatted(shards), advice);
   }
 }

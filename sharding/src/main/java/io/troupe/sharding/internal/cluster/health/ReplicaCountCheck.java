@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,25 +85,28 @@ public final class ReplicaCountCheck {
   }
 
   /**
-   * Returns the lines for health.
+   * Returns the findings for health.
    *
    * @param isDegraded whether a node is away, or a shard lacks a replica
    */
-  static List<String> problems(Placement placement, boolean isDegraded) {
-    List<String> problems = new ArrayList<>();
+  static List<Finding> problems(Placement placement, boolean isDegraded) {
+    List<Finding> problems = new ArrayList<>();
     List<List<NodeId>> rows = placement.table().replicas();
     long larger = rows.stream().filter(row -> row.size() > placement.replicas()).count();
     if (isDegraded && larger > 0) {
       problems.add(
-          "the lowering to %d replicas waits for nodes that are away or do not count; shards that still have more: %d"
-              .formatted(placement.replicas(), larger));
+          FindingCode.LOWERING_WAITS.of(
+              "the lowering to %d replicas waits for nodes that are away or do not count; shards that still have more: %d"
+                  .formatted(placement.replicas(), larger),
+              "bring those nodes back, or drain them"));
     }
     if (Math.min(placement.replicas(), placement.members().size()) >= SURVIVES_TWO
         && placement.ringVoters().size() < SURVIVES_TWO) {
       problems.add(
-          ("the group ring has only the voters %s, and does not survive the loss of two nodes, as"
-                  + " %d replicas do: run five nodes of which at most two share a rack")
-              .formatted(placement.ringVoters(), placement.replicas()));
+          FindingCode.TOO_FEW_RING_VOTERS.of(
+              "the group ring has only the voters %s, and does not survive the loss of two nodes, as %d replicas do"
+                  .formatted(placement.ringVoters(), placement.replicas()),
+              "run five nodes of which at most two share a rack"));
     }
     return problems;
   }

@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,62 +16,67 @@ public enum Trouble {
   AWAY(
       Vote.LOST,
       Outlook.LASTS,
-      "is away, or does not answer: check whether it runs, its log, and the network"),
-  STOPPING(Vote.GIVEN, Outlook.LASTS, "is stopping: wait until it is back and ready"),
+      "is away, or does not answer",
+      "check whether it runs, its log, and the network"),
+  STOPPING(Vote.GIVEN, Outlook.LASTS, "is stopping", "wait until it is back and ready"),
   /** A shutdown does not wait for such a node, whose own shutdown will see this one. */
   RESERVED(
       Vote.GIVEN,
       Outlook.HARMLESS,
-      "was told just now that it may stop: wait until it is back and ready, or for "
-          + Reservations.LIFETIME.toSeconds()
-          + " s"),
+      "was told just now that it may stop",
+      "wait until it is back and ready, or for " + Reservations.LIFETIME.toSeconds() + " s"),
   DAMAGED(
-      Vote.GIVEN, Outlook.MAY_PASS, "has a damaged state or a failing disk: see `troupe status`"),
-  FULL(Vote.GIVEN, Outlook.LASTS, "is short of disk space: enlarge its volume, or add a node"),
+      Vote.GIVEN, Outlook.MAY_PASS, "has a damaged state or a failing disk", "see `troupe status`"),
+  FULL(Vote.GIVEN, Outlook.LASTS, "is short of disk space", "enlarge its volume, or add a node"),
   SILENT(
       Vote.GIVEN,
       Outlook.MAY_PASS,
-      "does not say what its replicas are: see in its log whether it has started the store, or is"
-          + " in a quarantine"),
+      "does not say what its replicas are",
+      "see in its log whether it has started the store, or is in a quarantine"),
   STOPPED(
       Vote.DELAYED,
       Outlook.MAY_PASS,
-      "has replicas that do not run: wait if it is starting, and otherwise see its log"),
+      "has replicas that do not run",
+      "wait if it is starting, and otherwise see its log"),
   EMPTY(
       Vote.LOST,
       Outlook.LASTS,
-      "has empty replicas, which do not count. If its disk was lost, run `troupe replace %1$s`;"
-          + " stop no other node"),
+      "has empty replicas, which do not count",
+      "if its disk was lost, run `troupe replace %1$s`; stop no other node"),
   /** {@link #EMPTY} as it is told while nothing says that a disk was lost. */
   NEW(
       Vote.LOST,
       Outlook.MAY_PASS,
-      "has empty replicas, which do not count yet: wait, and stop no other node"),
+      "has empty replicas, which do not count yet",
+      "wait, and stop no other node"),
   LOST_LOG(
       Vote.LOST,
       Outlook.LASTS,
-      "has lost its disk, and does not count in majorities: run `troupe replace %1$s`; stop no"
-          + " other node"),
+      "has lost its disk, and does not count in majorities",
+      "run `troupe replace %1$s`; stop no other node"),
   OLD_COPY(
       Vote.LOST,
       Outlook.LASTS,
-      "was started on an old copy of its disk, and does not count in majorities: run `troupe"
-          + " replace %1$s`; stop no other node"),
+      "was started on an old copy of its disk, and does not count in majorities",
+      "run `troupe replace %1$s`; stop no other node"),
   LACKS_STATE(
       Vote.DELAYED,
       Outlook.MAY_PASS,
-      "waits to be filled again after its state was damaged: stop no other node"),
+      "waits to be filled again after its state was damaged",
+      "stop no other node"),
   LEARNING(
       Vote.DELAYED,
       Outlook.MAY_PASS,
-      "is receiving the state, and does not vote yet: wait, and stop no other node"),
+      "is receiving the state, and does not vote yet",
+      "wait, and stop no other node"),
   BEHIND(
       Vote.GIVEN,
       Outlook.PASSES,
-      "has not caught up with the leaders: wait, and check its disk and its network"),
+      "has not caught up with the leaders",
+      "wait, and check its disk and its network"),
   /** Two followers may each hear the leader, and not one another. */
-  CUT_OFF(Vote.GIVEN, Outlook.PASSES, "is not reached by another voter: check the network"),
-  STARTING(Vote.GIVEN, Outlook.PASSES, "is starting: wait until it is ready");
+  CUT_OFF(Vote.GIVEN, Outlook.PASSES, "is not reached by another voter", "check the network"),
+  STARTING(Vote.GIVEN, Outlook.PASSES, "is starting", "wait until it is ready");
 
   /** Whether the group has the node's vote, as long as no node stops. */
   public enum Vote {
@@ -93,12 +100,14 @@ public enum Trouble {
 
   private final Vote vote;
   private final Outlook outlook;
-  private final String words;
+  private final String summary;
+  private final String advice;
 
-  Trouble(Vote vote, Outlook outlook, String words) {
+  Trouble(Vote vote, Outlook outlook, String summary, String advice) {
     this.vote = vote;
     this.outlook = outlook;
-    this.words = words;
+    this.summary = summary;
+    this.advice = advice;
   }
 
   public Vote vote() {
@@ -126,7 +135,27 @@ public enum Trouble {
 
   /** Returns a line for the operator. */
   String of(NodeId node) {
-    return "node " + node + " " + words.formatted(node);
+    return findingOf(node).line();
+  }
+
+  Finding findingOf(NodeId node) {
+    return code().of(List.of(node), "node " + node + " " + summary, advice.formatted(node));
+  }
+
+  private FindingCode code() {
+    return switch (this) {
+      case AWAY -> FindingCode.NODE_UNREACHABLE;
+      case DAMAGED -> FindingCode.STATE_DAMAGED;
+      case FULL -> FindingCode.DISK_LOW;
+      case SILENT -> FindingCode.NODE_NOT_REPORTING;
+      case STOPPED -> FindingCode.REPLICAS_STOPPED;
+      case EMPTY, LOST_LOG -> FindingCode.DISK_LOST;
+      case OLD_COPY -> FindingCode.OLD_COPY;
+      case NEW, LACKS_STATE, LEARNING -> FindingCode.REPLICAS_FILLING;
+      case BEHIND -> FindingCode.REPLICAS_BEHIND;
+      case CUT_OFF -> FindingCode.LINK_CUT;
+      case STOPPING, RESERVED, STARTING -> FindingCode.OTHER; // these only hold up a stop
+    };
   }
 
   /** Returns a short phrase that names some of the groups. */

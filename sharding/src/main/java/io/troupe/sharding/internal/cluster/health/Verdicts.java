@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.LastResult;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
 import java.util.List;
@@ -13,7 +14,7 @@ import java.util.stream.Collectors;
  * so it is kept for as long as the facts stay the same. Thread-safe.
  */
 final class Verdicts {
-  private record Own(boolean isRefilling, List<String> problems) {}
+  private record Own(boolean isRefilling, List<Finding> problems) {}
 
   private final HealthCheck check;
   private final Set<NodeId> peers;
@@ -55,7 +56,7 @@ final class Verdicts {
             .allMatch(it -> other.report(it.node()).filter(it::hasSameProblems).isPresent());
   }
 
-  Health health(boolean isRefilling, List<String> problemsHere) {
+  Health health(boolean isRefilling, List<Finding> problemsHere) {
     return health.apply(new Own(isRefilling, problemsHere));
   }
 

@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.cluster.leave;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Action;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Step;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,15 +22,15 @@ final class LeaveLog {
   private Duration nextLine = FIRST_LINE;
   private int mostGroups;
   private @Nullable String warning;
-  private volatile List<String> progress = List.of();
+  private volatile List<Finding> progress = List.of();
 
   LeaveLog(NodeId self, Duration timeout) {
     this.self = self;
     this.timeout = timeout;
   }
 
-  /** Returns a line about what the shutdown waits for, while it waits. */
-  List<String> progress() {
+  /** Returns a finding about what the shutdown waits for, while it waits. */
+  List<Finding> progress() {
     return progress;
   }
 
@@ -45,7 +47,7 @@ final class LeaveLog {
                 mostGroups - step.groups().size(),
                 mostGroups,
                 step.harm());
-    progress = List.of(line);
+    progress = List.of(FindingCode.STOP_WAITS.of(line, "wait, and stop no other node"));
     if (elapsed.compareTo(nextLine) >= 0) {
       nextLine = elapsed.plus(BETWEEN_LINES);
       LOG.info("{}. At most {} s are left", line, timeout.minus(elapsed).toSeconds());

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.shard.database.ScanActor;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import java.util.HashSet;
 import java.util.List;
@@ -116,7 +117,7 @@ public final class Maintenance {
   }
 
   /** Returns why erased data stays in this node's files, if it does. */
-  public List<String> problems() {
+  public List<Finding> problems() {
     return Optional.ofNullable(scrub).map(NodeScrub::problems).orElse(List.of());
   }
 

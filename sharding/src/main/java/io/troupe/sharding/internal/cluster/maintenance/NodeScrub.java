@@ -7,6 +7,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.PassOffset;
@@ -14,6 +15,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.internal.shard.machine.ErasedTraces;
+import io.troupe.sharding.ring.Finding;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -143,11 +145,14 @@ final class NodeScrub {
   }
 
   /** Returns a line for the operator if the last round has failed. */
-  List<String> problems() {
+  List<Finding> problems() {
     String why = failure;
     return why == null
         ? List.of()
-        : List.of("the files of this node still have erased data: " + why);
+        : List.of(
+            FindingCode.ERASURE_INCOMPLETE.of(
+                "the files of this node still have erased data: " + why,
+                "remove that cause; the node tries again by itself"));
   }
 
   private void end(long last, @Nullable Throwable thrown) {

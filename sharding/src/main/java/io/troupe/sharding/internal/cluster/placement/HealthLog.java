@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.placement;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import java.util.List;
 import org.slf4j.Logger;
@@ -24,7 +25,8 @@ final class HealthLog {
   }
 
   void check(Health health) {
-    List<String> problems = health.problems();
+    List<String> problems =
+        health.findings().stream().map(it -> "[" + it.code() + "] " + it.line()).toList();
     checks = problems.equals(seen) ? checks + 1 : 1;
     seen = problems;
     if (checks < STEADY_CHECKS || problems.equals(logged)) {
@@ -33,7 +35,7 @@ final class HealthLog {
     logged = problems;
     if (problems.isEmpty()) {
       LOG.info("node {}: the store is healthy again", self);
-    } else if (health.unavailable().isEmpty()) {
+    } else if (health.findings().get(0).severity() != Finding.Severity.CRITICAL) {
       LOG.warn(DEGRADED, self, String.join("; ", problems));
     } else {
       LOG.error(DEGRADED, self, String.join("; ", problems));

@@ -8,8 +8,10 @@ import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.fitness.Fitness;
 import io.troupe.sharding.internal.cluster.fitness.FitnessView;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.ProblemSources;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -94,7 +96,7 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   private final TypeWatch types;
   private final Surroundings surroundings;
   private final RandomGenerator random;
-  private volatile List<String> problems = List.of();
+  private volatile List<Finding> problems = List.of();
   private long ledBefore;
   private long ledAsTold;
 
@@ -256,18 +258,19 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     return this;
   }
 
-  private Stream<String> failures(List<Offer> offers) {
+  private Stream<Finding> failures(List<Offer> offers) {
     return offers.stream()
         .flatMap(offer -> offer.lead().attempts.failureWith(offer.target()).stream())
         .distinct()
         .map(
             cause ->
-                ("node %s could not hand a shard over, because %s. It tries again, with growing"
-                        + " pauses: check the other node's log, disk and network")
-                    .formatted(self, cause));
+                FindingCode.HAND_OVER_FAILS.of(
+                    "node %s could not hand a shard over, because %s. It tries again, with growing pauses"
+                        .formatted(self, cause),
+                    "check the other node's log, disk and network"));
   }
 
-  private Optional<String> lackingTypes(List<Lead> here, LeaderChoice choice) {
+  private Optional<Finding> lackingTypes(List<Lead> here, LeaderChoice choice) {
     List<String> lacking =
         here.stream()
             .flatMap(lead -> choice.lacking(lead.shard.number()))
@@ -278,9 +281,10 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     return lacking.isEmpty() || types.isStopping()
         ? Optional.empty()
         : Optional.of(
-            ("node %s leads shards but has not started the entity types %s, which are in use: start"
-                    + " them on every node that holds shards, or finish the deployment")
-                .formatted(self, lacking));
+            FindingCode.TYPES_MISSING.of(
+                "node %s leads shards but has not started the entity types %s, which are in use"
+                    .formatted(self, lacking),
+                "start them on every node that holds shards, or finish the deployment"));
   }
 
   /** One line for all shards, once nothing has changed for a while. */

@@ -8,11 +8,14 @@ import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.health.Surveyor;
 import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.Majority;
 import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -82,7 +85,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
   private final Set<Integer> surveyed = new HashSet<>();
 
   private Placement placement;
-  private volatile List<String> problems = List.of();
+  private volatile List<Finding> problems = List.of();
 
   private PlacementActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
     super(context);
@@ -247,17 +250,19 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
         && placement.nodes().size() == placement.members().size();
   }
 
-  private List<String> waitingMoves() {
+  private List<Finding> waitingMoves() {
     return placement.moves().entrySet().stream()
         .filter(move -> setup.replicas().get(move.getKey()).leads())
         .filter(move -> waitsForAskedType(move.getKey(), setup.types().choice()))
         .map(
             move ->
-                ("a shard does not move, because the nodes %s lack entity types that get messages:"
-                        + " start the types there, or drain or stop node %s")
-                    .formatted(move.getValue(), setup.self()))
+                FindingCode.TYPES_MISSING.of(
+                    move.getValue(),
+                    "a shard does not move, because the nodes %s lack entity types that get messages"
+                        .formatted(move.getValue()),
+                    "start the types there, or drain or stop node " + setup.self()))
         .distinct()
-        .sorted()
+        .sorted(Comparator.comparing(Finding::summary))
         .toList();
   }
 

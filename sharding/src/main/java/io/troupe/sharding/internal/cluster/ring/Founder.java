@@ -2,10 +2,12 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Proposal;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Finding;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -89,14 +91,15 @@ final class Founder {
   }
 
   /** Returns a problem if the store has outgrown this node, which could found it again alone. */
-  static List<String> problems(NodeId self, RingSettings settings, RingState state, Instant now) {
+  static List<Finding> problems(NodeId self, RingSettings settings, RingState state, Instant now) {
     return settings.nodes().equals(List.of(self))
             && now.isBefore(settings.mayFoundUntil())
             && RingRecords.nodes(state.getMembersList()).stream().anyMatch(it -> !it.equals(self))
         ? List.of(
-            ("the store has outgrown its only founder %s, which may found a second store if it"
-                    + " loses its disk: restart that node with troupe.sharding.may-found = off")
-                .formatted(self))
+            FindingCode.FOUNDER_MAY_FOUND.of(
+                "the store has outgrown its only founder %s, which may found a second store if it loses its disk"
+                    .formatted(self),
+                "restart that node with troupe.sharding.may-found = off"))
         : List.of();
   }
 
@@ -114,7 +117,7 @@ final class Founder {
 
   /** Called each second once the store is founded. A developer's node may have only its log. */
   void warnIfLeftAlone(RingState state, boolean hasLeader) {
-    Optional<String> problem =
+    Optional<Finding> problem =
         LoneFounder.problem(self, state, hasLeader, ReplicaHost.get(system)::isReachable);
     ticksAlone = problem.isPresent() ? ticksAlone + 1 : 0;
     if (ticksAlone == QUIET_ATTEMPTS) {

@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -19,7 +21,7 @@ final class LoneFounder {
    *
    * @param hasLeader whether the ring group has one, as after a recovery
    */
-  static Optional<String> problem(
+  static Optional<Finding> problem(
       NodeId self, RingState state, boolean hasLeader, Predicate<NodeId> isReachable) {
     List<NodeId> others =
         RingRecords.nodes(state.getMembersList()).stream().filter(it -> !it.equals(self)).toList();
@@ -29,11 +31,13 @@ final class LoneFounder {
             && others.size() > 1
             && others.stream().noneMatch(isReachable)
         ? Optional.of(
-            ("the nodes %s have joined the store of %s and are all away, so it has no majority."
-                    + " Start them with their data directories. To go back to one node, then run"
-                    + " `troupe replicas 1 --yes`, and drain them. Only if they are stopped and"
-                    + " their directories are gone, run `troupe recover`")
-                .formatted(others, self))
+            FindingCode.FOUNDER_ALONE.of(
+                others,
+                "the nodes %s have joined the store of %s and are all away, so it has no majority"
+                    .formatted(others, self),
+                "start them with their data directories. To go back to one node, then run `troupe"
+                    + " replicas 1 --yes`, and drain them. Only if they are stopped and their"
+                    + " directories are gone, run `troupe recover`"))
         : Optional.empty();
   }
 }

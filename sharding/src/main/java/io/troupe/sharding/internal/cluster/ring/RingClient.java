@@ -22,6 +22,7 @@ import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.Scrubbed;
 import io.troupe.sharding.internal.proto.ring.SetReplicas;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Placement;
 import java.time.Instant;
 import java.util.Collection;
@@ -146,7 +147,7 @@ public final class RingClient {
   }
 
   /** Returns the problems, for health, of a store that has a sole founder. */
-  public List<String> problems() {
+  public List<Finding> problems() {
     Instant now = Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
     return Stream.of(
             Founder.problems(self.node(), settings, newest, now).stream(),

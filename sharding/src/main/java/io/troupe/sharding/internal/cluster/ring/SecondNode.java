@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -27,15 +29,18 @@ final class SecondNode {
   }
 
   /** Returns the line for health if the node is away. */
-  static Optional<String> problem(RingState state, Predicate<NodeId> isReachable) {
+  static Optional<Finding> problem(RingState state, Predicate<NodeId> isReachable) {
     return of(state)
         .filter(isReachable.negate())
         .map(
             node ->
-                ("a store of two nodes serves only while both run, and node %s is away. To go back"
-                        + " to one node, start %s with its data directory, and stop it with SIGTERM"
-                        + " or Ctrl-C while this node runs. If that directory is gone, run `troupe"
-                        + " recover`")
-                    .formatted(node, node));
+                FindingCode.FOUNDER_ALONE.of(
+                    List.of(node),
+                    "a store of two nodes serves only while both run, and node %s is away"
+                        .formatted(node),
+                    "to go back to one node, start "
+                        + node
+                        + " with its data directory, and stop it with SIGTERM or Ctrl-C while this"
+                        + " node runs. If that directory is gone, run `troupe recover`"));
   }
 }

@@ -2,7 +2,9 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -204,11 +206,12 @@ public final class Strangers implements PeerFilter {
   }
 
   /** Returns a line for health for each stranger that runs. */
-  public synchronized List<String> problems() {
+  public synchronized List<Finding> problems() {
     forgetSilent();
     return byAddress.entrySet().stream()
         .map(it -> describe(it.getKey(), it.getValue()))
         .sorted()
+        .map(line -> FindingCode.FOREIGN_NODE.of(line, ""))
         .toList();
   }
 

@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.entity.daemon;
 
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -62,18 +64,18 @@ final class Turns {
     return turn;
   }
 
-  private synchronized List<String> problems() {
+  private synchronized List<Finding> problems() {
     return latest.values().stream()
         .flatMap(turn -> turn.awaited().stream())
         .distinct()
         .sorted()
         .map(
             node ->
-                ("workers of the daemon process %s wait, because node %s may still run them. They"
-                     + " start when it has stopped them, has been restarted, or is removed from the"
-                     + " Pekko Cluster. If it is gone and no downing provider removes it, down it"
-                     + " yourself; without Pekko Cluster, remove it from the store")
-                    .formatted(name, node))
+                FindingCode.WORKERS_WAIT.of(
+                    "workers of the daemon process %s wait, because node %s may still run them. They start when it has stopped them, has been restarted, or is removed from the Pekko Cluster"
+                        .formatted(name, node),
+                    "if it is gone and no downing provider removes it, down it yourself; without"
+                        + " Pekko Cluster, remove it from the store"))
         .toList();
   }
 

@@ -5,6 +5,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.DurableCall;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects.Kind;
 import io.troupe.sharding.internal.entity.views.TypeViews;
@@ -15,6 +16,7 @@ import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +45,7 @@ public final class OnceType {
   private final Duration keyRetention;
   private final AtomicBoolean hasNotedEnvelopes = new AtomicBoolean();
   private final Set<Class<?>> warnedOf = ConcurrentHashMap.newKeySet();
-  private volatile List<String> problems = List.of();
+  private volatile List<Finding> problems = List.of();
 
   /**
    * Checks that the type can have rows.
@@ -193,14 +195,17 @@ public final class OnceType {
         && ByteString.copyFromUtf8(name() + "|" + entityId).size() <= RowLimits.MAX_NAME_BYTES) {
       problems =
           List.of(
-              Printable.of(
-                  "the views of type %s get no rows from an entity, as %s".formatted(name(), why)));
+              FindingCode.VIEW_INCOMPLETE.of(
+                  Printable.of(
+                      "the views of type %s get no rows from an entity, as %s"
+                          .formatted(name(), why)),
+                  "correct the entity's behavior, or remove the views"));
     }
     return effects.hasOnlyViews();
   }
 
   /** Returns a line for health if an entity has run without its views on this node. */
-  public List<String> problems() {
+  public List<Finding> problems() {
     return problems;
   }
 

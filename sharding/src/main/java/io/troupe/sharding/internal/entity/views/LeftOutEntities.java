@@ -1,8 +1,11 @@
 package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.views.KeptView;
 import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.ring.Finding;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,18 +25,20 @@ final class LeftOutEntities {
   }
 
   /** The lines have no ids, as health is open to callers who may not read data. */
-  List<String> problems() {
+  List<Finding> problems() {
     return byShard.values().stream()
         .flatMap(kept -> kept.getViewsList().stream())
         .filter(view -> !view.getIsDropped() && view.getLeftOut() > 0)
         .map(LeftOutEntities::problemOf)
         .distinct()
-        .sorted()
+        .sorted(Comparator.comparing(Finding::summary))
         .toList();
   }
 
-  private static String problemOf(KeptView view) {
-    return "the view %s is read without some entities of type %s. `troupe views` names them: correct or erase them"
-        .formatted(view.getName(), Printable.of(view.getType()));
+  private static Finding problemOf(KeptView view) {
+    return FindingCode.VIEW_INCOMPLETE.of(
+        "the view %s is read without some entities of type %s"
+            .formatted(view.getName(), Printable.of(view.getType())),
+        "correct or erase those that `troupe views` names");
   }
 }

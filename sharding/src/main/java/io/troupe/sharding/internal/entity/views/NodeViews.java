@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.common.ViewSettings;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
+import io.troupe.sharding.ring.Finding;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -155,7 +156,7 @@ public final class NodeViews {
   }
 
   /** Returns the lines for this node's health. */
-  public List<String> problems() {
+  public List<Finding> problems() {
     return leftOut.problems();
   }
 

@@ -2,7 +2,9 @@ package io.troupe.sharding.internal.plugins.journal;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.SwitchSettings;
+import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -53,7 +55,7 @@ public final class PluginIds {
   private final Map<Kind, String> owners = new ConcurrentHashMap<>();
 
   /** The first of each kind. The log has all. */
-  private final Map<Kind, String> problems = new ConcurrentSkipListMap<>();
+  private final Map<Kind, Finding> problems = new ConcurrentSkipListMap<>();
 
   PluginIds(Config system) {
     this.system = system;
@@ -98,25 +100,27 @@ public final class PluginIds {
                 kind.defaultId(system).filter(it -> !sharesData(system.getConfig(it))).orElse(id));
     if (!owner.equals(id)) {
       problems.putIfAbsent(kind, describe(owner, id));
-      LOG.warn("On this node, {}", describe(owner, id));
+      LOG.warn("On this node, {}", describe(owner, id).line());
     }
   }
 
-  List<String> problems() {
+  List<Finding> problems() {
     return List.copyOf(problems.values());
   }
 
   /** The id that starts first differs from node to node, so Troupe's own always counts as first. */
   private static void requireOwnId(Kind kind, String id) {
     if (!id.equals(kind.ownId)) {
-      throw new TroupeConfigurationException(describe(kind.ownId, id));
+      throw new TroupeConfigurationException(describe(kind.ownId, id).line());
     }
   }
 
-  private static String describe(String owner, String id) {
-    return ("the plugin ids %s and %s reach the same data, as a cluster has one store. Use"
-            + " persistence ids that differ between them, and then set %s.%s = on")
-        .formatted(owner, id, id, SHARES_DATA);
+  private static Finding describe(String owner, String id) {
+    return FindingCode.PLUGIN_IDS_SHARE_DATA.of(
+        "the plugin ids %s and %s reach the same data, as a cluster has one store"
+            .formatted(owner, id),
+        "use persistence ids that differ between them, and then set %s.%s = on"
+            .formatted(id, SHARES_DATA));
   }
 
   private static boolean sharesData(Config plugin) {

@@ -4,6 +4,8 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -102,12 +104,16 @@ public final class EngineChange {
   }
 
   /** Returns the progress, or why the node does not run on the configured engine. */
-  public List<String> problems() {
+  public List<Finding> problems() {
     if (isRunning || database.engine().equals(configured) || database.inUse().isEmpty()) {
-      return progress();
+      return progress().stream()
+          .map(line -> FindingCode.ENGINE_CHANGING.of(line, "wait, and stop no other node"))
+          .toList();
     }
     return List.of(
-        "this node runs on %s although troupe.sharding.state.engine is %s: %s"
-            .formatted(database.engine(), configured, obstacle));
+        FindingCode.ENGINE_NOT_CHANGED.of(
+            "this node runs on %s although troupe.sharding.state.engine is %s"
+                .formatted(database.engine(), configured),
+            obstacle));
   }
 }

@@ -11,6 +11,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -20,6 +21,7 @@ import io.troupe.sharding.internal.shard.machine.ShardMachine;
 import io.troupe.sharding.internal.shard.machine.Transfer;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import io.troupe.sharding.internal.shard.machine.storage.ShardStorage;
+import io.troupe.sharding.ring.Finding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -34,6 +36,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -420,7 +423,10 @@ public final class ShardDatabase implements AutoCloseable {
         .filter(now -> !isRefilled())
         .map(now -> now.database().scrub(prefixes(shards)))
         .orElseGet(
-            () -> CompletableFuture.failedStage(new IOException(String.join("; ", problems()))));
+            () ->
+                CompletableFuture.failedStage(
+                    new IOException(
+                        problems().stream().map(Finding::line).collect(Collectors.joining("; ")))));
   }
 
   /** Returns whether damage was found, and not all replicas have a state again. */
@@ -429,11 +435,16 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   /** Returns what is wrong with the database, for the operator. Does not block. */
-  public List<String> problems() {
-    List<String> problems = new ArrayList<>();
+  public List<Finding> problems() {
+    List<Finding> problems = new ArrayList<>();
     damage
         .sign()
-        .map(sign -> "the state on this node is damaged: " + sign + ". " + whatHappens())
+        .map(
+            sign ->
+                (hasOtherReplicas && damage.lastCopies().isEmpty()
+                        ? FindingCode.STATE_DAMAGED
+                        : FindingCode.LAST_COPY_DAMAGED)
+                    .of("the state on this node is damaged: " + sign, whatHappens()))
         .ifPresent(problems::add);
     Optional.ofNullable(hindrance)
         .or(
@@ -445,14 +456,17 @@ public final class ShardDatabase implements AutoCloseable {
         .ifPresent(
             cause ->
                 problems.add(
-                    "the disk of this node fails or is full, and its replicas wait for it: "
-                        + cause));
+                    FindingCode.DISK_FAILS.of(
+                        "the disk of this node fails or is full, and its replicas wait for it: "
+                            + cause,
+                        "check the volume")));
     List<Path> kept = copies;
     if (!kept.isEmpty()) {
       problems.add(
-          "the damaged state of this node is kept in "
-              + kept
-              + " until the other replicas have filled this one; they must run for that");
+          FindingCode.STATE_DAMAGED.of(
+              "the damaged state of this node is kept in %s until the other replicas have filled this one"
+                  .formatted(kept),
+              "they must run for that, so stop no other node"));
     }
     return problems;
   }

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.downing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ class OutsideNodesTest {
   void a_node_that_runs_outside_for_longer_than_joining_takes_is_a_problem() {
     assertThat(outside.check(store, alone, 0)).isEmpty();
     assertThat(outside.check(store, alone, 10))
+        .map(Finding::line)
         .singleElement()
         .asString()
         .contains("two Pekko Clusters", "[b] and a");
@@ -26,10 +28,10 @@ class OutsideNodesTest {
     StoreView whole = Stores.view(new NodeId("a"), Stores.THREE, Stores.nodes("bc"));
     outside.check(store, alone, 0);
 
-    assertThat(outside.check(store, alone, 10).get(0))
+    assertThat(outside.check(store, alone, 10).get(0).line())
         .contains("away first")
         .doesNotContain("restart the smaller side");
-    assertThat(outside.check(whole, alone, 10).get(0)).contains("restart the smaller side");
+    assertThat(outside.check(whole, alone, 10).get(0).line()).contains("restart the smaller side");
   }
 
   @Test

@@ -8,8 +8,12 @@ import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -30,7 +34,7 @@ class HealthCheckTest {
   }
 
   private static Health health(Survey earlier, Reports now) {
-    return check(earlier, now).health(false, List.of("the backup is late"));
+    return check(earlier, now).health(false, lines("the backup is late"));
   }
 
   @Test
@@ -128,7 +132,7 @@ class HealthCheckTest {
   void the_problems_of_other_nodes_are_named_once() {
     Reports reports =
         new Reports()
-            .with("b", b -> b.problems = List.of("the backup is late", "its disk fails"))
+            .with("b", b -> b.problems = lines("the backup is late", "its disk fails"))
             .with("c", c -> c.disk = new Disk(1 << 30, 100L << 30));
 
     assertThat(health(WELL, reports).problems())
@@ -184,7 +188,7 @@ class HealthCheckTest {
                     new Reports().with("b", b -> b.index--),
                     new Reports().with("b", b -> b.unreachable = "c"),
                     new Reports().with("b", b -> b.isDamaged = true),
-                    new Reports().with("b", b -> b.problems = List.of("late")),
+                    new Reports().with("b", b -> b.problems = lines("late")),
                     new Reports().with("b", b -> b.disk = new Disk(1, 100L << 30)))
                 .map(next))
         .noneMatch(now -> verdicts.holdFor(now, WELL, peers, Set.of()));
@@ -196,7 +200,7 @@ class HealthCheckTest {
     Stop stop = new Stop(id("c"), 3);
     Reports reports = new Reports().with("a", a -> a.reserved = List.of(stop));
     reports.node("a").unreachable = "b";
-    reports.node("a").problems = List.of("late");
+    reports.node("a").problems = lines("late");
     reports.majorities = List.of("abc", "abd");
     HealthSerializer serializer = new HealthSerializer();
     List<String> lines = new ArrayList<>();
@@ -213,5 +217,51 @@ class HealthCheckTest {
 
     assertThat(Path.of("src/test/resources/golden/health-level-2.txt"))
         .hasContent(String.join("\n", lines));
+  }
+
+  private static List<Finding> lines(String... lines) {
+    return Stream.of(lines).map(FindingCode::ofLine).toList();
+  }
+
+  @Test
+  void a_cause_hides_its_symptoms_on_its_own_nodes_only() {
+    List<Finding> full =
+        List.of(
+            FindingCode.DISK_FAILS.of("it fails", "check it"),
+            FindingCode.DISK_FULL.of("it is full", "enlarge it"));
+    Reports reports = new Reports("abcde");
+    for (String node : List.of("b", "c")) {
+      reports.node(node).problems = full;
+      reports.node(node).hasReplicas = false;
+    }
+    List.of("b", "c", "d").forEach(node -> reports.node(node).disk = new Disk(1, 100L << 30));
+
+    assertThat(check(reports.survey(), reports).health(false, List.of()).findings())
+        .map(it -> it.code() + " " + it.severity() + " " + it.nodes())
+        .containsExactly("disk-full CRITICAL [b, c]", "disk-low WARNING [d]");
+  }
+
+  @Test
+  void a_report_carries_findings_also_with_the_codes_of_a_later_release() {
+    Reports reports = new Reports().with("a", a -> a.hasReplicas = false);
+    reports.node("a").problems =
+        List.of(new Finding("new-code", Finding.Severity.CRITICAL, ids("bc"), "wrong", "mend it"));
+    HealthMessage answer =
+        new HealthMessage.Answer(2, reports.report("a"), 0, OptionalLong.empty());
+    byte[] bytes = new HealthSerializer().toBinary(answer);
+
+    assertThat(new HealthSerializer().fromBinary(bytes, "A")).isEqualTo(answer);
+    assertThat(Path.of("src/test/resources/golden/health-findings-level-6.txt"))
+        .hasContent(HexFormat.of().formatHex(bytes));
+  }
+
+  @Test
+  void the_manual_has_the_severity_and_the_steps_of_each_code() throws IOException {
+    for (FindingCode code : FindingCode.values()) {
+      String[] link = code.of("", "").manual().split("#", -1);
+      assertThat(Files.readString(Path.of("..", link[0])))
+          .withFailMessage("%s needs `### %s`, and below it %s", link[0], link[1], code.severity())
+          .containsIgnoringCase("### " + link[1] + "\n\n" + code.severity() + ". ");
+    }
   }
 }

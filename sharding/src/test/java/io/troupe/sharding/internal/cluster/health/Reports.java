@@ -11,6 +11,7 @@ import io.troupe.protocols.ring.TokenHash;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import java.util.List;
@@ -40,7 +41,7 @@ public final class Reports {
     public String unreachable = "";
     List<String> types = List.of("Account");
     public List<Stop> reserved = List.of();
-    List<String> problems = List.of();
+    List<Finding> problems = List.of();
     public boolean hasReplicas = true;
     boolean hasShards = true;
     boolean lacksRing;

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.SetReplicas;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
 import java.nio.file.Path;
@@ -285,14 +286,21 @@ class PlanningTest {
     assertThat(health().problems()).isEmpty();
 
     away.add("a");
-    assertThat(health().problems())
+    assertThat(health().findings())
         .containsExactly(
-            "nodes that are away: [a]",
-            "the nodes [a] are silent, and may still run: check their machines and the network",
-            "number of shards that are served but lack a replica: 31");
+            new Finding(
+                "node-unreachable",
+                Finding.Severity.WARNING,
+                List.of(new NodeId("a")),
+                "the nodes [a] are silent, and may still run; shards that are served but lack a"
+                    + " replica: 31",
+                "check their machines and the network"));
 
     away.add("b");
     assertThat(health().unavailable()).hasSize(SHARDS);
+    assertThat(health().findings())
+        .map(Finding::code)
+        .containsExactly("shards-unavailable", "node-unreachable");
     assertThat(health().degraded()).isEmpty();
     assertThat(health().canMove()).isFalse();
   }

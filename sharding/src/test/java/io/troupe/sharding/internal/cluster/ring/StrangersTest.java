@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.ring.Member;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.Table;
+import io.troupe.sharding.ring.Finding;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -77,6 +78,7 @@ class StrangersTest {
 
     assertThat(node.refusal(hello("a", says)).isPresent()).as(name).isEqualTo(message != null);
     assertThat(node.problems())
+        .map(Finding::line)
         .hasSize(message == null ? 0 : 1)
         .allMatch(it -> it.contains(message));
   }
@@ -89,7 +91,7 @@ class StrangersTest {
 
     assertThat(node.refusal(hello("b", "10 true"))).isEmpty();
     assertThat(node.refusal(hello("d", "10 true"))).isEmpty();
-    assertThat(node.problems()).isEmpty();
+    assertThat(node.problems()).map(Finding::line).isEmpty();
   }
 
   @Test
@@ -101,7 +103,10 @@ class StrangersTest {
     in(node, 20, true);
     assertThat(node.refusal(ofEarlierRelease("d", false))).isPresent();
     assertThat(node.refusal(ofEarlierRelease("e", true))).isPresent();
-    assertThat(node.problems()).hasSize(2).allMatch(it -> it.contains("an earlier release"));
+    assertThat(node.problems())
+        .map(Finding::line)
+        .hasSize(2)
+        .allMatch(it -> it.contains("an earlier release"));
     assertThat(node(20, false).refusal(ofEarlierRelease("e", true))).isEmpty();
   }
 
@@ -136,7 +141,7 @@ class StrangersTest {
 
     nowNanos += Strangers.FORGET_AFTER.toNanos() + 1;
 
-    assertThat(node.problems()).isEmpty();
+    assertThat(node.problems()).map(Finding::line).isEmpty();
   }
 
   @ParameterizedTest

@@ -1,0 +1,109 @@
+package io.troupe.sharding.internal.common;
+
+import static io.troupe.sharding.ring.Finding.Severity.CRITICAL;
+import static io.troupe.sharding.ring.Finding.Severity.INFO;
+import static io.troupe.sharding.ring.Finding.Severity.WARNING;
+
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * The codes of health's findings. Each has a section in {@code docs/operate/findings.md}. Users'
+ * alerts name the codes, so a released constant is never renamed.
+ */
+public enum FindingCode {
+  // Nodes and network
+  NODE_DOWN(WARNING),
+  NODE_UNREACHABLE(WARNING),
+  LINK_CUT(WARNING),
+  ARTERY_BLOCKED(WARNING),
+  CLUSTER_SPLIT(WARNING),
+  FOREIGN_NODE(WARNING),
+  NODE_NOT_REPORTING(WARNING),
+  CPU_STARVED(WARNING),
+  STOP_WAITS(INFO),
+
+  // Shards and replicas
+  SHARDS_UNAVAILABLE(CRITICAL),
+  RING_UNAVAILABLE(WARNING),
+  FOUNDER_ALONE(WARNING),
+  REPLICAS_STOPPED(WARNING),
+  REPLICAS_FILLING(WARNING),
+  REPLICAS_BEHIND(WARNING),
+  LOWERING_WAITS(WARNING),
+  TOO_FEW_RACKS(WARNING),
+  TOO_FEW_RING_VOTERS(WARNING),
+  HAND_OVER_FAILS(WARNING),
+
+  // Disks
+  WRITES_MAY_BE_LOST(CRITICAL),
+  REPLICAS_SET_ASIDE(CRITICAL),
+  OLD_COPY(WARNING),
+  DISK_LOST(WARNING),
+  DISK_LOW(WARNING),
+  DISK_RESERVE(CRITICAL),
+  DISK_FULL(CRITICAL),
+  DISK_FAILS(CRITICAL),
+  FILES_LOST(CRITICAL),
+  STATE_DAMAGED(WARNING),
+  LAST_COPY_DAMAGED(CRITICAL),
+  ERASURE_INCOMPLETE(WARNING),
+  ENGINE_CHANGING(INFO),
+  ENGINE_NOT_CHANGED(WARNING),
+
+  // Backups
+  BACKUP_FAILED(WARNING),
+  BACKUP_OVERDUE(WARNING),
+  BACKUP_DAMAGED(WARNING),
+  RESTORE_AWAITED(WARNING),
+
+  // The application and its settings
+  ENTITIES_FAIL(WARNING),
+  ENTITIES_DO_NOT_STOP(WARNING),
+  TYPES_MISSING(WARNING),
+  DELIVERY_OVERDUE(WARNING),
+  CALLS_PAUSED(INFO),
+  VIEW_INCOMPLETE(WARNING),
+  WORKERS_WAIT(WARNING),
+  PARTLY_SWITCHED(CRITICAL),
+  PLUGIN_IDS_SHARE_DATA(WARNING),
+  FOUNDER_MAY_FOUND(WARNING),
+
+  /** A line from an earlier release, or a check that has thrown. */
+  OTHER(WARNING);
+
+  private final String code = name().toLowerCase(Locale.ROOT).replace('_', '-');
+  private final Finding.Severity severity;
+
+  FindingCode(Finding.Severity severity) {
+    this.severity = severity;
+  }
+
+  public String code() {
+    return code;
+  }
+
+  public Finding.Severity severity() {
+    return severity;
+  }
+
+  public boolean isOf(Finding finding) {
+    return code.equals(finding.code());
+  }
+
+  /** Returns a finding about the node that reports it. */
+  public Finding of(String summary, String remedy) {
+    return of(List.of(), summary, remedy);
+  }
+
+  public Finding of(List<NodeId> nodes, String summary, String remedy) {
+    return new Finding(code, severity, nodes, summary, remedy);
+  }
+
+  /** Returns the finding for a line that has come without a code. */
+  public static Finding ofLine(String line) {
+    return OTHER.of(line, "");
+  }
+}
