@@ -189,6 +189,18 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Rejects an old copy or a clone of a disk, and takes back the replicas that this node has set
+   * aside for it. They run again from this node's next start. <b>The store goes on without the
+   * writes that were made on the copy's side.</b> Refused while a node of that side is reachable,
+   * after {@link #admitOldCopy}, and if this node knows of no copy.
+   *
+   * @return the placement at the time of the decision
+   */
+  public CompletionStage<AdminResult<Placement>> rejectCopy() {
+    return members.rejectCopy();
+  }
+
+  /**
    * Changes how many replicas each shard has, while the store serves. The store keeps that number,
    * whatever {@code troupe.sharding.replicas} says.
    *

@@ -149,6 +149,10 @@ public enum Feature {
   LISTED_MENDS(6),
   /** The writes of an entity whose id is too long for rows do not close a view. */
   LONG_IDS_LEFT_OUT(6),
+  /** A hello has its sender's histories, by which the nodes of a clone are noticed. */
+  CLONE_DETECTION(6),
+  /** A node answers the token of a direct connection that asks for that. */
+  ANSWERED_CONNECTIONS(6),
   ;
 
   private final int level;

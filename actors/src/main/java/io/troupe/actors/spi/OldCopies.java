@@ -2,6 +2,9 @@ package io.troupe.actors.spi;
 
 import io.troupe.protocols.NodeId;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 
 /**
  * A node's knowledge of nodes that were started on old copies of their data directories, and could
@@ -35,4 +38,12 @@ public interface OldCopies {
    * @return false, and changes nothing, if this node knows of no such copy
    */
   boolean accept(NodeId node);
+
+  /**
+   * Decides against the copies of which this node is a witness. The replicas that are set aside run
+   * again from this node's next start. If the copy returns, they are set aside again.
+   *
+   * @return why nothing was changed; or empty, once the decision is durable
+   */
+  CompletionStage<Optional<String>> reject(Predicate<NodeId> isReachable);
 }

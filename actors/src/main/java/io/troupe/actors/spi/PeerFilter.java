@@ -30,6 +30,8 @@ public interface PeerFilter {
    * @param refuses whether it turns this node away
    * @param isOfEarlierRelease whether its release may have no filters
    * @param isTooOld whether it does not understand this node's compatibility level
+   * @param isClone whether it is of another cluster, which runs on copies of the same disks. It is
+   *     then turned away whatever the filter says
    */
   record Visitor(
       NodeId node,
@@ -38,7 +40,20 @@ public interface PeerFilter {
       String says,
       boolean refuses,
       boolean isOfEarlierRelease,
-      boolean isTooOld) {}
+      boolean isTooOld,
+      boolean isClone) {
+    /** Makes a visitor that is of no clone. */
+    public Visitor(
+        NodeId node,
+        String address,
+        long incarnation,
+        String says,
+        boolean refuses,
+        boolean isOfEarlierRelease,
+        boolean isTooOld) {
+      this(node, address, incarnation, says, refuses, isOfEarlierRelease, isTooOld, false);
+    }
+  }
 
   /** Returns what this node says of itself in each hello. */
   String introduction();
@@ -48,4 +63,13 @@ public interface PeerFilter {
    * hello, and for each peer again in every seek interval.
    */
   Optional<String> refusal(Visitor visitor);
+
+  /**
+   * Returns whether a hello that was not refused gets no answer for now. Its sender greets again.
+   *
+   * @param isNamed whether this node's configuration or its Pekko Cluster names the address
+   */
+  default boolean defers(Visitor visitor, boolean isNamed) {
+    return false;
+  }
 }

@@ -102,6 +102,9 @@ public interface ReplicaHost {
   /** Returns what is known of the connections to {@code peer}. This node is reachable. */
   Contact contactWith(NodeId peer);
 
+  /** Returns the faults of this node's connections, and its certificate. Does not block. */
+  Connections connections();
+
   /**
    * Sends a message to one of Troupe's system actors on the node that was last met, without
    * blocking. From compatibility level 5 it takes a direct connection if there is one, and

@@ -25,6 +25,7 @@ import io.troupe.cli.store.AdmitCommand;
 import io.troupe.cli.store.CanStopCommand;
 import io.troupe.cli.store.DrainCommand;
 import io.troupe.cli.store.RecoverCommand;
+import io.troupe.cli.store.RejectCopyCommand;
 import io.troupe.cli.store.ReplaceCommand;
 import io.troupe.cli.store.ReplicasCommand;
 import io.troupe.cli.store.StatusCommand;
@@ -71,6 +72,7 @@ public final class OperatorCommand implements Program {
           ReplicasCommand.class,
           ReplaceCommand.class,
           RecoverCommand.class,
+          RejectCopyCommand.class,
           EntityCommand.class,
           EntitiesCommand.class,
           TopCommand.class,

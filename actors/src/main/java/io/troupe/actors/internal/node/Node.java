@@ -12,8 +12,11 @@ import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.internal.transport.MetNode;
+import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
+import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
@@ -268,6 +271,15 @@ public final class Node implements ReplicaHost, Extension {
       return isReachable(node) ? Contact.REACHABLE : Contact.SILENT;
     }
     return peer.contact();
+  }
+
+  @Override
+  public Connections connections() {
+    RunningNode node = running();
+    return new Connections(
+        met.values().stream().flatMap(peer -> peer.blockedPort().stream()).toList(),
+        node.direct().map(DirectPort::failedHandshakes).orElse(Map.of()),
+        node.certificate().flatMap(OwnCertificate::firstToExpire));
   }
 
   @Override

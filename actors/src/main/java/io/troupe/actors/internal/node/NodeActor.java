@@ -10,6 +10,7 @@ import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.GatewaySetup;
 import io.troupe.actors.internal.transport.GatewayTurns;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -52,16 +53,12 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
             TroupeDispatcher.SELECTOR);
     String path = self.path().toStringWithoutAddress() + "/";
     context.spawn(DeadLetterActor.create(path), "dead-letters", TroupeDispatcher.SELECTOR);
-    if (context
-        .getSystem()
-        .settings()
-        .config()
-        .getString("pekko.actor.provider")
-        .equals("cluster")) {
+    if (context.getSystem().settings().classicSettings().HasCluster()) {
       // Not those who leave: the gateway would look for them for ever.
-      lookForMembers(ClusterEvent.MemberJoined.class);
-      lookForMembers(ClusterEvent.MemberWeaklyUp.class);
-      lookForMembers(ClusterEvent.MemberUp.class);
+      follow(ClusterEvent.MemberJoined.class, NodeCommand.Found::new);
+      follow(ClusterEvent.MemberWeaklyUp.class, NodeCommand.Found::new);
+      follow(ClusterEvent.MemberUp.class, NodeCommand.Found::new);
+      follow(ClusterEvent.MemberRemoved.class, NodeCommand.Removed::new);
     }
   }
 
@@ -69,11 +66,11 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
     return Behaviors.setup(context -> new NodeActor(context, plan));
   }
 
-  private <E extends ClusterEvent.MemberEvent> void lookForMembers(Class<E> events) {
+  private <E extends ClusterEvent.MemberEvent> void follow(
+      Class<E> events, Function<String, NodeCommand> ofAddress) {
     ActorRef<E> members =
         getContext()
-            .messageAdapter(
-                events, event -> new NodeCommand.Found(event.member().address().toString()));
+            .messageAdapter(events, event -> ofAddress.apply(event.member().address().toString()));
     // Typed subscriptions pass an actor on the default dispatcher, which may be blocked.
     Cluster.get(Adapter.toClassic(getContext().getSystem()))
         .subscribe(Adapter.toClassic(members), ClusterEvent.initialStateAsEvents(), events);
@@ -86,6 +83,7 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
         .onMessage(NodeCommand.End.class, this::onEnd)
         .onMessage(NodeCommand.Delete.class, this::onDelete)
         .onMessage(NodeCommand.Found.class, this::onFound)
+        .onMessage(NodeCommand.Removed.class, this::onRemoved)
         .onMessage(NodeCommand.DuplicateFound.class, this::onDuplicateFound)
         .build();
   }
@@ -110,6 +108,11 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
 
   private Behavior<NodeCommand> onFound(NodeCommand.Found found) {
     gatewayActor.tell(new GatewayCommand.Found(found.address()));
+    return this;
+  }
+
+  private Behavior<NodeCommand> onRemoved(NodeCommand.Removed removed) {
+    gatewayActor.tell(new GatewayCommand.Removed(removed.address()));
     return this;
   }
 

@@ -36,4 +36,7 @@ sealed interface NodeCommand {
 
   /** A node may run at {@code address}. */
   record Found(String address) implements NodeCommand {}
+
+  /** The member at {@code address} was removed from the Pekko Cluster. */
+  record Removed(String address) implements NodeCommand {}
 }

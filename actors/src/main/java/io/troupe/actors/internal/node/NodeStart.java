@@ -15,6 +15,7 @@ import io.troupe.actors.internal.transport.NodeLevel;
 import io.troupe.actors.internal.transport.PeerFile;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
+import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.internal.transport.direct.TlsCheck;
 import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.spi.Compatibility;
@@ -154,8 +155,20 @@ final class NodeStart {
     onEnd(system, journal::close);
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
+    Optional<OwnCertificate> certificate =
+        system.address().hasGlobalScope() ? OwnCertificate.of(system) : Optional.empty();
     return new RunningNode(
-        self, isGuest, directory, journal, actor, paxos, support, level, port, witness);
+        self,
+        isGuest,
+        directory,
+        journal,
+        actor,
+        paxos,
+        support,
+        level,
+        port,
+        certificate,
+        witness);
   }
 
   private void use(DebuggedClock clock, UUID directory, long incarnation) {

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.transport.direct.DirectPort;
+import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.DataDirectory;
@@ -24,4 +25,5 @@ record RunningNode(
     SupportTable support,
     Compatibility compatibility,
     Optional<DirectPort> direct,
+    Optional<OwnCertificate> certificate,
     Witness witness) {}

@@ -45,6 +45,7 @@ final class ArteryLink {
   private final @Nullable ActorRef probes;
   private final ArterySilence silence = new ArterySilence();
   private final AtomicBoolean isRefused = new AtomicBoolean();
+  private final AtomicBoolean listensAgain = new AtomicBoolean();
 
   /** Belongs to the {@link BeatActor}. */
   private boolean wasReachable;
@@ -85,7 +86,8 @@ final class ArteryLink {
             interval,
             interval,
             context.getSelf().unsafeUpcast(),
-            isRefused::set));
+            this::setRefused,
+            () -> listensAgain.set(true)));
   }
 
   void send(Envelope envelope) {
@@ -153,10 +155,16 @@ final class ArteryLink {
   /** Notes whether the node's machine refuses connections to Artery's port. */
   void setRefused(boolean isRefusedNow) {
     isRefused.set(isRefusedNow);
+    listensAgain.set(false);
   }
 
   boolean isRefused() {
     return isRefused.get();
+  }
+
+  /** Returns false once a process listens there again, which may be unable to greet this node. */
+  boolean isStillRefused() {
+    return isRefused() && !listensAgain.get();
   }
 
   /** Called by the gateway. */

@@ -116,6 +116,8 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
       recipients.remove(forget.addressee());
     } else if (message instanceof Found found) {
       handshake.discover(found.address());
+    } else if (message instanceof GatewayCommand.Removed removed) {
+      handshake.forget(removed.address());
     } else if (message instanceof Seek) {
       seek();
     } else if (message instanceof CheckSupport) {

@@ -42,6 +42,9 @@ public sealed interface GatewayCommand extends DeadLetterSuppression {
   /** A node may run at {@code address}, e.g. {@code pekko://demo@10.0.0.1:7355}. */
   record Found(String address) implements GatewayCommand {}
 
+  /** The member at {@code address} was removed. Any other application may get that address. */
+  record Removed(String address) implements GatewayCommand {}
+
   /**
    * A connection to the peer that had lasted was reset, and none could be made since: its process
    * may have died.

@@ -6,7 +6,9 @@ import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Levels;
+import io.troupe.actors.internal.wire.RunHistory;
 import io.troupe.actors.spi.Feature;
+import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorPath;
 
@@ -39,11 +41,15 @@ final class Greeter {
 
   /** Greets whatever node runs at an address. */
   void greet(String address, boolean wantsReply) {
+    setup.direct().ifPresent(port -> port.tryHandshake(address));
     send(address, ActorUid.ANY, wantsReply);
   }
 
   /** Asks a peer for a hello, or the node that has taken its address. */
   void greetAgain(Peer peer) {
+    if (peer.isLost()) {
+      setup.direct().ifPresent(port -> port.tryHandshake(peer.address()));
+    }
     peer.direct().ifPresent(port -> greetDirectly(peer.address(), port, true));
     send(peer.address(), ActorUid.ANY, true);
     if (!maySelect) {
@@ -96,7 +102,15 @@ final class Greeter {
         refuses ? OF_REFUSALS : setup.level().levels(),
         setup.settings().timing(),
         says,
-        refuses);
+        refuses,
+        refuses ? List.of() : histories());
+  }
+
+  /** Returns the histories that this node's hellos have. */
+  List<RunHistory> histories() {
+    return setup.identity().isGuest() || !setup.level().supports(Feature.CLONE_DETECTION)
+        ? List.of()
+        : setup.witness().historiesForHello();
   }
 
   private void deliver(String address, int uid, Hello hello) {

@@ -1,7 +1,9 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.internal.transport.history.Clones;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.OtherVersion;
+import io.troupe.actors.internal.wire.RunHistory;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.protocols.NodeId;
 import java.util.HashSet;
@@ -22,6 +24,9 @@ final class Handshake {
   private final Peers peers;
   private final Greeter greeter;
 
+  /** The addresses that this node's configuration, its discovery or its Pekko Cluster names. */
+  private final Set<String> named = new HashSet<>();
+
   /** The addresses that were greeted and have not answered yet. */
   private final Set<String> unanswered = new HashSet<>();
 
@@ -39,6 +44,7 @@ final class Handshake {
 
   /** Greets an address, unless its node is known. */
   void discover(String address) {
+    named.add(address);
     boolean isKnown = peers.all().stream().anyMatch(peer -> peer.address().equals(address));
     if (!isKnown && !address.equals(setup.address())) {
       unanswered.add(address);
@@ -46,11 +52,20 @@ final class Handshake {
     }
   }
 
+  /** Stops looking for a node at an address, unless the configuration names that address. */
+  void forget(String address) {
+    if (!setup.settings().contactPoints().contains(address)) {
+      named.remove(address);
+      unanswered.remove(address);
+    }
+  }
+
   /**
    * Greets the addresses that have not answered yet, and drops peers that have become unwelcome.
    */
   void retry() {
-    List.copyOf(peers.all()).forEach(peer -> turnAway(peer.hello()));
+    List.copyOf(peers.all())
+        .forEach(peer -> turnAway(peer.hello(), visitor(peer.hello(), /* isClone= */ false)));
     unanswered.forEach(address -> greeter.greet(address, true));
   }
 
@@ -66,7 +81,10 @@ final class Handshake {
       }
       return;
     }
-    if (turnAway(hello)) {
+    boolean isNew = peerOf(hello).isEmpty();
+    PeerFilter.Visitor visitor = visitor(hello, isNew && isOfClone(hello));
+    if (turnAway(hello, visitor)
+        || (isNew && setup.filter().defers(visitor, named.contains(hello.address())))) {
       return;
     }
     Optional<String> mismatch = setup.level().mismatch(hello.levels());
@@ -87,34 +105,69 @@ final class Handshake {
     accept(hello);
   }
 
+  private Optional<Peer> peerOf(Hello hello) {
+    return peers
+        .get(hello.node())
+        .filter(peer -> peer.incarnation() == hello.incarnation() && peer.hasDirectoryOf(hello));
+  }
+
+  private PeerFilter.Visitor visitor(Hello hello, boolean isClone) {
+    int understood = hello.levels().understood();
+    return new PeerFilter.Visitor(
+        hello.node(),
+        hello.address(),
+        hello.incarnation(),
+        hello.says(),
+        hello.refuses(),
+        understood < Greeter.OF_REFUSALS.inUse(),
+        understood < setup.level().level(),
+        isClone);
+  }
+
+  /**
+   * A copy of this node that its own cluster names is a duplicate, of which one must stop. A node
+   * that holds no histories of others, such as a guest, goes by those of its peers.
+   */
+  private boolean isOfClone(Hello hello) {
+    if (hello.directory().equals(setup.identity().directory())
+        && !hello.address().equals(setup.address())
+        && !named.contains(hello.address())) {
+      return true;
+    }
+    List<RunHistory> own = greeter.histories();
+    return Clones.areApart(own, hello.histories())
+        || (own.size() <= 1
+            && peers.all().stream()
+                .filter(peer -> peer.answers() && !peer.node().equals(hello.node()))
+                .anyMatch(peer -> Clones.areApart(Clones.ofPeer(peer.hello()), hello.histories())));
+  }
+
   /**
    * Returns whether one of the two nodes turns the other away. Each then tells the other once. A
-   * peer that is dropped is greeted on, as the reason may pass.
+   * peer that is dropped is greeted on while it is named, as the reason may pass.
    */
-  private boolean turnAway(Hello hello) {
-    int understood = hello.levels().understood();
-    Optional<String> refusal =
-        setup
-            .filter()
-            .refusal(
-                new PeerFilter.Visitor(
-                    hello.node(),
-                    hello.address(),
-                    hello.incarnation(),
-                    hello.says(),
-                    hello.refuses(),
-                    understood < Greeter.OF_REFUSALS.inUse(),
-                    understood < setup.level().level()));
+  private boolean turnAway(Hello hello, PeerFilter.Visitor visitor) {
+    Optional<String> refusal = setup.filter().refusal(visitor);
+    if (refusal.isEmpty() && visitor.isClone()) {
+      refusal = Optional.of("");
+      if (isFirstReport(hello.address())) {
+        LOG.error(
+            "node {} at {} is turned away: it and this node run on copies of the same disks. Stop"
+                + " one of the two clusters",
+            hello.node(),
+            hello.address());
+      }
+    }
     if (refusal.isEmpty() && !hello.refuses()) {
       return false;
     }
-    peers
-        .get(hello.node())
-        .filter(peer -> peer.incarnation() == hello.incarnation() && peer.hasDirectoryOf(hello))
+    peerOf(hello)
         .ifPresent(
             peer -> {
               peers.remove(peer);
-              unanswered.add(peer.address());
+              if (named.contains(peer.address())) {
+                unanswered.add(peer.address());
+              }
             });
     if (hello.says().isEmpty()) {
       // It would take a greeting for a welcome.
@@ -132,7 +185,9 @@ final class Handshake {
   private void accept(Hello hello) {
     Peer known = peers.get(hello.node()).orElse(null);
     if (known != null && known.incarnation() >= hello.incarnation()) {
-      known.onHello();
+      if (known.address().equals(hello.address())) {
+        known.onHello();
+      }
     } else if (known == null || mayReplace(known, hello)) {
       duplicates.remove(hello.node());
       peers.add(hello);
@@ -150,14 +205,15 @@ final class Handshake {
 
   /**
    * Returns whether {@code hello} comes from the next incarnation of {@code known}, and not from
-   * another node with its id. A guest never replaces a node with replicas.
+   * another node with its id. A guest never replaces a node with replicas, nor does a copy whose
+   * original answers.
    */
   private static boolean mayReplace(Peer known, Hello hello) {
     if (hello.isGuest()) {
       return known.isGuest();
     }
     boolean isGone = known.isLost() || known.address().equals(hello.address());
-    return known.isGuest() || isGone || known.hasDirectoryOf(hello);
+    return known.isGuest() || isGone || (known.hasDirectoryOf(hello) && !known.answers());
   }
 
   /** Of two nodes with one id, the one that started later stops its groups. */

@@ -6,6 +6,7 @@ import io.troupe.actors.internal.transport.direct.PeerHost;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.SharedRound;
+import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.PeerLink;
 import java.util.List;
@@ -45,7 +46,7 @@ final class Links implements PeerLink {
       DirectPort port = setup.direct().get();
       this.host = port.hostOf(hello.address());
       host.met(hello.incarnation());
-      this.direct = port.connect(hello.node(), host, hello.direct().get());
+      this.direct = port.connect(hello.node(), host, hello.direct().get(), understoodByBoth());
     } else {
       this.host = null;
       this.direct = null;
@@ -53,6 +54,14 @@ final class Links implements PeerLink {
     this.artery =
         new ArteryLink(
             setup, hello, context, () -> Optional.ofNullable(host).flatMap(PeerHost::movedTo));
+  }
+
+  private int understoodByBoth() {
+    return Math.min(hello.levels().understood(), setup.level().levels().understood());
+  }
+
+  Optional<Connections.BlockedPort> blockedPort() {
+    return Optional.ofNullable(direct).flatMap(DirectConnection::blockedPort);
   }
 
   ArteryLink artery() {
@@ -131,7 +140,8 @@ final class Links implements PeerLink {
           setup
               .direct()
               .orElseThrow()
-              .connectForFrames(hello.node(), host, hello.direct().orElseThrow());
+              .connectForFrames(
+                  hello.node(), host, hello.direct().orElseThrow(), understoodByBoth());
     }
     return forFrames == null ? Optional.empty() : forFrames.present();
   }

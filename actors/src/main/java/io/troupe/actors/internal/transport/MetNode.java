@@ -1,7 +1,9 @@
 package io.troupe.actors.internal.transport;
 
+import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.PeerLink;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -24,12 +26,17 @@ public record MetNode(
   /** Returns what is known of the connections to it. */
   public Contact contact() {
     boolean isHeardNow = isReachable.getAsBoolean();
-    if (link instanceof Links links && links.artery().isRefused() && !isHeardNow) {
+    if (link instanceof Links links && links.artery().isStillRefused() && !isHeardNow) {
       return Contact.REFUSING;
     } else if (link instanceof Links links && links.artery().isSilent() && isHeardNow) {
       return Contact.WITHOUT_ARTERY;
     }
     return isHeardNow ? Contact.REACHABLE : Contact.SILENT;
+  }
+
+  /** Returns why its direct port takes no connection, if that has lasted. */
+  public Optional<Connections.BlockedPort> blockedPort() {
+    return link instanceof Links links ? links.blockedPort() : Optional.empty();
   }
 
   /** Sends a message to a system actor; returns false if it must go through Artery. */

@@ -214,6 +214,11 @@ final class Peer {
     heardNanos = setup.surroundings().nanoTime();
   }
 
+  /** Returns whether the node was heard within its lease, and no connection was reset since. */
+  boolean answers() {
+    return !isLost() && !isSilentSince(setup.surroundings().nanoTime() - timing.lease().toNanos());
+  }
+
   boolean isSilentSince(long nanos) {
     return heardNanos - nanos < 0;
   }

@@ -48,6 +48,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
    *     take to be made
    * @param isRefused is told, after each attempt that has failed, whether the peer's machine has
    *     refused it. Otherwise nobody has answered
+   * @param onEstablished runs when a connection has reached {@code minAge}
    */
   public record Setup(
       NodeId peer,
@@ -56,12 +57,15 @@ final class PeerWatchActor extends AbstractActorWithTimers {
       Duration minAge,
       Duration pause,
       ActorRef<? super GatewayCommand.ConnectionReset> gateway,
-      Consumer<Boolean> isRefused) {}
+      Consumer<Boolean> isRefused,
+      Runnable onEstablished) {}
 
   /** Replace the connection, which a fault of the network may have ended in silence. */
   record Renew() implements DeadLetterSuppression {}
 
   private record Retry() {}
+
+  private record Established() {}
 
   private final Setup setup;
   private long connectedNanos;
@@ -94,6 +98,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
         .match(Tcp.Received.class, unasked -> {}) // Artery's inbound side never speaks
         .match(Renew.class, renew -> renew())
         .match(Retry.class, retry -> connect())
+        .match(Established.class, established -> setup.onEstablished.run())
         .build();
   }
 
@@ -116,6 +121,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
   private void onConnected() {
     connectedNanos = System.nanoTime();
     connection = getSender();
+    getTimers().startSingleTimer(Established.class, new Established(), setup.minAge);
     getSender().tell(TcpMessage.register(getSelf()), getSelf());
   }
 
@@ -139,6 +145,7 @@ final class PeerWatchActor extends AbstractActorWithTimers {
 
   private void onClosed() {
     connection = null;
+    getTimers().cancel(Established.class);
     if (isRenewing) {
       isRenewing = false;
       triesLeft = 0;

@@ -2,6 +2,7 @@ package io.troupe.actors.internal.wire;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.SupportTiming;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.apache.pekko.actor.DeadLetterSuppression;
@@ -25,6 +26,7 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * @param timing the beat and the lease that the sender wants
  * @param says the text of the sender's {@code PeerFilter}; may be empty
  * @param refuses whether the sender turns the receiver away
+ * @param histories those that the sender holds, its own first; none below level 6, and of a guest
  */
 public record Hello(
     String system,
@@ -39,9 +41,11 @@ public record Hello(
     Levels levels,
     SupportTiming timing,
     String says,
-    boolean refuses)
+    boolean refuses,
+    List<RunHistory> histories)
     implements DeadLetterSuppression {
   public Hello {
+    histories = List.copyOf(histories);
     if (incarnation < 0) {
       throw new IllegalArgumentException("incarnation must not be negative: " + incarnation);
     }
@@ -73,6 +77,7 @@ public record Hello(
         levels,
         timing,
         "",
-        false);
+        false,
+        List.of());
   }
 }

@@ -66,6 +66,10 @@ public record RunHistory(
     return new RunHistory(node, directory, incarnation, takesPart, runs, Math.max(settled, run));
   }
 
+  public RunHistory unsettled() {
+    return new RunHistory(node, directory, incarnation, takesPart, runs, 0);
+  }
+
   public RunHistory takingPart() {
     return new RunHistory(node, directory, incarnation, true, runs, settled);
   }

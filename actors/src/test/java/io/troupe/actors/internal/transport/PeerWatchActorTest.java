@@ -157,7 +157,8 @@ class PeerWatchActorTest {
             toLast,
             pause,
             gateway.getRef(),
-            refusals.ref()::tell);
+            refusals.ref()::tell,
+            () -> {});
     return ((ExtendedActorSystem) kit.system().classicSystem())
         .systemActorOf(PeerWatchActor.props(setup), "watch");
   }

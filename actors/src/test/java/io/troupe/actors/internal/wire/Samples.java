@@ -116,7 +116,27 @@ public final class Samples {
             new Levels(5, 5),
             SupportTiming.DEFAULT,
             "1800000000000 true",
-            true));
+            true,
+            List.of()));
+    all.put(
+        "Hello-with-histories",
+        new Hello(
+            "bank",
+            NODE,
+            new UUID(1, 2),
+            4,
+            "pekko://bank@10.0.0.2:2551",
+            true,
+            false,
+            7,
+            Optional.empty(),
+            new Levels(6, 6),
+            SupportTiming.DEFAULT,
+            "1800000000000 false",
+            false,
+            List.of(
+                new RunHistory(
+                    NODE, new UUID(1, 2), 4, true, List.of(new RunHistory.Run(3, 9)), 2))));
     all.put(
         "Envelope-with-round",
         new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 3, new SharedRound(12, 34, 56)));

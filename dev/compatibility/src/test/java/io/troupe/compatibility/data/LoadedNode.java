@@ -1,6 +1,7 @@
 package io.troupe.compatibility.data;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.troupe.compatibility.data.Scenario.Engine;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
@@ -29,6 +30,8 @@ final class LoadedNode {
   static final String FAILED = "failed";
 
   private static final Duration PAUSE = Duration.ofMillis(100);
+  private static final String FRONT_END = "pekko.remote.artery.canonical.port = 0";
+
   private static final String SETTINGS =
       """
       pekko.jvm-shutdown-hooks = off
@@ -52,14 +55,20 @@ final class LoadedNode {
     return directory.resolve("node-" + node + ".outcomes");
   }
 
-  /** Takes the directory, the node's number, its engine, and the ports of all nodes. */
+  /**
+   * Takes the directory, the node's number, its engine, and the ports of all nodes. A higher number
+   * is a front end.
+   */
   public static void main(String[] arguments) {
     Path directory = Path.of(arguments[0]);
     int number = Integer.parseInt(arguments[1]);
     Engine engine = Engine.valueOf(arguments[2]);
     List<Integer> ports = Stream.of(arguments).skip(3).map(Integer::valueOf).toList();
     Config config =
-        Systems.place(directory, ports, number)
+        (number <= ports.size()
+                ? Systems.place(directory, ports, number)
+                : ConfigFactory.parseString(FRONT_END)
+                    .withFallback(Systems.place(directory, ports, 1).withoutPath("troupe")))
             .withFallback(Systems.config(engine, Entities.settings(engine) + SETTINGS));
     try {
       ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "stored", config);

@@ -22,7 +22,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -38,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Isolated
 class RollingUpgradeTest {
   private static final List<Integer> NODES = List.of(1, 2, 3);
+  private static final int FRONT_END = 4;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** The requests that each node must answer between two steps. */
@@ -47,6 +51,7 @@ class RollingUpgradeTest {
   Path directory;
 
   private final List<Integer> ports = FreePorts.take(3);
+  private final List<String> ofTls = new ArrayList<>();
   private final Map<Integer, JvmProcess> running = new HashMap<>();
   private final List<JvmGroup> started = new ArrayList<>();
   private List<Engine> engines;
@@ -101,6 +106,57 @@ class RollingUpgradeTest {
     assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
   }
 
+  /** The upgraded nodes also change to Troupe's provider of TLS. */
+  @Test
+  @EnabledIfSystemProperty(named = "releases.rest", matches = "true")
+  void no_request_fails_with_a_front_end_and_tls() throws Exception {
+    engines = List.of(NATIVE, NATIVE, NATIVE, NATIVE);
+    hasLongLease = true;
+    useTls();
+    Build released = Build.of(Release.LATEST);
+    Build today =
+        Build.today()
+            .withOptions(
+                "-Dpekko.remote.artery.ssl.ssl-engine-provider=io.troupe.actors.ReloadingSSLEngineProvider");
+    NODES.forEach(node -> start(node, released));
+    awaitRequests("all nodes run the release");
+    start(FRONT_END, today);
+    awaitRequests("a new front end calls the release");
+    restart(1, today, "node 1 is upgraded");
+    restart(FRONT_END, released, "the front end is rolled back");
+    restart(2, today, "node 2 is upgraded");
+    restart(3, today, "node 3 is upgraded");
+    assertThat(allAreAt(Release.LATEST.level())).as("held by the front end").isTrue();
+    restart(FRONT_END, today, "the front end is upgraded");
+    Systems.await("all nodes are at the newest level", () -> allAreAt(Compatibility.NEWEST));
+    restart(2, today, "node 2 is restarted at the newest level");
+
+    running.values().forEach(JvmProcess::kill);
+    assertAllIsStored();
+    assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
+    for (int node = 1; node <= FRONT_END; node++) {
+      assertThat(Files.readAllLines(directory.resolve("node-" + node + ".log")))
+          .noneMatch(
+              line -> line.matches(".*(turned away|TLS handshake with|no direct connection).*"));
+    }
+  }
+
+  private void useTls() throws Exception {
+    Path keys = directory.resolve("node.p12");
+    List<String> keytool =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
+                "-keystore",
+                keys.toString()));
+    keytool.addAll(
+        List.of("-genkeypair -keyalg EC -dname CN=node -storepass changeme".split(" ", -1)));
+    Processes.run(directory.resolve("keytool.log"), keytool);
+    ofTls.add("-Dpekko.remote.artery.transport=tls-tcp");
+    ofTls.add("-Dpekko.remote.artery.ssl.config-ssl-engine.key-store=" + keys);
+    ofTls.add("-Dpekko.remote.artery.ssl.config-ssl-engine.trust-store=" + keys);
+  }
+
   /** Ends an upgrade in which nodes 1 and 2 are held, and node 3 runs the release. */
   private void raiseLevel(int level, Build released, Build today) {
     restart(1, today, "node 1 is not held any more");
@@ -139,6 +195,7 @@ class RollingUpgradeTest {
     ports.forEach(port -> arguments.add(port.toString()));
     List<String> options = new ArrayList<>(build.options());
     options.add("-Dtests.log=INFO");
+    options.addAll(ofTls);
     options.add("-Xmn32m"); // short collections
     if (hasLongLease) {
       options.add("-Dtroupe.gateway.lease=2s");
@@ -159,7 +216,8 @@ class RollingUpgradeTest {
 
   private void awaitRequests(String step) {
     Map<Integer, Integer> before =
-        NODES.stream().collect(Collectors.toMap(node -> node, node -> outcomesOf(node).size()));
+        running.keySet().stream()
+            .collect(Collectors.toMap(node -> node, node -> outcomesOf(node).size()));
     before.forEach(
         (node, count) ->
             Waiting.until(
@@ -207,7 +265,10 @@ class RollingUpgradeTest {
   }
 
   private List<String> outcomes() {
-    return NODES.stream().flatMap(node -> outcomesOf(node).stream()).toList();
+    return IntStream.rangeClosed(1, FRONT_END)
+        .boxed()
+        .flatMap(node -> outcomesOf(node).stream())
+        .toList();
   }
 
   private List<String> outcomesOf(int node) {

@@ -2,6 +2,7 @@ package io.troupe.cli;
 
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
+import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.management.TroupeManagement;
@@ -72,7 +73,26 @@ class OldCopiesTest {
   }
 
   @Test
-  void a_witness_that_returns_late_keeps_its_events_aside() throws IOException {
+  @Tag("soak")
+  void a_rejected_copy_lets_the_store_go_on_from_its_witness() throws IOException {
+    assertThat(troupe(A, "reject-copy", "--yes").failed(1)).contains("has set no replicas aside");
+    letCopyVoteBeforeWitnessReturns();
+    assertThat(troupe(A, "reject-copy", "--yes").failed(1)).contains("stop them first");
+    cluster.kill(B);
+    cluster.kill(C);
+
+    untilAsserted(() -> troupe(A, "reject-copy", "--yes").done());
+    cluster.kill(A);
+    Files.move(cluster.directory(C), directory.resolve("rejected"));
+    Files.move(directory.resolve("newest-of-" + C), cluster.directory(C));
+    cluster.startUnready(A);
+    cluster.startUnready(C);
+
+    assertThat(Accounts.deposit(cluster.system(A), "anna", 1)).isEqualTo(106);
+    assertThat(troupe(A, "status").out()).doesNotContain("aside", "may be lost");
+  }
+
+  private void letCopyVoteBeforeWitnessReturns() throws IOException {
     cluster.kill(B);
     copyAndStart(C);
     depositFiveTimes();
@@ -102,6 +122,11 @@ class OldCopiesTest {
                 .anyMatch(
                     it ->
                         it.matches("troupe_health_findings.*writes-may-be-lost.*critical.* 1.0")));
+  }
+
+  @Test
+  void a_witness_that_returns_late_keeps_its_events_aside() throws IOException {
+    letCopyVoteBeforeWitnessReturns();
     assertThat(troupe(B, "admit", C, "--old-copy").failed(2)).contains("without the acknowledged");
     troupe(B, "admit", C, "--old-copy", "--yes").done();
     until(
@@ -109,6 +134,7 @@ class OldCopiesTest {
     cluster.kill(A);
     cluster.startUnready(A);
     awaitProblem(A, "node-1 has set 3 replicas");
+    assertThat(troupe(A, "reject-copy", "--yes").failed(1)).contains("was admitted");
     cluster.kill(A);
     Path aside = Files.move(cluster.directory(A), directory.resolve("aside"));
     cluster.startUnready(A, "troupe.raft.begin-groups = off");

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -35,6 +36,23 @@ class TlsTest {
   @Test
   void entities_answer_across_nodes_and_are_replicated() {
     assertEntitiesAnswer("");
+  }
+
+  @Test
+  @Tag("ci")
+  void a_running_node_takes_renewed_stores(@TempDir Path own) throws IOException {
+    try (Rig cluster =
+        Rig.of(2, directory)
+            .settings(TlsKeys.create(own, List.of()))
+            .onStart(Accounts::init)
+            .start()) {
+      cluster.kill("node-2");
+      for (String store : List.of("node.p12", "ca.p12")) {
+        Files.copy(keys.resolve(store), own.resolve(store), StandardCopyOption.REPLACE_EXISTING);
+      }
+
+      assertThat(Accounts.deposit(cluster.start("node-2"), "anna", 1)).isEqualTo(1);
+    }
   }
 
   @Test

@@ -71,6 +71,20 @@ public final class MemberJobs {
         shards -> CompletableFuture.completedStage(acceptOldCopy(node)));
   }
 
+  public CompletionStage<AdminResult<Placement>> rejectCopy() {
+    return run(
+        Order.of("reject-copy", "reject a copy, and take replicas back")
+            .on(store.run().self().value()),
+        shards ->
+            host.oldCopies()
+                .reject(isReachable)
+                .thenApply(
+                    refusal ->
+                        refusal.isPresent()
+                            ? new AdminResult.Refused<>(refusal.get())
+                            : new AdminResult.Done<>(store.ring().placement().orElseThrow())));
+  }
+
   /** A node that is away could not set its replicas aside any more when it returns. */
   private AdminResult<Placement> acceptOldCopy(NodeId node) {
     Placement placement = store.ring().placement().orElseThrow();

@@ -141,7 +141,11 @@ public final class StoreNode implements Extension {
                 new LeaderQuota(isCold())));
     LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
     this.fitness =
-        FitnessActor.start(system, () -> ring.placement().map(nodesOf).orElse(List.of()), health);
+        FitnessActor.start(
+            system,
+            () -> ring.placement().map(nodesOf).orElse(List.of()),
+            LocalStore.get(Adapter.toClassic(system))::isDowned,
+            health);
   }
 
   /**

@@ -5,11 +5,13 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.persistence.internal.settings.Heap;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,16 +19,15 @@ import troupe.shaded.io.netty.bootstrap.Bootstrap;
 import troupe.shaded.io.netty.buffer.ByteBuf;
 import troupe.shaded.io.netty.channel.Channel;
 import troupe.shaded.io.netty.channel.ChannelFuture;
-import troupe.shaded.io.netty.channel.ChannelHandlerContext;
-import troupe.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import troupe.shaded.io.netty.channel.ChannelOption;
 import troupe.shaded.io.netty.channel.EventLoopGroup;
 import troupe.shaded.io.netty.channel.WriteBufferWaterMark;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
+import troupe.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
 
 /**
  * Makes single connections to other nodes. Each step has a bound: resolving the name, connecting,
- * and agreeing on TLS. It calls back on Netty's thread. Thread-safe.
+ * agreeing on TLS, and the other node's answer. It calls back on Netty's thread. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failure shows when the channel closes
 final class Dialer {
@@ -43,6 +44,8 @@ final class Dialer {
 
   /** The first handshakes of a JVM take far longer than a round trip. */
   private static final int MIN_HANDSHAKE_MILLIS = 5_000;
+
+  private static final int MIN_ANSWER_MILLIS = 3_000;
 
   private final EventLoopGroup loop;
   private final DirectSettings settings;
@@ -83,29 +86,75 @@ final class Dialer {
   /**
    * Connects, and sends the token.
    *
-   * @param onReady gets the connection once the token is written
+   * @param needsAnswer whether the other node must answer the token. A proxy accepts connections
+   *     that lead nowhere
+   * @param onReady gets the connection once the token is written, or answered
    * @param onEnded is told once why the attempt has failed, or that the connection has ended
    */
   void dial(
       PeerHost host,
       InetAddress address,
       DirectAccess there,
+      boolean needsAnswer,
       Consumer<OutgoingChannel> onReady,
       Consumer<String> onEnded) {
-    ChannelFuture attempt = bootstrap(host, there).connect(address, there.port());
+    OutgoingEnd end = new OutgoingEnd(host);
+    connect(
+        host,
+        new InetSocketAddress(address, there.port()),
+        end,
+        channel -> {
+          if (needsAnswer) {
+            long token = there.token() ^ IncomingFrames.WANTS_ANSWER;
+            end.expect(IncomingFrames.answerTo(token), () -> onReady.accept(channel));
+            after(answerMillis(), () -> end.closeUnlessAnswered(channel));
+            sendToken(channel, token, written -> {});
+          } else {
+            sendToken(channel, there.token(), onReady);
+          }
+        },
+        onEnded);
+  }
+
+  /** Makes a handshake of TLS and sends nothing, so that the host learns whether it fails. */
+  void tryHandshake(PeerHost host, int port) {
+    locate(
+        host,
+        addresses ->
+            addresses.forEach(
+                address ->
+                    connect(
+                        host,
+                        new InetSocketAddress(address, port),
+                        new OutgoingEnd(host),
+                        channel -> after(answerMillis(), channel::close),
+                        why -> {})));
+  }
+
+  private int answerMillis() {
+    return Math.max(MIN_ANSWER_MILLIS, 2 * connectMillis);
+  }
+
+  private void connect(
+      PeerHost host,
+      InetSocketAddress to,
+      OutgoingEnd end,
+      Consumer<OutgoingChannel> onTrusted,
+      Consumer<String> onEnded) {
+    ChannelFuture attempt = bootstrap(host, to.getPort(), end).connect(to);
     attempt.addListener(
         done -> {
           if (attempt.isSuccess()) {
             OutgoingChannel channel = (OutgoingChannel) attempt.channel();
-            channel.closeFuture().addListener(end -> onEnded.accept("the connection was closed"));
-            whenTrusted(host, channel, () -> sendToken(channel, there, onReady));
+            channel.closeFuture().addListener(closed -> onEnded.accept(end.whyEnded()));
+            whenTrusted(host, channel, () -> onTrusted.accept(channel));
           } else {
             onEnded.accept(attempt.cause().toString());
           }
         });
   }
 
-  private Bootstrap bootstrap(PeerHost host, DirectAccess there) {
+  private Bootstrap bootstrap(PeerHost host, int port, OutgoingEnd end) {
     Bootstrap bootstrap =
         new Bootstrap()
             .group(loop)
@@ -116,18 +165,18 @@ final class Dialer {
             .option(
                 ChannelOption.WRITE_BUFFER_WATER_MARK,
                 new WriteBufferWaterMark(MAX_WAITING_BYTES / 2, MAX_WAITING_BYTES))
-            .handler(DirectPort.initializer(channel -> prepare(channel, host, there)));
+            .handler(DirectPort.initializer(channel -> prepare(channel, host, port, end)));
     settings.client().ifPresent(bootstrap::localAddress);
     return bootstrap;
   }
 
-  private void prepare(Channel channel, PeerHost host, DirectAccess there) {
+  private void prepare(Channel channel, PeerHost host, int port, OutgoingEnd end) {
     if (tls != null) {
-      SslHandler client = tls.client(host.name(), there.port());
+      SslHandler client = tls.client(host.name(), port);
       client.setHandshakeTimeoutMillis(Math.max(MIN_HANDSHAKE_MILLIS, 3 * connectMillis));
       channel.pipeline().addLast(client);
     }
-    channel.pipeline().addLast(new OutgoingEnd());
+    channel.pipeline().addLast(end);
   }
 
   private void whenTrusted(PeerHost host, Channel channel, Runnable then) {
@@ -140,10 +189,20 @@ final class Dialer {
           .handshakeFuture()
           .addListener(
               handshake -> {
-                if (handshake.isSuccess()
-                    && checks.trustsServer(host.name(), client.engine().getSession())) {
-                  then.run();
+                if (handshake.isSuccess()) {
+                  checks
+                      .objectionToServer(host.name(), client.engine().getSession())
+                      .ifPresentOrElse(
+                          objection -> {
+                            host.onHandshakeFailed(objection);
+                            channel.close();
+                          },
+                          then);
                 } else {
+                  if (handshake.cause() instanceof SSLException failure
+                      && !(failure instanceof SslHandshakeTimeoutException)) {
+                    host.onHandshakeFailed(failure);
+                  }
                   channel.close();
                 }
               });
@@ -151,10 +210,10 @@ final class Dialer {
   }
 
   private static void sendToken(
-      OutgoingChannel channel, DirectAccess there, Consumer<OutgoingChannel> onReady) {
+      OutgoingChannel channel, long token, Consumer<OutgoingChannel> onReady) {
     ByteBuf frame = channel.alloc().ioBuffer(DirectPort.LENGTH_BYTES + Long.BYTES);
     channel
-        .writeAndFlush(frame.writeInt(Long.BYTES).writeLong(there.token()))
+        .writeAndFlush(frame.writeInt(Long.BYTES).writeLong(token))
         .addListener(
             written -> {
               if (written.isSuccess()) {
@@ -163,14 +222,5 @@ final class Dialer {
                 channel.close();
               }
             });
-  }
-
-  /** The other node never speaks on a connection that was made from here. */
-  private static final class OutgoingEnd extends ChannelInboundHandlerAdapter {
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-      LOG.debug("the connection to {} ends", context.channel().remoteAddress(), cause);
-      context.channel().close();
-    }
   }
 }

@@ -3,6 +3,7 @@ package io.troupe.actors.internal.transport.direct;
 import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.gateway.EncodedEnvelope;
+import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.PeerLink;
 import io.troupe.protocols.NodeId;
 import java.io.IOException;
@@ -42,10 +43,11 @@ public final class DirectConnection {
   private final NodeId node;
   private final PeerHost host;
   private final DirectAccess access;
+  private final boolean needsAnswer;
   private final Dialer dialer;
   private final int maxFrameBytes;
 
-  /** The connection, once the token has been sent on it. */
+  /** The connection, once the other node has answered on it, if its release does that. */
   private volatile @Nullable OutgoingChannel ready;
 
   /** The same, for bytes. */
@@ -66,12 +68,14 @@ public final class DirectConnection {
       NodeId node,
       PeerHost host,
       DirectAccess access,
+      boolean needsAnswer,
       Dialer dialer,
       Predicate<NodeId> isReachable,
       int maxFrameBytes) {
     this.node = node;
     this.host = host;
     this.access = access;
+    this.needsAnswer = needsAnswer;
     this.dialer = dialer;
     this.maxFrameBytes = maxFrameBytes;
     this.warning = new ConnectionWarning(node, host.name() + ":" + access.port(), isReachable);
@@ -142,6 +146,11 @@ public final class DirectConnection {
     }
   }
 
+  /** Returns why no connection can be made although the node is reachable, unless TLS is why. */
+  public Optional<Connections.BlockedPort> blockedPort() {
+    return warning.blockedPort().filter(it -> host.handshakeFailure().isEmpty());
+  }
+
   /** Returns whether a connection was ever made. */
   public boolean hasConnected() {
     return hasConnected;
@@ -179,6 +188,7 @@ public final class DirectConnection {
         host,
         address,
         access,
+        needsAnswer,
         channel -> onReady(channel, address),
         why -> {
           if (!isClosed && (ready == null || isGivenUp || millisSince(beganNanos) < PAUSE_MILLIS)) {
@@ -204,13 +214,15 @@ public final class DirectConnection {
   /** A connection that had worked is made again at once: followers cannot wait for a pause. */
   private void onEnded(String why, long beganNanos) {
     long pauseMillis = Math.max(0, PAUSE_MILLIS - millisSince(beganNanos));
-    if (ready == null) {
+    if (ready == null && !isClosed) {
+      // A pause of this node must not count as a long failure.
+      warning.failed(why, Math.min(millisSince(beganNanos) + pauseMillis, MIN_AGE_MILLIS));
       pauseMillis += ThreadLocalRandom.current().nextInt(MAX_JITTER_MILLIS);
     }
     ready = null;
     frames = null;
     if (!isClosed) {
-      warning.failed(why);
+
       dialer.after(pauseMillis, this::open);
     }
   }

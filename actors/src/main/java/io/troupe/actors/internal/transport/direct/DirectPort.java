@@ -6,6 +6,7 @@ import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.gateway.WireSerializer;
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -13,6 +14,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -205,16 +207,45 @@ public final class DirectPort implements AutoCloseable {
         host, new DirectAccess(there.port(), tokenForHellos(there)), serializer.toBinary(hello));
   }
 
-  /** Returns a connection as {@link #connect} does, for other bytes than envelopes. */
-  public DirectConnection connectForFrames(NodeId node, PeerHost host, DirectAccess there) {
-    return connect(node, host, new DirectAccess(there.port(), tokenForFrames(there)));
+  /**
+   * Tries TLS now and then with the Artery of a node that does not answer. Artery tells no actor
+   * why its own connections fail.
+   */
+  public void tryHandshake(String address) {
+    if (tls != null && hostOf(address).takeTrial()) {
+      dialer.tryHandshake(hostOf(address), AddressFromURIString.parse(address).getPort().get());
+    }
   }
 
-  /** Returns a connection to a node, which is made in the background, again and again. */
-  public DirectConnection connect(NodeId node, PeerHost host, DirectAccess there) {
+  /** Returns why handshakes of TLS fail, by the Pekko address of the other node. */
+  public Map<String, String> failedHandshakes() {
+    Map<String, String> failed = new TreeMap<>();
+    hosts.forEach(
+        (address, host) -> host.handshakeFailure().ifPresent(why -> failed.put(address, why)));
+    return failed;
+  }
+
+  /** Returns a connection as {@link #connect} does, for other bytes than envelopes. */
+  public DirectConnection connectForFrames(
+      NodeId node, PeerHost host, DirectAccess there, int understood) {
+    return connect(node, host, new DirectAccess(there.port(), tokenForFrames(there)), understood);
+  }
+
+  /**
+   * Returns a connection to a node, which is made in the background, again and again.
+   *
+   * @param understood the highest compatibility level that both nodes accept
+   */
+  public DirectConnection connect(NodeId node, PeerHost host, DirectAccess there, int understood) {
     DirectConnection connection =
         new DirectConnection(
-            node, host, there, dialer, other -> isReachable.test(other), settings.maxFrameBytes());
+            node,
+            host,
+            there,
+            Feature.ANSWERED_CONNECTIONS.isIn(understood),
+            dialer,
+            other -> isReachable.test(other),
+            settings.maxFrameBytes());
     connection.open();
     return connection;
   }

@@ -44,6 +44,7 @@ final class Greetings {
         host,
         target.address(),
         target.access(),
+        /* needsAnswer= */ false,
         channel -> {
           isSent.set(true);
           channel.writeAndFlush(channel.frameOf(hello));

@@ -23,6 +23,9 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
   /** A connection that has not sent the token by then is closed. */
   private static final int TOKEN_TIMEOUT_SECONDS = 5;
 
+  /** A token with this bit flipped asks for an answer. Level 6. */
+  static final long WANTS_ANSWER = 1L << 62;
+
   private final Map<Long, Consumer<byte[]>> receivers;
   private final Predicate<SSLSession> isTrusted;
 
@@ -82,12 +85,22 @@ final class IncomingFrames extends SimpleChannelInboundHandler<ByteBuf> {
     } else if (frame.readableBytes() == Long.BYTES
         && receivers.containsKey(frame.getLong(frame.readerIndex()))) {
       messages = receivers.get(frame.readLong());
+    } else if (frame.readableBytes() == Long.BYTES
+        && receivers.containsKey(frame.getLong(frame.readerIndex()) ^ WANTS_ANSWER)) {
+      long token = frame.readLong();
+      messages = receivers.get(token ^ WANTS_ANSWER);
+      context.writeAndFlush(context.alloc().ioBuffer(Long.BYTES).writeLong(answerTo(token)));
     } else {
       LOG.debug(
           "the connection from {} is closed: it did not send this node's token",
           context.channel().remoteAddress());
       context.close();
     }
+  }
+
+  /** Returns the answer to a token, which neither a proxy's error nor an echo can be. */
+  static long answerTo(long token) {
+    return ~token;
   }
 
   /** Connections end like this whenever a node does. */

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.transport.direct;
 
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The IP addresses at which another node may be: that of its host name, and that from which its
@@ -18,6 +21,14 @@ import org.jspecify.annotations.Nullable;
 public final class PeerHost {
   private static final Pattern IP_ADDRESS = Pattern.compile("[0-9.]+|.*:.*");
 
+  private static final Logger LOG = LoggerFactory.getLogger(PeerHost.class);
+
+  /** The time between two trials of TLS with a node that does not answer. */
+  private static final long TRIAL_NANOS = Duration.ofSeconds(5).toNanos();
+
+  /** A failed handshake that is not repeated in this time is forgotten. */
+  private static final long FAILURE_NANOS = 4 * TRIAL_NANOS;
+
   private final String name;
   private final Resolver resolver;
   private @Nullable CompletableFuture<?> lookUp;
@@ -26,6 +37,9 @@ public final class PeerHost {
   private @Nullable InetAddress failed;
   private @Nullable InetAddress connected;
   private long incarnation;
+  private @Nullable String handshakeFailure;
+  private long failedNanos;
+  private long triedNanos = System.nanoTime();
 
   PeerHost(String name, Resolver resolver) {
     this.name = name;
@@ -86,6 +100,7 @@ public final class PeerHost {
 
   synchronized void onConnected(InetAddress address) {
     connected = address;
+    handshakeFailure = null;
   }
 
   /** Notes that an address has led nowhere, so that the next attempt takes the other one. */
@@ -96,5 +111,32 @@ public final class PeerHost {
   /** Returns the address of the last connection, if the name does not lead there. */
   public synchronized Optional<InetAddress> movedTo() {
     return Optional.ofNullable(connected).filter(address -> !address.equals(resolved));
+  }
+
+  /** Returns whether it is time to try TLS with a node that does not answer. */
+  synchronized boolean takeTrial() {
+    boolean isDue = System.nanoTime() - triedNanos >= TRIAL_NANOS;
+    if (isDue) {
+      triedNanos = System.nanoTime();
+    }
+    return isDue;
+  }
+
+  synchronized void onHandshakeFailed(Throwable failure) {
+    if (handshakeFailure().isEmpty()) {
+      handshakeFailure = Tls.describe(failure);
+      LOG.warn(
+          "the TLS handshake with {} fails: {}. Check the certificates and the trust stores of both"
+              + " nodes",
+          name,
+          handshakeFailure);
+    }
+    failedNanos = System.nanoTime();
+  }
+
+  /** Returns why handshakes of TLS with the node fail, if they do. */
+  synchronized Optional<String> handshakeFailure() {
+    return Optional.ofNullable(handshakeFailure)
+        .filter(it -> System.nanoTime() - failedNanos < FAILURE_NANOS);
   }
 }

@@ -2,19 +2,26 @@ package io.troupe.actors.internal.transport.direct;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import java.security.cert.CertificateExpiredException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import scala.jdk.javaapi.OptionConverters;
+import troupe.shaded.io.netty.handler.ssl.NotSslRecordException;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
 
 /** TLS as Artery has it: the same keys, the same checks. */
 final class Tls {
   static final String PROVIDER = "pekko.remote.artery.ssl.ssl-engine-provider";
+
+  private static final int MAX_CAUSES = 10;
 
   private final SSLEngineProvider engines;
 
@@ -58,9 +65,29 @@ final class Tls {
     }
   }
 
+  /** Returns the reason of a failed handshake. The last cause has the date or the name. */
+  static String describe(Throwable failure) {
+    if (failure instanceof NotSslRecordException) {
+      return "the other side does not use TLS";
+    }
+    Throwable last =
+        Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+            .limit(MAX_CAUSES)
+            .reduce(failure, (outer, inner) -> inner);
+    String words = Objects.requireNonNullElse(last.getMessage(), last.toString());
+    if (last instanceof CertificateExpiredException) {
+      return "its certificate has expired (" + words + ")";
+    }
+    return words.contains("Received fatal alert") ? "it rejects this node (" + words + ")" : words;
+  }
+
   /** Throws whatever the first connection would. */
   void tryEngine(String host) {
     engines.createServerSSLEngine(host, 0).closeOutbound();
+  }
+
+  SSLEngineProvider engines() {
+    return engines;
   }
 
   SslHandler client(String host, int port) {
@@ -71,9 +98,9 @@ final class Tls {
     return new SslHandler(engines.createServerSSLEngine(host, port), handshakes);
   }
 
-  /** Returns whether the node at {@code host}, to which this one has connected, may be trusted. */
-  boolean trustsServer(String host, SSLSession session) {
-    return engines.verifyClientSession(host, session).isEmpty();
+  /** Returns why the node at {@code host}, to which this one has connected, is not trusted. */
+  Optional<Throwable> objectionToServer(String host, SSLSession session) {
+    return OptionConverters.toJava(engines.verifyClientSession(host, session));
   }
 
   /** Returns whether a node that has connected may be trusted. */

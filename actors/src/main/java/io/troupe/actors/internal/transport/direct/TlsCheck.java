@@ -10,6 +10,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.UnrecoverableKeyException;
 import java.util.Collections;
+import java.util.List;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -21,7 +22,11 @@ import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
  * fails to connect, again and again.
  */
 public final class TlsCheck {
-  private static final String SECTION = "pekko.remote.artery.ssl.config-ssl-engine.";
+  static final String SECTION = "pekko.remote.artery.ssl.config-ssl-engine.";
+
+  private static final List<String> WITH_STORES =
+      List.of(
+          ConfigSSLEngineProvider.class.getName(), "io.troupe.actors.ReloadingSSLEngineProvider");
 
   private TlsCheck() {}
 
@@ -35,7 +40,7 @@ public final class TlsCheck {
     if (!Tls.isOn(config)) {
       return;
     }
-    if (config.getString(Tls.PROVIDER).equals(ConfigSSLEngineProvider.class.getName())
+    if (WITH_STORES.contains(config.getString(Tls.PROVIDER))
         && system.settings().setup().get(SSLEngineProviderSetup.class).isEmpty()) {
       checkStores(config);
     }

@@ -79,11 +79,33 @@ record Disputes(List<Dispute> all) {
     }
     Set<NodeId> others = new HashSet<>();
     for (Dispute dispute : all) {
-      if (dispute.isWitness() && dispute.fork().isLate() && voters.contains(dispute.copy())) {
+      if (dispute.isWitness()
+          && dispute.fork().isLate()
+          && voters.contains(dispute.copy())
+          && !isOfClone(dispute.peer())) {
         others.add(dispute.copy());
         others.add(dispute.peer());
       }
     }
     return 2 * voters.stream().filter(others::contains).count() > voters.size();
+  }
+
+  /**
+   * Such a peer has worked with a later run of this very node. Below level 6, no hello shows it.
+   */
+  private boolean isOfClone(NodeId peer) {
+    return all.stream()
+        .filter(it -> it.peer().equals(peer))
+        .anyMatch(it -> it.fork().lost().incarnation() > it.fork().copy().incarnation());
+  }
+
+  /** Returns the peers that have gone on from an old copy, of which this node is a witness. */
+  List<NodeId> onSideOfCopy() {
+    return all.stream()
+        .filter(it -> it.isWitness() && it.fork().isLate())
+        .map(Dispute::peer)
+        .distinct()
+        .sorted()
+        .toList();
   }
 }

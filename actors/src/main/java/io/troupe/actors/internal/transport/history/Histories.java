@@ -21,6 +21,7 @@ final class Histories {
   private final Map<NodeId, Exchange> exchanges = new LinkedHashMap<>();
   private Disputes disputes = Disputes.NONE;
   private long changes;
+  private long settlements;
 
   /**
    * @param onOwnFork is told, maybe repeatedly, that this node is an old copy that has not voted
@@ -42,6 +43,17 @@ final class Histories {
   /** Returns a number that grows with each change of the table that is worth storing. */
   long changes() {
     return changes;
+  }
+
+  /** Returns a number that grows whenever a fork is settled. */
+  long settlements() {
+    return settlements;
+  }
+
+  /** Ignores what a peer has told, until its next run is met. */
+  void forget(NodeId peer) {
+    exchanges.remove(peer);
+    disputes = disputes.without(peer);
   }
 
   /** Begins anew with a peer. */
@@ -99,6 +111,9 @@ final class Histories {
   }
 
   void put(RunHistory history) {
+    if (table.get(history.directory()).filter(it -> it.settled() < history.settled()).isPresent()) {
+      settlements++;
+    }
     if (table.put(history)) {
       changes += history.takesPart() || !history.runs().isEmpty() ? 1 : 0;
       exchanges.values().forEach(exchange -> review(exchange, history.directory()));

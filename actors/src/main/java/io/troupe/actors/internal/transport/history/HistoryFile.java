@@ -30,11 +30,13 @@ final class HistoryFile {
   record Content(long firstLogName, List<GroupId> setAside, List<RunHistory> histories) {}
 
   private final Path file;
+  private final Path admitted;
   private boolean isFailing;
   private boolean isClosed;
 
   HistoryFile(Path file) {
     this.file = file;
+    this.admitted = file.resolveSibling("copy-admitted");
   }
 
   Content read() throws IOException {
@@ -50,12 +52,20 @@ final class HistoryFile {
     }
   }
 
+  /** Returns whether an old copy was admitted while replicas were set aside. */
+  boolean isCopyAdmitted() {
+    return Files.exists(admitted);
+  }
+
   /** Returns whether the content is durable. */
-  synchronized boolean write(Content content) {
+  synchronized boolean write(Content content, boolean isCopyAdmitted) {
     if (isClosed) {
       return false;
     }
     try {
+      if (isCopyAdmitted && !isCopyAdmitted()) {
+        DurableFile.write(admitted, out -> {});
+      }
       byte[] bytes = encode(content);
       DurableFile.write(file, out -> out.write(bytes));
       isFailing = false;

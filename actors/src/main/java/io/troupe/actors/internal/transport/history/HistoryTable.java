@@ -46,6 +46,23 @@ final class HistoryTable {
     return entries.values().stream().map(Entry::history).toList();
   }
 
+  /** Returns the own history, and those of the latest starts, as many as fit into a hello. */
+  List<RunHistory> forHello() {
+    List<RunHistory> told = new ArrayList<>(List.of(own));
+    int bytes = own.encodedBytesAtMost();
+    for (RunHistory history :
+        all().stream()
+            .filter(it -> !it.equals(own))
+            .sorted(Comparator.comparingLong(RunHistory::incarnation).reversed())
+            .toList()) {
+      bytes += history.encodedBytesAtMost();
+      if (bytes <= HistoryNews.MAX_BYTES) {
+        told.add(history);
+      }
+    }
+    return told;
+  }
+
   /** Returns whether the table has changed. */
   boolean put(RunHistory history) {
     UUID directory = history.directory();

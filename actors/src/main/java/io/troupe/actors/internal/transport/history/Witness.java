@@ -14,11 +14,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executor;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,6 +72,13 @@ public final class Witness implements OldCopies {
   private boolean isUrgent;
   private boolean isStoring;
   private boolean hasFailed;
+  private long settlements;
+
+  /** Whether the groups of the replicas that are set aside have gone on for good. */
+  private volatile boolean isCopyAdmitted;
+
+  /** Learns whether the next write of the file has succeeded. */
+  private CompletableFuture<Boolean> nextStore = new CompletableFuture<>();
 
   /** Reads what the last run has stored. */
   public Witness(Setup setup) throws IOException {
@@ -88,6 +99,7 @@ public final class Witness implements OldCopies {
     this.storedEdition = histories.table().edition();
     this.storedNanos = setup.surroundings().nanoTime();
     setAside.addAll(stored.setAside());
+    this.isCopyAdmitted = file.isCopyAdmitted();
   }
 
   /** Begins an exchange with the sender of a hello, which is no guest. */
@@ -95,6 +107,11 @@ public final class Witness implements OldCopies {
     Exchange exchange = histories.meet(hello.node(), hello.directory(), hello.incarnation());
     publish();
     return exchange;
+  }
+
+  /** Returns the histories for {@link Clones}. */
+  public synchronized List<RunHistory> historiesForHello() {
+    return histories.table().forHello();
   }
 
   /** Returns what an envelope to a peer must carry. Call it after its items were made. */
@@ -111,6 +128,10 @@ public final class Witness implements OldCopies {
   }
 
   private void publish() {
+    if (histories.settlements() > settlements && !setAside.isEmpty()) {
+      isCopyAdmitted = true;
+    }
+    settlements = histories.settlements();
     Disputes before = disputes;
     if (histories.disputes().equals(before)) {
       return;
@@ -178,7 +199,7 @@ public final class Witness implements OldCopies {
     return disputes.isOutvotedAmong(voters);
   }
 
-  /** Keeps a group's replica from ever starting again on this directory. */
+  /** Keeps a group's replica from starting on this directory, until the copy is rejected. */
   public synchronized void setAside(GroupId group) {
     isUrgent |= setAside.add(group);
     storeIfDue();
@@ -204,8 +225,11 @@ public final class Witness implements OldCopies {
   private void store() {
     RunHistory next;
     HistoryFile.Content content;
+    CompletableFuture<Boolean> outcome;
     boolean counts;
     synchronized (this) {
+      outcome = nextStore;
+      nextStore = new CompletableFuture<>();
       RunHistory own = histories.table().own();
       counts = isUncounted;
       next = own.withCount(own.count() + (counts ? 1 : 0)).settledUpTo(settling);
@@ -217,7 +241,9 @@ public final class Witness implements OldCopies {
       storedChanges = histories.changes();
       storedEdition = histories.table().edition();
     }
-    onStored(next, counts, file.write(content));
+    boolean isDurable = file.write(content, isCopyAdmitted);
+    onStored(next, counts, isDurable);
+    outcome.complete(isDurable);
   }
 
   private synchronized void onStored(RunHistory own, boolean hasCounted, boolean isDurable) {
@@ -268,6 +294,47 @@ public final class Witness implements OldCopies {
     publish();
     storeIfDue();
     return wasDisputed;
+  }
+
+  @Override
+  public synchronized CompletionStage<Optional<String>> reject(Predicate<NodeId> isReachable) {
+    Optional<String> refusal = whyNotReject(isReachable);
+    if (refusal.isPresent()) {
+      return CompletableFuture.completedStage(refusal);
+    }
+    disputes.onSideOfCopy().forEach(histories::forget);
+    publish();
+    setAside.clear();
+    isUrgent = true;
+    CompletionStage<Boolean> stored = nextStore;
+    storeIfDue();
+    return stored.thenApply(
+        isDurable -> {
+          if (!isDurable) {
+            throw new IllegalStateException(setup.file() + " cannot be written: check the disk");
+          }
+          return Optional.empty();
+        });
+  }
+
+  private Optional<String> whyNotReject(Predicate<NodeId> isReachable) {
+    List<NodeId> running = disputes.onSideOfCopy().stream().filter(isReachable).toList();
+    if (!running.isEmpty()) {
+      return Optional.of(
+          "the nodes " + running + " have gone on from the copy, and still run: stop them first");
+    } else if (setAside.isEmpty() && disputes.onSideOfCopy().isEmpty()) {
+      return Optional.of(
+          "node "
+              + setup.self()
+              + " has set no replicas aside, and is no witness of a copy: ask a node that `troupe"
+              + " status` names");
+    } else if (isCopyAdmitted) {
+      return Optional.of(
+          "a copy was admitted after node "
+              + setup.self()
+              + " had set its replicas aside: keep its data directory, and replace its disk");
+    }
+    return Optional.empty();
   }
 
   /** Returns when no write is under way, and none will begin. */

@@ -60,6 +60,7 @@ final class GatewayCodec {
         .setLevel(encodeLevel(hello.levels().inUse()))
         .setSays(hello.says())
         .setRefuses(hello.refuses())
+        .addAllHistories(hello.histories().stream().map(HistoryCodec::encode).toList())
         .build();
   }
 
@@ -85,7 +86,8 @@ final class GatewayCodec {
         new Levels(understood(hello), decodeLevel(hello.getLevel())),
         timing(hello),
         hello.getSays(),
-        hello.getRefuses());
+        hello.getRefuses(),
+        hello.getHistoriesList().stream().map(HistoryCodec::decode).toList());
   }
 
   private static SupportTiming timing(GatewayProto.Hello hello) {

@@ -24,7 +24,7 @@ final class HistoryCodec {
     return builder.build();
   }
 
-  private static GatewayProto.RunHistory encode(RunHistory history) {
+  static GatewayProto.RunHistory encode(RunHistory history) {
     GatewayProto.RunHistory.Builder builder =
         GatewayProto.RunHistory.newBuilder()
             .setNode(history.node().value())
@@ -49,7 +49,7 @@ final class HistoryCodec {
         news.getHistoriesList().stream().map(HistoryCodec::decode).toList());
   }
 
-  private static RunHistory decode(GatewayProto.RunHistory history) {
+  static RunHistory decode(GatewayProto.RunHistory history) {
     return new RunHistory(
         Fields.nodeId(history.getNode()),
         new UUID(history.getDirectoryHigh(), history.getDirectoryLow()),

@@ -13,7 +13,7 @@ class ConnectionWarningTest {
       new ConnectionWarning(new NodeId("there"), "there:1", node -> isReachable.get());
 
   private long warningsIn(int attempts) {
-    return IntStream.range(0, attempts).filter(any -> warning.failed("refused")).count();
+    return IntStream.range(0, attempts).filter(any -> warning.failed("refused", 500)).count();
   }
 
   @Test
@@ -21,7 +21,7 @@ class ConnectionWarningTest {
     assertThat(warningsIn(100)).isZero();
 
     isReachable.set(true);
-    assertThat(warningsIn(ConnectionWarning.FAILURES_TO_WARN - 1)).isZero();
+    assertThat(warningsIn(ConnectionWarning.MILLIS_TO_WARN / 500 - 1)).isZero();
     assertThat(warningsIn(100)).isOne();
 
     warning.connected();

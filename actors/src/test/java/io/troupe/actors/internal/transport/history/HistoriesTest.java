@@ -141,6 +141,20 @@ class HistoriesTest {
   }
 
   @Test
+  void a_peer_that_has_worked_with_a_copy_of_this_running_node_outvotes_nobody() {
+    RunHistory ofB = first("b").withCount(5);
+    Node original = new Node(first("a").takingPart().withCount(9), LOST, ofB.withCount(9));
+    Node clone =
+        new Node(
+            COPY.startedAs(20).withCount(1),
+            ofB.startedAs(20).withCount(1),
+            first("a").withCount(5).startedAs(20).withCount(1));
+
+    assertThat(original.hears(clone)).isFalse();
+    assertThat(original.isOutvotedAmong("a", "b", "c")).isFalse();
+  }
+
+  @Test
   void one_node_accepts_a_copy_for_all() {
     Node c = new Node(COPY.startedAs(20).takingPart());
     b.hears(c);

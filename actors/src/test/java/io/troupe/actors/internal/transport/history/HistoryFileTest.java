@@ -57,8 +57,9 @@ class HistoryFileTest {
     HistoryFile closed = open();
     closed.close();
 
-    assertThat(closed.write(CONTENT)).isFalse();
-    assertThat(new HistoryFile(directory.resolve("deleted/histories")).write(CONTENT)).isFalse();
+    assertThat(closed.write(CONTENT, false)).isFalse();
+    assertThat(new HistoryFile(directory.resolve("deleted/histories")).write(CONTENT, false))
+        .isFalse();
     assertThat(directory).isEmptyDirectory();
   }
 }

@@ -199,6 +199,11 @@ final class BridgedCluster implements AutoCloseable {
     }
   }
 
+  /** Returns what the nodes have noted of their asks from a time on. */
+  List<Note> notesAfter(long nanos) {
+    return notebooks.all().stream().filter(note -> note.atNanos() > nanos).toList();
+  }
+
   /** Returns the silences that these nodes have met so far. */
   Silences silences(List<String> nodes) {
     Duration shortest = BridgedNodeMain.BETWEEN_ASKS.multipliedBy(shards).plus(LATE);

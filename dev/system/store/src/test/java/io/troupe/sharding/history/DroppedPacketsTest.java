@@ -10,6 +10,7 @@ import io.troupe.rig.TlsKeys;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -69,6 +70,46 @@ class DroppedPacketsTest {
           cluster.network().heal();
           awaitReturn(cluster, "links-of-one-node-mended", ofSeconds(5));
         });
+  }
+
+  @Test
+  void a_node_whose_link_keeps_failing_gets_no_shards_back() throws IOException {
+    ROUNDS.run(DroppedPacketsTest::flap);
+  }
+
+  private static void flap(BridgedCluster cluster) {
+    long beganNanos = System.nanoTime();
+    long terms = cluster.reportOf("node-2").orElseThrow().terms();
+    long relievedNanos = beganNanos;
+    for (int gap = 0; gap < 8; gap++) {
+      if (gap == 1) {
+        relievedNanos = System.nanoTime();
+      }
+      cluster.network().cutOff("node-1");
+      cluster.endure(System.nanoTime(), Duration.ofMillis(2_000 - 125 * gap));
+      cluster.network().heal();
+      cluster.endure(System.nanoTime(), Duration.ofMillis(2_000 + 125 * gap));
+    }
+    List<Note> later = cluster.notesAfter(relievedNanos);
+    long elections = cluster.reportOf("node-2").orElseThrow().terms() - terms;
+    List<Long> writes =
+        cluster.notesAfter(beganNanos).stream()
+            .filter(it -> it.event().startsWith("invoke put") && !it.client().equals("node-1"))
+            .map(Note::process)
+            .toList();
+    awaitReturn(cluster, "flapping-link-mended", ofSeconds(15));
+    long done =
+        cluster.notesAfter(beganNanos).stream()
+            .filter(it -> it.isWrite() && writes.contains(it.process()))
+            .count();
+    System.out.printf(
+        "FIGURE flapping-link %s elections; the other nodes lose %s of %s writes%n",
+        elections, writes.size() - done, writes.size());
+
+    assertThat(later.stream().filter(it -> it.answeredBy().equals("node-1")).count())
+        .as("answers of node-1")
+        .isZero();
+    assertThat(100 * done).isGreaterThan(98L * writes.size());
   }
 
   @Test

@@ -82,6 +82,12 @@ class TroubledMachinesTest {
           long healedNanos = System.nanoTime();
           cluster.awaitEnd("node-3", ofSeconds(60));
           figureSince("downed-node-ends", healedNanos);
+          assertThat(
+                  cluster.notesAfter(healedNanos).stream()
+                      .filter(it -> it.answeredBy().equals("node-3"))
+                      .count())
+              .as("answers of the downed node")
+              .isZero();
           cluster.awaitPekkoCluster(ofSeconds(60));
           cluster.start("node-3");
           cluster.awaitService(System.nanoTime(), PATIENCE);

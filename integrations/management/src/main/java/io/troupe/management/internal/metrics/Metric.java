@@ -136,6 +136,11 @@ public enum Metric {
   DISK_FREE("disk.free.bytes", Kind.GAUGE, "Free space on the disk of the data directory"),
   DISK_SIZE("disk.size.bytes", Kind.GAUGE, "Size of the disk of the data directory"),
   DATA("data.bytes", Kind.GAUGE, "Size of the files in the data directory"),
+  CERTIFICATE_LEFT(
+      "certificate.remaining.seconds",
+      Kind.GAUGE,
+      "Time until the certificate that this node shows to other nodes expires, or an issuer in its"
+          + " chain; NaN without TLS"),
   COMPACTION_DEBT(
       "compaction.debt.bytes",
       Kind.GAUGE,

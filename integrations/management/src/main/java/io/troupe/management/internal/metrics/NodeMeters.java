@@ -11,6 +11,7 @@ import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StorePresence;
 import io.troupe.sharding.spi.StoredProjections;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -109,6 +110,7 @@ public final class NodeMeters {
     if (meters == null) {
       meters = new Meters(registry, admin.self());
       register(meters, ReplicaHost.get(system).pace());
+      meters.gauge(Metric.CERTIFICATE_LEFT, Tags.empty(), this::certificateSeconds);
       every(DISK_INTERVAL, new DiskMeters(meters, store)::update);
       every(
           READS_INTERVAL,
@@ -142,5 +144,15 @@ public final class NodeMeters {
     if (meters != null) {
       meters.close();
     }
+  }
+
+  private double certificateSeconds() {
+    return ReplicaHost.get(system)
+        .connections()
+        .certificate()
+        .map(
+            it ->
+                (double) Duration.between(Instant.now(), it.getNotAfter().toInstant()).toSeconds())
+        .orElse(Double.NaN);
   }
 }

@@ -69,6 +69,10 @@ public final class NodeRoutes {
     router.post(
         "/troupe/nodes/{node}/admit-old-copy",
         call -> store.admin().admitOldCopy(node(call)).thenCompose(this::decided));
+    // Answers a status, once this node has taken back the replicas that it had set aside for a copy
+    // of a disk. They run from its next start, without the writes of the copy's side.
+    router.post(
+        "/troupe/reject-copy", call -> store.admin().rejectCopy().thenCompose(this::decided));
   }
 
   static NodeId node(Call call) {

@@ -36,6 +36,9 @@ public final class Downing {
   /** The number of rounds for which a report counts. */
   public static final int REPORT_ROUNDS = 3;
 
+  /** After so many times {@code down-after}, a join that the others have not heard of is lost. */
+  private static final int JOIN_PATIENCE = 30;
+
   /**
    * This member.
    *
@@ -92,6 +95,8 @@ public final class Downing {
   private long lastReport;
   private long lastWithoutQuorum;
   private long round;
+  private long lastUnjoined;
+  private boolean mayBeRemoved;
 
   public Downing(int downAfterRounds, Self self) {
     this.downAfterRounds = downAfterRounds;
@@ -135,10 +140,18 @@ public final class Downing {
    */
   public Decision decide(List<Member> members, long lowestMember, Optional<StoreView> store) {
     round++;
+    if (lowestMember == 0) {
+      lastUnjoined = round;
+    }
     observe(members);
     return store.isPresent()
         ? decideWith(store.get(), members, lowestMember)
         : decideWithoutStore(members);
+  }
+
+  /** Returns whether the last round has found that the others may have removed this member. */
+  boolean mayBeRemoved() {
+    return mayBeRemoved || roundsHeld.containsKey(Ending.APART);
   }
 
   /** Returns the peers that Artery may not reach. They get reports on Troupe's own port too. */
@@ -176,9 +189,11 @@ public final class Downing {
     if (mayReport) {
       all.put(store.self(), own);
     }
+    Situation situation = situation(store, members, down.keySet(), all);
+    mayBeRemoved = situation.mayBeRemoved();
     return new Decision(
         down,
-        firstThatHasLasted(situation(store, members, down.keySet(), all)::holds),
+        firstThatHasLasted(situation::holds),
         Optional.of(own).filter(report -> mayReport || !report.excluded().isEmpty()));
   }
 
@@ -209,7 +224,18 @@ public final class Downing {
         /* isInQuarantine= */ !partners.isEmpty(),
         /* isAccused= */ !quarantines.accusers(uids(members)).isEmpty(),
         /* isCutOff= */ members.stream().anyMatch(Member::isUnreachable)
-            && store.mayBeQuorum(silentNodes(this::isLongAgo)::contains));
+            && store.mayBeQuorum(silentNodes(this::isLongAgo)::contains),
+        unawareOfJoin(members));
+  }
+
+  /** Gossip may take long to tell the other members of a join. */
+  private Set<NodeId> unawareOfJoin(List<Member> members) {
+    if (round - lastUnjoined >= (long) JOIN_PATIENCE * downAfterRounds) {
+      return Set.of();
+    }
+    Set<Long> reporting = uids(members);
+    reporting.retainAll(reports.values().stream().map(Report::uid).toList());
+    return nodes(reporting);
   }
 
   /** While it gets reports it is a member, and the store's nodes down it if a quarantine lasts. */

@@ -97,11 +97,13 @@ public final class DowningActor extends AbstractActorWithTimers {
 
   private void onRound() {
     if (hasDownedItself || cluster.selfMember().status().equals(MemberStatus.down())) {
+      store.setDowned(true);
       return;
     }
     List<Downing.Member> members = otherMembers();
     Optional<StoreView> view = store.view();
     Downing.Decision decision = downing.decide(members, lowestMember(), view);
+    store.setDowned(downing.mayBeRemoved());
     decision.report().ifPresent(report -> send(report, view.orElseThrow(), members));
     decision
         .down()
@@ -205,7 +207,7 @@ public final class DowningActor extends AbstractActorWithTimers {
 
   private void onReport(byte[] bytes) {
     if (Restores.strangers(getContext().getSystem())
-        .isAt(getSender().path().address().toString())) {
+        .ignores(getSender().path().address().toString())) {
       return;
     }
     try {

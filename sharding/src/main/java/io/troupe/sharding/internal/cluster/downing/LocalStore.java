@@ -46,6 +46,7 @@ public final class LocalStore implements Extension {
   private volatile Consumer<byte[]> onReport = bytes -> {};
   private volatile Runnable start = () -> {};
   private volatile boolean leadsRing;
+  private volatile boolean isDowned;
   private volatile boolean holdsSeedNodes;
   private volatile Forming.@Nullable Listed contactPoints;
 
@@ -97,6 +98,15 @@ public final class LocalStore implements Extension {
   /** Sets the receiver of such reports, which is called on any thread. */
   void onReport(Consumer<byte[]> receiver) {
     onReport = receiver;
+  }
+
+  void setDowned(boolean isDowned) {
+    this.isDowned = isDowned;
+  }
+
+  /** Returns whether this member seems to be downed or removed, and so is about to end. */
+  public boolean isDowned() {
+    return isDowned;
   }
 
   /** Called when the ring group has another leader. */

@@ -17,6 +17,7 @@ import java.util.function.Predicate;
  * @param isInQuarantine with any member, which may be no node
  * @param isAccused whether a member has quarantined or downed it
  * @param isCutOff whether nodes that may be a quorum have been silent for {@code down-after}
+ * @param unaware the members of its Pekko Cluster that may not have heard of its join yet
  */
 record Situation(
     Downing.Self self,
@@ -26,7 +27,8 @@ record Situation(
     Set<NodeId> partners,
     boolean isInQuarantine,
     boolean isAccused,
-    boolean isCutOff) {
+    boolean isCutOff,
+    Set<NodeId> unaware) {
 
   boolean holds(Ending ending) {
     return switch (ending) {
@@ -45,7 +47,7 @@ record Situation(
   }
 
   /** A removed member gets no answer from those who removed it, and each quorum has one of them. */
-  private boolean mayBeRemoved() {
+  boolean mayBeRemoved() {
     return isAccused
         && !store.isQuorum(node -> node.equals(store.self()) || answering.contains(node));
   }
@@ -69,7 +71,9 @@ record Situation(
   private boolean isLeftOut(Sides sides) {
     Set<NodeId> apart = sides.apartFrom(store.self());
     if (apart.isEmpty()
-        || !(isInQuarantine || (store.isQuorum(apart::contains) && !self.isOnlySeed()))
+        || !(isInQuarantine
+            || (store.isQuorum(node -> apart.contains(node) && !unaware.contains(node))
+                && !self.isOnlySeed()))
         || !store.nodes().stream().filter(store::hears).allMatch(reports::containsKey)) {
       return false;
     }

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.DeadLetterSuppression;
@@ -41,6 +42,7 @@ public final class FitnessActor extends AbstractBehavior<Object> {
   private record Tick(long dueNanos) implements DeadLetterSuppression {}
 
   private final Supplier<List<NodeId>> store;
+  private final BooleanSupplier isDowned;
   private final FitnessView view;
   private final Notes notes;
   private final ReplicaHost host;
@@ -53,10 +55,12 @@ public final class FitnessActor extends AbstractBehavior<Object> {
   private FitnessActor(
       ActorContext<Object> context,
       Supplier<List<NodeId>> store,
+      BooleanSupplier isDowned,
       FitnessView view,
       HealthMonitor health) {
     super(context);
     this.store = store;
+    this.isDowned = isDowned;
     this.view = view;
     this.host = ReplicaHost.get(context.getSystem());
     this.self = host.self().orElseThrow();
@@ -75,13 +79,17 @@ public final class FitnessActor extends AbstractBehavior<Object> {
    * Starts the actor of a node. Call it once.
    *
    * @param store returns the nodes of the store, or none before they are known; must not block
+   * @param isDowned tells whether Pekko Cluster has downed this node
    */
   public static FitnessView start(
-      ActorSystem<?> system, Supplier<List<NodeId>> store, HealthMonitor health) {
+      ActorSystem<?> system,
+      Supplier<List<NodeId>> store,
+      BooleanSupplier isDowned,
+      HealthMonitor health) {
     FitnessView view = new FitnessView();
     SystemActors.start(
         system,
-        Behaviors.setup(context -> new FitnessActor(context, store, view, health)),
+        Behaviors.setup(context -> new FitnessActor(context, store, isDowned, view, health)),
         "troupe-fitness",
         DISPATCHER);
     return view;
@@ -98,8 +106,14 @@ public final class FitnessActor extends AbstractBehavior<Object> {
   private Behavior<Object> onTick(Tick tick) {
     if (host.compatibility().supports(Feature.FITNESS_NOTES)) {
       long now = now();
+      watch.setDowned(isDowned.getAsBoolean());
       List<NodeId> asked =
-          watch.look(store.get(), reached(), Duration.ofNanos(now - tick.dueNanos()), now);
+          watch.look(
+              store.get(),
+              reached(),
+              host::supportFor,
+              Duration.ofNanos(now - tick.dueNanos()),
+              now);
       if (!asked.isEmpty()) {
         String question = watch.question(now).write();
         asked.forEach(node -> notes.send(node, FitnessNote.TOPIC, question));

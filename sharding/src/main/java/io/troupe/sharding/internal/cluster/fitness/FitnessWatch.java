@@ -1,11 +1,13 @@
 package io.troupe.sharding.internal.cluster.fitness;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.Backoff;
 import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -24,12 +26,16 @@ final class FitnessWatch {
   private final PeerNotes notes = new PeerNotes();
   private final MissedNodes missed;
   private final Lateness lateness = new Lateness();
-  private final Probation probation = new Probation();
+  private final Probation probation =
+      new Probation(
+          new Backoff(Duration.ofSeconds(20), Duration.ofMinutes(5)), Duration.ofMinutes(10));
+  private final Steadiness steadiness = new Steadiness();
   private Standing standing = Standing.UNKNOWN;
   private Handicap lasting = Handicap.NONE;
   private Set<NodeId> reached = Set.of();
   private long changedNanos;
   private boolean wasStarved;
+  private boolean isDowned;
 
   FitnessWatch(NodeId self, Duration lease, long nowNanos) {
     this.self = self;
@@ -37,14 +43,25 @@ final class FitnessWatch {
     this.changedNanos = nowNanos;
   }
 
+  /** Sets whether Pekko Cluster has downed this node, for the next {@link #look}. */
+  void setDowned(boolean isDowned) {
+    this.isDowned = isDowned;
+  }
+
   /**
    * Judges anew, at a tick. Returns the nodes that should get a {@link #question}.
    *
    * @param store the nodes of the store. Any other node leads nothing, and asks nobody
    * @param nowReached the nodes that this node reaches, also guests and itself
+   * @param support returns the number of the support that this node gives another
    * @param delay how late the tick has come
    */
-  List<NodeId> look(List<NodeId> store, Set<NodeId> nowReached, Duration delay, long nowNanos) {
+  List<NodeId> look(
+      List<NodeId> store,
+      Set<NodeId> nowReached,
+      Function<NodeId, Long> support,
+      Duration delay,
+      long nowNanos) {
     List<NodeId> peers =
         store.contains(self)
             ? store.stream()
@@ -54,14 +71,24 @@ final class FitnessWatch {
     notes.keep(Set.copyOf(peers));
     missed.look(store, nowReached, nowNanos);
     lateness.look(delay, notes.all(), nowNanos);
-    lasting = new Handicap(missed.lasting().size(), lateness.isStarved(nowNanos));
+    steadiness.look(
+        store.stream().filter(node -> !node.equals(self)).toList(),
+        peers.stream().collect(Collectors.toMap(node -> node, support)),
+        nowNanos);
+    lasting =
+        isDowned
+            ? Handicap.DOWNED
+            : new Handicap(missed.lasting().size(), lateness.isStarved(nowNanos));
     if (lasting.isStarved() || missed.hasLostLink()) {
       probation.renew(nowNanos);
     }
     wasStarved = lasting.isStarved() || (wasStarved && probation.lasts(nowNanos));
-    Handicap seeming = new Handicap(missed.seeming(), lateness.seemsStarved());
+    Handicap seeming =
+        isDowned ? Handicap.DOWNED : new Handicap(missed.seeming(), lateness.seemsStarved());
     update(
-        notes.all().isEmpty() ? Standing.UNKNOWN : new Standing(seeming, probation.lasts(nowNanos)),
+        notes.all().isEmpty()
+            ? Standing.UNKNOWN
+            : new Standing(seeming, probation.lasts(nowNanos) || !steadiness.isSteady(nowNanos)),
         nowReached,
         nowNanos);
     return peers.stream().filter(peer -> needsAnswerOf(peer, nowNanos)).toList();

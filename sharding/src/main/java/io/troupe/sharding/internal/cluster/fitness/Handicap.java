@@ -12,6 +12,9 @@ import java.util.Comparator;
 public record Handicap(int missed, boolean isStarved) implements Comparable<Handicap> {
   public static final Handicap NONE = new Handicap(0, false);
 
+  /** That of a node that is about to end. It is no better than a node that has not been heard. */
+  static final Handicap DOWNED = new Handicap(Integer.MAX_VALUE, false);
+
   private static final Comparator<Handicap> ORDER =
       Comparator.comparingInt(Handicap::missed).thenComparing(Handicap::isStarved);
 

@@ -8,20 +8,25 @@ import java.time.Duration;
  * returns afterwards: a link may flap, and a node may starve only while it leads. Not thread-safe.
  */
 final class Probation {
-  private static final Backoff TIMES = new Backoff(Duration.ofSeconds(20), Duration.ofMinutes(5));
-
-  /** A handicap that comes so long after the last probation counts as the first. */
-  private static final Duration FORGOTTEN = Duration.ofMinutes(10);
-
+  private final Backoff times;
+  private final Duration forgotten;
   private long count;
   private long untilNanos;
+
+  /**
+   * @param forgotten a handicap that comes so long after the last probation counts as the first
+   */
+  Probation(Backoff times, Duration forgotten) {
+    this.times = times;
+    this.forgotten = forgotten;
+  }
 
   /** Notes that the node has a handicap at this moment. */
   void renew(long nowNanos) {
     if (!lasts(nowNanos)) {
-      count = nowNanos - untilNanos < FORGOTTEN.toNanos() ? count + 1 : 1;
+      count = nowNanos - untilNanos < forgotten.toNanos() ? count + 1 : 1;
     }
-    untilNanos = nowNanos + TIMES.pause(count - 1).toNanos();
+    untilNanos = nowNanos + times.pause(count - 1).toNanos();
   }
 
   boolean lasts(long nowNanos) {

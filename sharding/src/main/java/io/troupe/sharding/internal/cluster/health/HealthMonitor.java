@@ -23,6 +23,7 @@ import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.NodeHealth;
 import java.io.File;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -149,6 +150,9 @@ public final class HealthMonitor {
         "old copies",
         () -> host.oldCopies().problems().stream().map(HealthMonitor::finding).toList());
     surveyor.listen(system);
+    // TLS goes by the system's clock, also where a test has a clock of its own.
+    ownProblems.add(
+        "the connections", () -> ConnectionCheck.findings(self, host.connections(), Instant.now()));
     tickLater();
   }
 

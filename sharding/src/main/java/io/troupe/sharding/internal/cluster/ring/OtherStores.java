@@ -102,6 +102,9 @@ public final class OtherStores {
             Optional.of("this node has not joined a Pekko Cluster. " + why.get()));
       }
     }
+    if (!turnedAway.awaitsRestore() && !turnedAway.deferred().isEmpty()) {
+      return CompletableFuture.completedStage(Optional.of(soughtBy(turnedAway.deferred().get(0))));
+    }
     // A peer may be about to join.
     Stream<Address> peers =
         host.reachablePeers().values().stream().map(AddressFromURIString::parse);
@@ -144,6 +147,12 @@ public final class OtherStores {
       return Optional.of(fix + "set troupe.sharding.may-found-until to a time in the near future");
     }
     return unheard.isEmpty() ? Optional.empty() : Optional.of(fix + "start Troupe on " + unheard);
+  }
+
+  /** A founder cannot tell its own lost disk from an address that it has inherited. */
+  private static String soughtBy(String address) {
+    return "the node at %s has a store already, and looks for a node at this address. If it is of another deployment, start this node at another address. If this node has lost its disk, %s"
+        .formatted(address, SecondStore.REMEDY);
   }
 
   private static String waitingFor(List<Address> seeds) {

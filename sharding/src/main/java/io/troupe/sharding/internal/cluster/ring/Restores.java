@@ -22,7 +22,7 @@ import org.apache.pekko.actor.Props;
  * meets a peer or joins a Pekko Cluster. The first use reads the {@link RingFile}. Thread-safe.
  */
 public final class Restores implements Extension {
-  /** The name of an actor that only the nodes of a restored store have. */
+  /** The actor by which earlier releases tell a node of a restored store. */
   private static final String MARK = "troupe-restored";
 
   private static final AbstractExtensionId<Restores> ID =
@@ -39,7 +39,8 @@ public final class Restores implements Extension {
     Config config = system.settings().config();
     Address address = system.provider().getDefaultAddress();
     boolean awaits = isAwaited(config);
-    this.strangers = new Strangers(awaits, founders(config, address), () -> mark(system));
+    this.strangers =
+        new Strangers(awaits, founders(config, address), ofNewcomer(system), () -> mark(system));
     if (awaits) {
       mark(system);
     }
@@ -52,6 +53,19 @@ public final class Restores implements Extension {
     }
   }
 
+  private static Newcomer.Settings ofNewcomer(ExtendedActorSystem system) {
+    try {
+      return Newcomer.Settings.read(
+          system.settings().config(),
+          system.provider().getDefaultAddress(),
+          system.settings().HasCluster());
+    } catch (TroupeConfigurationException
+        | IllegalArgumentException
+        | ConfigException reportedByTheStart) {
+      return Newcomer.Settings.OPEN;
+    }
+  }
+
   public static Strangers strangers(ActorSystem system) {
     return ID.get(system).strangers;
   }
@@ -59,7 +73,8 @@ public final class Restores implements Extension {
   /** Has the node turn strangers away. Call it before the node runs. */
   public static void attach(ActorSystem system, ReplicaHost host) {
     Strangers strangers = strangers(system);
-    strangers.connect(host::isReachable, host.surroundings()::nanoTime);
+    strangers.connect(
+        host::isReachable, host.surroundings()::nanoTime, host.surroundings()::currentTimeMillis);
     host.filterPeers(strangers);
   }
 
@@ -69,18 +84,26 @@ public final class Restores implements Extension {
    */
   public static Optional<String> markOfStrangers(ActorSystem system) {
     Strangers strangers = strangers(system);
-    if (strangers.isRestored()) {
-      return Optional.of("/system/" + OtherStores.MARK);
-    }
-    return strangers.hasStore() ? Optional.of("/system/" + MARK) : Optional.empty();
+    return strangers.isRestored() || strangers.hasStore()
+        ? Optional.of("/system/" + OtherStores.MARK)
+        : Optional.empty();
   }
 
   /** Returns the founding nodes if a node may found a store for a restore, and otherwise none. */
   public static List<NodeId> founders(Config config, Address address) {
     try {
-      if (!address.hasGlobalScope()
-          || !isAwaited(config)
-          || !LocalNode.mayFound(config, Instant.now())) {
+      return isAwaited(config) && LocalNode.mayFound(config, Instant.now())
+          ? fellowFounders(config, address)
+          : List.of();
+    } catch (TroupeConfigurationException | ConfigException reportedByTheStart) {
+      return List.of();
+    }
+  }
+
+  /** Returns the founding nodes if a node is one of them, and otherwise none. */
+  static List<NodeId> fellowFounders(Config config, Address address) {
+    try {
+      if (!address.hasGlobalScope()) {
         return List.of();
       }
       NodeId self = LocalNode.name(config, address);

@@ -57,8 +57,11 @@ final class StoreIdentity {
    */
   boolean isSecondStore(NodeId self, RingState own, NodeId peer, KnownStore other) {
     ofPeers.put(peer, other);
+    // A voter with the name of a member shows two deployments of one application.
+    List<NodeId> members = RingRecords.nodes(own.getMembersList());
     List<NodeId> witnesses =
         other.voters().stream()
+            .filter(it -> !members.contains(it))
             .filter(
                 it ->
                     answerOf(it, other.foundedMillis())
@@ -68,7 +71,7 @@ final class StoreIdentity {
     return own.hasTable()
         && other.foundedMillis() != own.getFoundedMillis()
         && (other.foundedMillis() < own.getFoundedMillis() || own.getMembersCount() == 1)
-        && other.voters().contains(peer)
+        && witnesses.contains(peer)
         && (witnesses.size() > 1 || isOneLostDisk(self, own, other))
         && Majority.of(other.voters(), voter -> voter.equals(self) || witnesses.contains(voter));
   }

@@ -21,11 +21,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the nodes of a restored store apart from those of any other store, which may have the same
- * names and addresses. Both sides say so, and nobody ends for it. Thread-safe.
+ * Keeps the nodes of two stores apart, which may have the same names and addresses: those of two
+ * deployments, of a cluster and its clone, or of a restored store and the old one. Both sides say
+ * so, and go on. {@link Newcomer} has the rule for a node that has no store yet. Thread-safe.
  *
- * <p>Two stores of which neither was restored are left to {@link StoreIdentity}. A refusal has the
- * evidence that it needs, so a restored store still ends a second store.
+ * <p>A refusal has the evidence by which {@link StoreIdentity} ends a second store.
  */
 public final class Strangers implements PeerFilter {
   private static final Logger LOG = LoggerFactory.getLogger(Strangers.class);
@@ -36,16 +36,26 @@ public final class Strangers implements PeerFilter {
   /** Further strangers are turned away, but not named. */
   private static final int MAX_NAMED = 1_000;
 
+  /** The clocks of two machines may differ by so much. */
+  private static final Duration CLOCK_ERROR = Duration.ofMinutes(1);
+
   private record Stranger(
       NodeId node, long incarnation, Optional<Standing> standing, long heardNanos) {}
 
   private final boolean awaitsRestore;
   private final List<NodeId> foundersOfRestore;
   private final Runnable onRestored;
+  private final Newcomer newcomer;
+
+  /** The time of day at which each member of the store was last reachable. */
+  private final Map<NodeId, Long> reachedMillis = new HashMap<>();
+
   private final Map<String, Stranger> byAddress = new HashMap<>();
   private final Set<String> logged = new HashSet<>();
   private Predicate<NodeId> isReachable = node -> false;
   private LongSupplier nanoTime = () -> 0;
+  private LongSupplier timeOfDay = () -> 0;
+  private Set<NodeId> members = Set.of();
   private BiConsumer<NodeId, KnownStore> onEvidence = (node, store) -> {};
   private RingState state = RingState.getDefaultInstance();
   private boolean wasRestored;
@@ -57,14 +67,21 @@ public final class Strangers implements PeerFilter {
    * @param foundersOfRestore the founding nodes, if this node may found a store for a restore
    * @param onRestored runs when it becomes known that the store was restored; maybe repeatedly
    */
-  Strangers(boolean awaitsRestore, List<NodeId> foundersOfRestore, Runnable onRestored) {
+  Strangers(
+      boolean awaitsRestore,
+      List<NodeId> foundersOfRestore,
+      Newcomer.Settings ofNewcomer,
+      Runnable onRestored) {
+    this.newcomer = new Newcomer(ofNewcomer);
     this.awaitsRestore = awaitsRestore;
     this.foundersOfRestore = foundersOfRestore;
     this.onRestored = onRestored;
   }
 
   /** Call it before the node meets others. */
-  synchronized void connect(Predicate<NodeId> isReachable, LongSupplier nanoTime) {
+  synchronized void connect(
+      Predicate<NodeId> isReachable, LongSupplier nanoTime, LongSupplier timeOfDay) {
+    this.timeOfDay = timeOfDay;
     this.isReachable = isReachable;
     this.nanoTime = nanoTime;
   }
@@ -76,6 +93,8 @@ public final class Strangers implements PeerFilter {
 
   synchronized void onState(RingState known) {
     state = known;
+    members = Set.copyOf(RingRecords.nodes(known.getMembersList()));
+    reachedMillis.keySet().retainAll(members);
     if (known.getIsRestored()) {
       noteRestored();
     }
@@ -116,6 +135,16 @@ public final class Strangers implements PeerFilter {
   }
 
   @Override
+  public synchronized boolean defers(Visitor visitor, boolean isNamed) {
+    return !hasStore() && newcomer.defers(visitor, isNamed, nanoTime.getAsLong());
+  }
+
+  /** Returns the addresses of the nodes whose store this node neither takes nor turns away. */
+  synchronized List<String> deferred() {
+    return hasStore() ? List.of() : newcomer.waiting(nanoTime.getAsLong());
+  }
+
+  @Override
   public synchronized Optional<String> refusal(Visitor visitor) {
     forgetSilent();
     Optional<Stranger> known =
@@ -127,10 +156,14 @@ public final class Strangers implements PeerFilter {
         said.filter(Standing::hasStore).or(() -> known.flatMap(Stranger::standing)).or(() -> said);
     boolean isStranger =
         visitor.refuses()
+            || visitor.isClone()
             || theirs
                 .map(it -> isOfOtherStore(visitor.node(), it))
                 .orElseGet(() -> known.isPresent() || mayBeOld(visitor));
     if (!isStranger) {
+      if (members.contains(visitor.node()) && isReachable.test(visitor.node())) {
+        reachedMillis.put(visitor.node(), timeOfDay.getAsLong());
+      }
       byAddress.computeIfPresent(
           visitor.address(), (address, it) -> it.incarnation() > visitor.incarnation() ? it : null);
       return Optional.empty();
@@ -138,15 +171,18 @@ public final class Strangers implements PeerFilter {
     note(visitor.node(), visitor.address(), visitor.incarnation(), theirs);
     said.flatMap(Standing::evidence).ifPresent(it -> onEvidence.accept(visitor.node(), it));
     return Optional.of(
-        new Standing(state.getFoundedMillis(), isRestored(), evidenceFor(visitor.node())).toText());
+        new Standing(
+                state.getFoundedMillis(),
+                isRestored(),
+                theirs.flatMap(it -> evidenceFor(visitor.node(), it)))
+            .toText());
   }
 
   private boolean isOfOtherStore(NodeId node, Standing theirs) {
     if (!theirs.hasStore()) {
       return false;
     } else if (hasStore()) {
-      return theirs.foundedMillis() != state.getFoundedMillis()
-          && (isRestored() || theirs.isRestored());
+      return theirs.foundedMillis() != state.getFoundedMillis();
     } else if (foundersOfRestore.contains(node)) {
       storeOfFounder = theirs.foundedMillis();
     }
@@ -162,9 +198,11 @@ public final class Strangers implements PeerFilter {
             && !foundersOfRestore.contains(visitor.node()));
   }
 
-  /** A node has not taken the place of a member that runs. */
-  private Optional<KnownStore> evidenceFor(NodeId node) {
-    return state.hasTable() && isRestored() && !isReachable.test(node)
+  /** A store has not come from the lost disk of a member that runs, or has run beside it. */
+  private Optional<KnownStore> evidenceFor(NodeId node, Standing theirs) {
+    boolean hasRunBeside =
+        reachedMillis.getOrDefault(node, 0L) > theirs.foundedMillis() + CLOCK_ERROR.toMillis();
+    return state.hasTable() && !hasRunBeside && !isReachable.test(node)
         ? Optional.of(KnownStore.of(state, node))
         : Optional.empty();
   }
@@ -174,7 +212,7 @@ public final class Strangers implements PeerFilter {
    * it can find out whether its store is a second one.
    */
   synchronized void onAnswer(NodeId peer, String address, long incarnation, KnownStore store) {
-    if (isRestored() && store.foundedMillis() < state.getFoundedMillis()) {
+    if (store.foundedMillis() < state.getFoundedMillis()) {
       note(peer, address, incarnation, Optional.of(new Standing(store.foundedMillis(), false)));
     }
   }
@@ -186,7 +224,7 @@ public final class Strangers implements PeerFilter {
     }
     String kind = address + " " + standing.map(Standing::foundedMillis).orElse(0L);
     if (logged.size() < MAX_NAMED && logged.add(kind)) {
-      LOG.error("{}", describe(address, stranger));
+      LOG.error("{}", describe(address, stranger).line());
     }
   }
 
@@ -201,37 +239,51 @@ public final class Strangers implements PeerFilter {
     return byAddress.containsKey(address);
   }
 
+  /** Returns whether the node at an address is turned away, or gets no answer yet. */
+  public synchronized boolean ignores(String address) {
+    return isAt(address) || deferred().contains(address);
+  }
+
   synchronized Set<NodeId> nodes() {
     return byAddress.values().stream().map(Stranger::node).collect(Collectors.toSet());
   }
 
-  /** Returns a line for health for each stranger that runs. */
+  /** Returns a finding for each stranger that runs. */
   public synchronized List<Finding> problems() {
     forgetSilent();
     return byAddress.entrySet().stream()
+        .sorted(Map.Entry.comparingByKey())
         .map(it -> describe(it.getKey(), it.getValue()))
-        .sorted()
-        .map(line -> FindingCode.FOREIGN_NODE.of(line, ""))
         .toList();
   }
 
-  private String describe(String address, Stranger stranger) {
+  private Finding describe(String address, Stranger stranger) {
     String node = "node " + stranger.node() + " at " + address;
     Standing theirs = stranger.standing().orElse(null);
     if (theirs == null) {
-      return ("%s is turned away: it runs an earlier release, and may be left over from the store"
-              + " that this restored one replaces. Stop it, and start it with this release")
-          .formatted(node);
+      return FindingCode.FOREIGN_NODE.of(
+          node
+              + " is turned away: it runs an earlier release, and may be left over from the store"
+              + " that this restored one replaces",
+          "stop it, and start it with this release");
+    } else if (hasStore() && theirs.foundedMillis() == state.getFoundedMillis()) {
+      return FindingCode.FOREIGN_NODE.of(
+          node
+              + " is turned away: its cluster and this one run on copies of the same disks, so one"
+              + " is a clone",
+          "stop the clone, or give it a network of its own. Change no disk of the original");
     } else if (isReplacedBy(theirs)) {
-      return ("this node cannot join %s, which %s. Its own data is of the store that was founded at"
-              + " %s, and is kept. If that node was started by mistake, stop it. Only if its store"
-              + " replaces this one, stop this node, set its directory aside, and start it with an"
-              + " empty troupe.data-dir")
-          .formatted(node, tell(theirs), Instant.ofEpochMilli(state.getFoundedMillis()));
+      return FindingCode.FOREIGN_NODE.of(
+          "this node cannot join %s, which %s. Its own data is of the store that was founded at %s, and is kept"
+              .formatted(node, tell(theirs), Instant.ofEpochMilli(state.getFoundedMillis())),
+          "if that node was started by mistake, stop it. Only if its store replaces this one, stop"
+              + " this node, set its directory aside, and start it with an empty troupe.data-dir");
     }
-    return ("%s is turned away: it %s, and this node %s. Stop it. To add it to the restored store,"
-            + " start it with an empty troupe.data-dir")
-        .formatted(node, tell(theirs), tell(own()));
+    return FindingCode.FOREIGN_NODE.of(
+        "%s is turned away: it %s, and this node %s".formatted(node, tell(theirs), tell(own())),
+        "if it is of another deployment, keep the two apart with a network policy. If the two nodes"
+            + " belong together, start the one that has the wrong store with its own directory, or"
+            + " with an empty troupe.data-dir");
   }
 
   private boolean isReplacedBy(Standing theirs) {
@@ -248,6 +300,6 @@ public final class Strangers implements PeerFilter {
             .formatted(
                 standing.isRestored() ? "restored " : "",
                 Instant.ofEpochMilli(standing.foundedMillis()))
-        : "waits for a restore into a new store";
+        : standing.isRestored() ? "waits for a restore into a new store" : "has no store yet";
   }
 }

@@ -196,6 +196,22 @@ class DowningTest {
   }
 
   @Test
+  void a_member_stays_for_long_while_the_others_have_not_heard_of_its_join() {
+    Downing downing = downing(5);
+    List<Downing.Member> members =
+        List.of(member(1, Stores.address(B), false), member(2, Stores.address(C), false));
+    Optional<StoreView> store = Optional.of(Stores.view(A, THREE, nodes("bc")));
+    int rounds = 0;
+
+    do {
+      downing.onReport(B, new Report(Set.of(), Set.of(), 1, 1, Set.of(A), Set.of(), false));
+      downing.onReport(C, new Report(Set.of(), Set.of(), 1, 2, Set.of(A), Set.of(), false));
+    } while (downing.decide(members, 1, store).downSelf().isEmpty() && ++rounds < 1_000);
+
+    assertThat(rounds).isBetween(30 * DOWN_AFTER, 32 * DOWN_AFTER);
+  }
+
+  @Test
   void a_node_that_has_joined_no_cluster_stays_with_either_side() {
     Report accuser = new Report(Set.of(), Set.of(), 1, 2, Set.of(C), Set.of(1L), false);
     Report accused = new Report(Set.of(), Set.of(B), 1, 1, Set.of(C), Set.of(), false);

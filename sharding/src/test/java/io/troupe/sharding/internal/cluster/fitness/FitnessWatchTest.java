@@ -31,6 +31,7 @@ class FitnessWatchTest {
   private final Map<NodeId, Set<NodeId>> reached = new HashMap<>();
   private final Map<NodeId, Duration> delays = new HashMap<>();
   private final Set<NodeId> everHandicapped = new HashSet<>();
+  private final Map<NodeId, Long> gaps = new HashMap<>();
   private boolean losesNotes;
   private long nowNanos;
 
@@ -213,6 +214,44 @@ class FitnessWatchTest {
     assertThat(at(C).isFitter(A)).isFalse();
   }
 
+  @Test
+  void a_node_whose_link_keeps_failing_is_not_fit_until_it_is_steady() {
+    start(A, B, C);
+    for (int gap = 0; gap < 8; gap++) {
+      Stream.of(B, C).forEach(other -> cut(A, other));
+      pass(ofSeconds(1));
+      reached.values().forEach(nodes -> nodes.addAll(List.of(A, B, C)));
+      pass(ofSeconds(3));
+      assertThat(at(B).isFit(A)).isFalse();
+      assertThat(at(B).isFit(C)).isTrue();
+    }
+    pass(ofSeconds(3));
+    assertThat(at(B).isFit(A)).isTrue();
+  }
+
+  @Test
+  void a_gap_between_two_ticks_counts_and_a_relapse_doubles_the_wait() {
+    start(A, B, C);
+    for (int seconds : List.of(5, 10)) {
+      gaps.merge(A, 1L, Long::sum);
+      pass(ofSeconds(seconds - 1));
+      assertThat(at(B).isFit(A)).isFalse();
+      assertThat(at(B).isFit(C)).isTrue();
+      pass(ofSeconds(2));
+      assertThat(at(B).isFit(A)).isTrue();
+    }
+  }
+
+  @Test
+  void a_node_that_was_downed_takes_no_leaders_and_gives_its_own_away() {
+    start(A, B, C);
+    watches.get(A).setDowned(true);
+    pass(ofSeconds(1));
+
+    assertThat(at(B).isFit(A)).isFalse();
+    assertThat(at(A).isFitter(B)).isTrue();
+  }
+
   private void start(NodeId... nodes) {
     for (NodeId node : nodes) {
       watches.put(node, new FitnessWatch(node, ofMillis(600), nowNanos));
@@ -249,7 +288,14 @@ class FitnessWatchTest {
   private List<NodeId> look(NodeId node, Duration delay) {
     List<NodeId> store = List.copyOf(watches.keySet());
     List<NodeId> asked =
-        watches.get(node).look(store, Set.copyOf(reached.get(node)), delay, nowNanos);
+        watches
+            .get(node)
+            .look(
+                store,
+                Set.copyOf(reached.get(node)),
+                peer -> gaps.getOrDefault(node, 0L) + gaps.getOrDefault(peer, 0L),
+                delay,
+                nowNanos);
     if (!at(node).own().equals(Handicap.NONE)) {
       everHandicapped.add(node);
     }

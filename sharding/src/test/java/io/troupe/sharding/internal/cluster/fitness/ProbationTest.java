@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.fitness;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.internal.common.Backoff;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -9,7 +10,9 @@ import org.junit.jupiter.api.Test;
 class ProbationTest {
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
 
-  private final Probation probation = new Probation();
+  private final Probation probation =
+      new Probation(
+          new Backoff(Duration.ofSeconds(20), Duration.ofMinutes(5)), Duration.ofMinutes(10));
   private long nowNanos = -100 * SECOND;
 
   @Test

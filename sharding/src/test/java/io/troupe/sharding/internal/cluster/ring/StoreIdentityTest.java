@@ -55,6 +55,7 @@ class StoreIdentityTest {
           a younger store,         abc, 30, a, ax,    x,  false
           the same store,          a,   20, a, abc,   b,  false
           a guest of a lost store, a,   10, a, a,     g,  false
+          the same application,    abc, 10, a, abc,   bc, false
           somebody else's store,   a,   10, x, xyz,   xy, false
           """)
   void a_founder_stops_only_if_enough_voters_of_another_store_list_it(

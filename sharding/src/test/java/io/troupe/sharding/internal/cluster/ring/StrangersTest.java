@@ -11,10 +11,12 @@ import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.Table;
 import io.troupe.sharding.ring.Finding;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -25,18 +27,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StrangersTest {
   private static final List<NodeId> FOUNDERS = Stream.of("a", "b", "c").map(NodeId::new).toList();
 
+  private List<String> reachable = List.of("a", "c");
   private long nowNanos;
 
   private Strangers node(long founded, boolean isRestored) {
-    return in(new Strangers(false, List.of(), () -> {}), founded, isRestored);
+    return in(
+        new Strangers(false, List.of(), Newcomer.Settings.OPEN, () -> {}), founded, isRestored);
   }
 
   private Strangers founderOfRestore() {
-    return new Strangers(true, FOUNDERS, () -> {});
+    return new Strangers(true, FOUNDERS, Newcomer.Settings.OPEN, () -> {});
   }
 
   private Strangers in(Strangers node, long founded, boolean isRestored) {
-    node.connect(peer -> List.of("a", "c").contains(peer.value()), () -> nowNanos);
+    node.connect(
+        peer -> reachable.contains(peer.value()), () -> nowNanos, () -> nowNanos / 1_000_000);
     RingState.Builder state =
         RingState.newBuilder()
             .setFoundedMillis(founded)
@@ -64,7 +69,7 @@ class StrangersTest {
           the same store,          true,  20 false,
           an empty disk,           true,  0 false,
           no filter,               true,  '',
-          neither was restored,    false, 10 false,
+          another deployment,      false, 10 false, is turned away
           an old node,             true,  10 false, is turned away
           a clock that was ahead,  true,  30 false, is turned away
           an earlier restore,      true,  10 true,  is turned away
@@ -72,8 +77,7 @@ class StrangersTest {
           this is the old node,    false, 30 true,  cannot join
           a mistaken restore,      false, 30 true,  started by mistake
           """)
-  void only_a_restore_keeps_two_stores_apart(
-      String name, boolean isRestored, String says, String message) {
+  void two_stores_are_kept_apart(String name, boolean isRestored, String says, String message) {
     Strangers node = node(20, isRestored);
 
     assertThat(node.refusal(hello("a", says)).isPresent()).as(name).isEqualTo(message != null);
@@ -132,6 +136,41 @@ class StrangersTest {
     }
 
     assertThat(evidence).containsExactly(new KnownStore(20, true, FOUNDERS));
+  }
+
+  @Test
+  void a_store_beside_which_the_member_has_run_is_no_second_store() {
+    Strangers node = node(20, false);
+    nowNanos = Duration.ofHours(1).toNanos();
+    node.refusal(hello("c", "20 false"));
+    reachable = List.of("a");
+
+    assertThat(node.refusal(hello("c", "30 false"))).contains("20 false");
+    assertThat(node.refusal(hello("c", "3600001 false"))).contains("20 false 20 true a,b,c");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void a_node_without_a_store_answers_only_the_nodes_that_it_names(boolean isGuest) {
+    Strangers node =
+        new Strangers(
+            false,
+            List.of(),
+            new Newcomer.Settings(Set.of("at-seed"), List.of(), isGuest, true, false),
+            () -> {});
+
+    assertThat(node.defers(hello("b", "10 false"), false)).isTrue();
+    assertThat(node.defers(hello("empty", "0 false"), false)).isTrue();
+    assertThat(node.defers(ofEarlierRelease("old", false), false)).isTrue();
+    assertThat(node.deferred()).containsExactly("at-b", "at-old");
+    assertThat(node.problems()).as("it may only be slow to join").isEmpty();
+
+    assertThat(node.defers(hello("seed", "20 false"), false)).isFalse();
+    assertThat(node.defers(hello("member", "20 false"), true)).isFalse();
+    assertThat(node.defers(hello("c", "20 false"), false))
+        .as("the seed's store")
+        .isEqualTo(isGuest);
+    assertThat(node.defers(hello("b", "10 false"), false)).isTrue();
   }
 
   @Test

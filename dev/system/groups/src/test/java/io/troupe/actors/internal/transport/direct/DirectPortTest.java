@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.wire.ClientRequest;
+import io.troupe.actors.internal.wire.DirectAccess;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Levels;
@@ -27,6 +28,7 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -87,7 +89,7 @@ class DirectPortTest {
     try (DirectPort here = open(0);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
       sendFirst(connection, probe);
 
       IntStream.range(1, 100).forEach(i -> assertThat(connection.send(envelope(i))).isTrue());
@@ -107,7 +109,7 @@ class DirectPortTest {
     try (DirectPort here = open(0)) {
       DirectPort there = open(0);
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
       sendFirst(connection, probe);
 
       there.close();
@@ -133,7 +135,7 @@ class DirectPortTest {
       there.receive(probe.ref()::tell);
       DirectConnection connection;
       try (ServerSocket old = new ServerSocket(there.access().port(), 1, oldAddress)) {
-        connection = here.connect(THERE, here.hostOf(NAMED), there.access());
+        connection = here.connect(THERE, here.hostOf(NAMED), there.access(), 6);
 
         old.accept().close();
       }
@@ -162,7 +164,7 @@ class DirectPortTest {
       there.greet(there.hostOf(ADDRESS), here.access(), hello);
 
       hellos.expectMessage(hello);
-      sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access()), envelopes);
+      sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access(), 6), envelopes);
       assertThat(here.hostOf(NAMED).movedTo()).contains(InetAddress.getLoopbackAddress());
     }
   }
@@ -195,7 +197,7 @@ class DirectPortTest {
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
       for (int connection = 0; connection < 3; connection++) {
-        sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access()), probe);
+        sendFirst(here.connect(THERE, here.hostOf(NAMED), there.access(), 6), probe);
       }
 
       assertThat(lookUps).hasValue(2);
@@ -222,7 +224,7 @@ class DirectPortTest {
     try (DirectPort here = open(0);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
       sendFirst(connection, probe);
       CompletableFuture<Done> thawed = new CompletableFuture<>();
       AtomicInteger arrived = new AtomicInteger();
@@ -272,7 +274,7 @@ class DirectPortTest {
     try (DirectPort here = DirectPort.open(settings(0), kit.system(), LEASE, counting);
         DirectPort there = open(0)) {
       there.receive(probe.ref()::tell);
-      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access());
+      DirectConnection connection = here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6);
       sendFirst(connection, probe);
       int before = attempts.get();
 
@@ -288,6 +290,28 @@ class DirectPortTest {
               arrived.equals(envelope(2))
                   ? FishingOutcomes.complete()
                   : FishingOutcomes.continueAndIgnore());
+    }
+  }
+
+  @Test
+  void a_connection_takes_nothing_before_the_node_has_answered_on_it() throws IOException {
+    try (DirectPort here = open(0);
+        ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      DirectConnection connection =
+          here.connect(THERE, here.hostOf(ADDRESS), new DirectAccess(proxy.getLocalPort(), 7), 6);
+      try (Socket echoing = proxy.accept()) {
+        echoing.getOutputStream().write(echoing.getInputStream().readNBytes(12));
+        assertThat(echoing.getInputStream().read()).isEqualTo(-1);
+      }
+      try (Socket node = proxy.accept()) {
+        assertThat(node.getInputStream().readNBytes(12))
+            .asHexString()
+            .isEqualTo("000000084000000000000007");
+        assertThat(connection.send(envelope(0))).isFalse();
+
+        node.getOutputStream().write(HexFormat.of().parseHex("bffffffffffffff8"));
+        untilAsserted(() -> assertThat(connection.send(envelope(0))).isTrue());
+      }
     }
   }
 

@@ -1,0 +1,25 @@
+package io.troupe.actors.spi;
+
+import io.troupe.protocols.NodeId;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The state of a node's connections to other nodes at one moment, for health and metrics.
+ *
+ * @param failedHandshakes why TLS fails, by the Pekko address of the other node
+ * @param certificate that which expires first, of the chain that this node shows; empty without TLS
+ */
+public record Connections(
+    List<BlockedPort> blockedPorts,
+    Map<String, String> failedHandshakes,
+    Optional<X509Certificate> certificate) {
+  /**
+   * A node that answers through Artery, and has not answered at Troupe's own port for ten seconds.
+   *
+   * @param address the host and that port
+   */
+  public record BlockedPort(NodeId node, String address, String why) {}
+}
