@@ -37,6 +37,14 @@ public record StuckDeliveries(
         .map(search -> search.thenApply(found -> of(found, codec)));
   }
 
+  /** Reads a page that also has those which are young, or not yet due. */
+  public static Optional<CompletionStage<StuckDeliveries>> readAll(
+      ActorSystem<?> system, DeliveryFilter filter, Optional<String> from, int limit) {
+    PayloadCodec codec = new PayloadCodec(Adapter.toClassic(system));
+    return StuckSearch.beginForAll(system, filter, from, limit)
+        .map(search -> search.thenApply(found -> of(found, codec)));
+  }
+
   private static StuckDeliveries of(StuckSearch.Found found, PayloadCodec codec) {
     return new StuckDeliveries(
         found.items().stream().map(it -> StoredDelivery.of(it, codec)).toList(),

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -70,6 +71,7 @@ class SteeringCallsTest {
   private final Entity<String, ?> orders = Entity.of(TYPE, it -> new Order(it.getEntityId()));
   private final List<String> attempts = new CopyOnWriteArrayList<>();
   private final List<String> outcomes = new CopyOnWriteArrayList<>();
+  private final CompletableFuture<String> slowAnswer = new CompletableFuture<>();
   private volatile boolean isMended;
   private @TempDir Path directory;
   private int port;
@@ -124,6 +126,20 @@ class SteeringCallsTest {
         .singleElement()
         .asString()
         .doesNotContain("Order|");
+  }
+
+  @Test
+  void a_young_call_that_has_not_failed_is_listed_on_request() {
+    start("troupe.sharding.entities.overdue-after = 1h");
+    tell("a", "card slow");
+    until("the call waits", () -> waiting("a"), it -> it.size() == 1);
+
+    assertThat(run("deliveries").done()).contains("no send or timer");
+    assertThat(run("deliveries --all").done()).contains("that wait: 1 shown", "call charge");
+    assertThat(run("deliveries --all --call charge").done()).contains("1 shown");
+    assertThat(run("deliveries --all --kind timer").done()).contains("no send, timer or call");
+    slowAnswer.complete("paid");
+    awaitOutput("deliveries --all", "no send, timer or call waits");
   }
 
   @Test
@@ -221,7 +237,7 @@ class SteeringCallsTest {
     port = FreePorts.take(1).get(0);
     node =
         Rig.of(1)
-            .settings(NodeSettings.NO_NETWORK + settings)
+            .settings(NodeSettings.NO_NETWORK)
             .settings(
                 """
                 troupe.sharding { shards = 2, entities.overdue-after = 1s }
@@ -229,6 +245,7 @@ class SteeringCallsTest {
                 troupe.management { token = %s, trust-loopback = off, locations = ["%s"] }
                 """
                     .formatted(port, TOKEN, directory.toUri()))
+            .settings(settings)
             .onStart(this::start)
             .startUnready();
     until("the management port", () -> run("status"), ran -> ran.exitCode() == 0);
@@ -240,6 +257,9 @@ class SteeringCallsTest {
         CHARGE,
         (card, key) -> {
           attempts.add(card);
+          if (card.contains("slow")) {
+            return slowAnswer;
+          }
           return card.contains("bad") && !isMended
               ? failedFuture(new IOException("500"))
               : completedFuture("paid");

@@ -67,7 +67,7 @@ final class ChosenDeliveries {
     Optional<String> next = Optional.empty();
     do {
       int limit = Math.min(DeliveryFilterOptions.MAX_LIMIT, MAX_TARGETS - targets.size());
-      JsonNode page = filter.read(client, next, limit);
+      JsonNode page = filter.read(client, "/deliveries", next, limit);
       if (!page.path("silentShards").isEmpty()) {
         throw new CommandFailure(
             ExitCode.NO,

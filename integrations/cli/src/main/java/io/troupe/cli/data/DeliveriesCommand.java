@@ -45,6 +45,9 @@ public final class DeliveriesCommand implements Callable<Integer> {
       description = "Show at most so many. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
+  @Option(names = "--all", description = "Also list those that are young, or not yet due.")
+  private boolean isAll;
+
   @Option(names = "--json", description = "Print JSON.")
   private boolean isJson;
 
@@ -53,7 +56,8 @@ public final class DeliveriesCommand implements Callable<Integer> {
     if (limit < 1 || limit > DeliveryFilterOptions.MAX_LIMIT) {
       throw CommandFailure.usage("--limit lies between 1 and " + DeliveryFilterOptions.MAX_LIMIT);
     }
-    JsonNode stuck = filter.read(connection.client(), Optional.ofNullable(from), limit);
+    String route = isAll ? "/deliveries/all" : "/deliveries";
+    JsonNode stuck = filter.read(connection.client(), route, Optional.ofNullable(from), limit);
     List<String> silent = Json.texts(stuck.path("silentShards"));
     try (Printer out = new Printer(spec)) {
       if (isJson) {
@@ -61,10 +65,7 @@ public final class DeliveriesCommand implements Callable<Integer> {
       } else if (!stuck.path("deliveries").isEmpty() || stuck.path("more").asBoolean()) {
         print(stuck, out);
       } else if (silent.isEmpty()) {
-        out.line(
-            filter.isEmpty() && from == null
-                ? "no send or timer fails or is overdue"
-                : "no send or timer that fails or is overdue fits these options");
+        out.line(textOfNone(filter.isEmpty() && from == null));
       }
     }
     if (!silent.isEmpty()) {
@@ -76,12 +77,25 @@ public final class DeliveriesCommand implements Callable<Integer> {
     return ExitCode.OK;
   }
 
-  private static void print(JsonNode stuck, Printer out) {
+  private String textOfNone(boolean isWholeList) {
+    if (isAll) {
+      return "no send, timer or call " + (isWholeList ? "waits" : "fits these options");
+    }
+    return isWholeList
+        ? "no send or timer fails or is overdue"
+        : "no send or timer that fails or is overdue fits these options";
+  }
+
+  private void print(JsonNode stuck, Printer out) {
     JsonNode deliveries = stuck.path("deliveries");
     out.line(
-        "sends and timers that fail or are overdue: %d shown%s"
+        "%s: %d shown%s"
             .formatted(
-                deliveries.size(), stuck.path("more").asBoolean() ? "; there may be more" : ""));
+                isAll
+                    ? "sends, timers and calls that wait"
+                    : "sends and timers that fail or are overdue",
+                deliveries.size(),
+                stuck.path("more").asBoolean() ? "; there may be more" : ""));
     for (JsonNode delivery : deliveries) {
       EntityText.printDelivery(delivery, " of " + delivery.path("persistenceId").asText(), out);
     }

@@ -62,9 +62,10 @@ final class DeliveryFilterOptions {
   /**
    * Returns a page. A node of an older release would ignore the filter, and must not be trusted.
    */
-  JsonNode read(NodeClient client, Optional<String> from, int limit) throws CommandFailure {
+  JsonNode read(NodeClient client, String route, Optional<String> from, int limit)
+      throws CommandFailure {
     String choice = query() + from.map(place -> "&from=" + Request.encoded(place)).orElse("");
-    JsonNode page = client.send(Request.get("/deliveries?limit=" + limit + choice));
+    JsonNode page = client.send(Request.get(route + "?limit=" + limit + choice));
     if (!choice.isEmpty() && !page.has("next")) {
       throw new CommandFailure(
           ExitCode.NO, "this node's release has neither filters nor pages: upgrade all nodes");

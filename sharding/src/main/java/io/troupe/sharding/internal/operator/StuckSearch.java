@@ -91,7 +91,14 @@ public final class StuckSearch {
     this.sources =
         shards.all().stream()
             .flatMap(shard -> indexes.stream().map(index -> new Source(shard, index)))
+            .filter(source -> source.index() != DueOrder.TIMED || takesTimers(filter))
             .toList();
+  }
+
+  /** Only a timer has its first place in the index of times. */
+  private static boolean takesTimers(DeliveryFilter filter) {
+    return filter.call().isEmpty()
+        && filter.kind().map(DeliveryFilter.Kind.TIMER::equals).orElse(true);
   }
 
   /**
@@ -104,19 +111,29 @@ public final class StuckSearch {
    */
   public static Optional<CompletionStage<Found>> begin(
       ActorSystem<?> system, DeliveryFilter filter, Optional<String> from, int limit) {
+    long overdueMillis = EntitySettings.read(system.settings().config()).overdueAfter().toMillis();
+    long nowMillis = StoreNode.get(system).run().currentMillis();
+    return search(system, filter, from, limit, Math.max(0, nowMillis - overdueMillis));
+  }
+
+  /** Does the same as {@link #begin}, but also finds what is young or not yet due. */
+  public static Optional<CompletionStage<Found>> beginForAll(
+      ActorSystem<?> system, DeliveryFilter filter, Optional<String> from, int limit) {
+    return search(system, filter, from, limit, Long.MAX_VALUE);
+  }
+
+  private static Optional<CompletionStage<Found>> search(
+      ActorSystem<?> system, DeliveryFilter filter, Optional<String> from, int limit, long dueBy) {
     if (limit < 1) {
       throw new IllegalArgumentException("the limit is " + limit + ": give 1 or more");
     }
     DuePlace start = from.map(StuckSearch::placeOf).orElse(DuePlace.BEFORE_ALL);
-    StoreNode store = StoreNode.get(system);
-    Shards shards = store.shards().open().toCompletableFuture().getNow(null);
+    Shards shards = StoreNode.get(system).shards().open().toCompletableFuture().getNow(null);
     if (shards == null) {
       return Optional.empty();
     } else if (!shards.all().get(0).supports(Feature.ROWS)) {
       throw new IllegalStateException(RowLimits.NO_DELIVERIES_BELOW_LEVEL);
     }
-    long overdueMillis = EntitySettings.read(system.settings().config()).overdueAfter().toMillis();
-    long dueBy = Math.max(0, store.run().currentMillis() - overdueMillis);
     StuckSearch search = new StuckSearch(shards, filter, limit, dueBy);
     if (!search.hasPages && (from.isPresent() || !filter.equals(DeliveryFilter.ALL))) {
       throw new IllegalStateException(

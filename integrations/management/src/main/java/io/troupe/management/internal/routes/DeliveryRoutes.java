@@ -54,7 +54,9 @@ public final class DeliveryRoutes {
     // `cause`.
     // Answers `{deliveries[], more, next, silentShards[]}`: the stuck [sends and
     // timers](#sends-and-timers) of the whole store.
-    router.get("/troupe/deliveries", Access.DATA, this::stuck);
+    router.get("/troupe/deliveries", Access.DATA, call -> list(call, false));
+    // Takes and answers the same, also for those that are young or not yet due.
+    router.get("/troupe/deliveries/all", Access.DATA, call -> list(call, true));
     // Takes `{type, id, number}`. Answers `{persistenceId, number}`, once the send or timer is
     // dropped; 409 if it does not wait.
     router.post("/troupe/deliveries/drop", this::drop);
@@ -75,14 +77,14 @@ public final class DeliveryRoutes {
     router.post("/troupe/calls/fail", call -> steer(call, ShardingAdmin::failCalls));
   }
 
-  private CompletionStage<HttpResponse> stuck(Call call) {
+  private CompletionStage<HttpResponse> list(Call call, boolean isAll) {
     int limit = (int) call.number("limit", 1, MAX_LIMIT, 50);
     DeliveryFilter filter = checked(() -> filterOf(call));
     Optional<String> from = call.parameter("from");
     store.placed();
     return reads.run(
         "The shards",
-        () -> checked(() -> read(filter, from, limit)),
+        () -> checked(() -> read(filter, from, limit, isAll)),
         it ->
             Json.ok(
                 new StuckView(
@@ -120,9 +122,11 @@ public final class DeliveryRoutes {
   }
 
   private CompletionStage<StuckDeliveries> read(
-      DeliveryFilter filter, Optional<String> from, int limit) {
+      DeliveryFilter filter, Optional<String> from, int limit, boolean isAll) {
     try {
-      return StuckDeliveries.read(system, filter, from, limit)
+      return (isAll
+              ? StuckDeliveries.readAll(system, filter, from, limit)
+              : StuckDeliveries.read(system, filter, from, limit))
           .orElseThrow(DataReads.NOT_OPEN::raised);
     } catch (IllegalStateException e) {
       throw new Problem(409, "Level too low", String.valueOf(e.getMessage())).raised();
