@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Calls beside a group that fails, in virtual time. */
 @Tag("ci")
 class CallGroupsTest {
+  private static final DurableCall<String, Void> BY_REQUEST = MAIL.groupedBy(it -> it);
   private static final CallPolicy POLICY =
       CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).timeout(ofSeconds(2));
 
@@ -135,6 +136,36 @@ class CallGroupsTest {
                           "p" + i, out -> out.call(CHARGE.groupedBy(any -> "acme"), "hangs")));
           payers.world.pass(ofMillis(2_200));
           assertOthersAreOnTime(payers);
+        });
+  }
+
+  @Test
+  void more_hanging_groups_than_fit_into_memory_delay_neither_many_good_groups_nor_a_retry() {
+
+    Payers.run(
+        POLICY,
+        payers -> {
+          payers.provider = request -> answer(request.split(" ", 2)[0]);
+          for (int write = 0; write < 10; write++) {
+            payers.order(
+                "anna",
+                out -> IntStream.range(0, 300).forEach(i -> out.call(BY_REQUEST, "hangs " + i)));
+          }
+          payers.world.pass(ofSeconds(35));
+
+          payers.order(
+              "anna",
+              out -> IntStream.range(0, 200).forEach(i -> out.call(BY_REQUEST, "good " + i)));
+          payers.order("anna", out -> out.call(BY_REQUEST, "flaky"));
+          payers.world.pass(ofSeconds(1));
+          assertThat(payers.attempts.stream().filter(it -> it.request().startsWith("good")).count())
+              .isEqualTo(200);
+          payers.world.pass(ofMillis(500));
+          assertThat(payers.attemptsOf("flaky")).hasSize(2);
+
+          payers.provider = request -> answer("good");
+          payers.world.pass(ofSeconds(20));
+          assertThat(payers.waiting()).isZero();
         });
   }
 

@@ -85,11 +85,13 @@ final class CallTurns {
     FAILING_IDLE,
     FAILING_BUSY,
     RETRYING_IDLE,
-    RETRYING_BUSY
+    RETRYING_BUSY,
+    /** The retry of an idle group that has failed only once. */
+    RETRYING_ONCE
   }
 
   /** The new calls of a group, or its retries. It is forgotten when none is due or under way. */
-  private static final class Group {
+  private final class Group {
     private final ReceiverQueue.Name name;
 
     /** The queues that have a next call. */
@@ -104,7 +106,7 @@ final class CallTurns {
 
     private Group(ReceiverQueue.Name name) {
       this.name = name;
-      this.isFailing = name.kind() == DueKind.FAILED_CALLS;
+      this.isFailing = name.kind() == DueKind.FAILED_CALLS || failingGroups.has(name.receiver());
     }
 
     private ReceiverQueue first() {
@@ -136,6 +138,7 @@ final class CallTurns {
         return;
       }
       long now = clock.getAsLong();
+      failingGroups.note(group.name.receiver(), isAnswered);
       failuresInRow = isAnswered ? 0 : Math.min(failuresInRow + 1, FAILURES_OF_OUTAGE);
       if (!isAnswered) {
         group.doubtUntilNanos = Math.max(group.doubtUntilNanos, now + 2 * (now - beganNanos));
@@ -156,12 +159,13 @@ final class CallTurns {
   private final LongSupplier clock;
   private final LongSupplier timeOfDay;
   private final BiConsumer<Duration, Runnable> scheduler;
+  private final FailingGroups failingGroups = new FailingGroups();
   private final TokenBucket rate;
   private final TokenBucket retriesInOutage;
   private final Map<ReceiverQueue.Name, Group> groups = new HashMap<>();
   private final Map<Line, Set<Group>> lines = new EnumMap<>(Line.class);
 
-  /** Groups that do not fail get four turns for each of a group that does. */
+  /** Groups that do not fail get five turns for each of a group that does. */
   private final Deque<Line> order = new ArrayDeque<>(List.of(Line.ENDING));
 
   private final Map<Purpose, Integer> underWay = new EnumMap<>(Purpose.class);
@@ -190,10 +194,19 @@ final class CallTurns {
     this.rate = new TokenBucket(clock, timeOfDay);
     this.retriesInOutage = new TokenBucket(clock, timeOfDay);
     for (Line failing :
-        List.of(Line.FAILING_IDLE, Line.RETRYING_IDLE, Line.FAILING_BUSY, Line.RETRYING_BUSY)) {
+        List.of(
+            Line.RETRYING_ONCE,
+            Line.FAILING_IDLE,
+            Line.RETRYING_IDLE,
+            Line.FAILING_BUSY,
+            Line.RETRYING_BUSY)) {
       order.addAll(List.of(Line.IDLE, Line.BUSY, failing));
     }
     order.forEach(line -> lines.put(line, new LinkedHashSet<>()));
+  }
+
+  FailingGroups failingGroups() {
+    return failingGroups;
   }
 
   /** Call it after each change of a queue. */
@@ -240,8 +253,10 @@ final class CallTurns {
       return isBusy ? Line.BUSY : Line.IDLE;
     } else if (purpose == Purpose.FIRST) {
       return isBusy ? Line.FAILING_BUSY : Line.FAILING_IDLE;
+    } else if (isBusy) {
+      return Line.RETRYING_BUSY;
     }
-    return isBusy ? Line.RETRYING_BUSY : Line.RETRYING_IDLE;
+    return failingGroups.has(group.name.receiver()) ? Line.RETRYING_IDLE : Line.RETRYING_ONCE;
   }
 
   private Set<Group> groupsIn(Line line) {
@@ -280,7 +295,7 @@ final class CallTurns {
     }
     Group group = groupsIn(line).iterator().next();
     Purpose purpose = purposeOf(group);
-    if ((purpose == Purpose.ENDING) != (line == Line.ENDING)) {
+    if (lineOf(group) != line) {
       lineUp(group);
       return true;
     } else if (!takeRoom(line, purpose)) {
@@ -308,7 +323,10 @@ final class CallTurns {
     return group.name.kind() == DueKind.NEW_CALLS ? Purpose.FIRST : Purpose.RETRY;
   }
 
-  /** Failing groups share half of the room, and most of the rest if each has one attempt. */
+  /**
+   * Failing groups share half of the room, and three quarters if each has one attempt. A further
+   * eighth is for groups that have failed only once.
+   */
   private boolean takeRoom(Line line, Purpose purpose) {
     int all = limits.policy().get().atOnce();
     int most = Math.max(1, all * 7 / 8);
@@ -318,10 +336,14 @@ final class CallTurns {
           case ENDING -> count(Purpose.ENDING) < MAX_ENDING;
           case IDLE -> calling < all;
           case BUSY -> calling < (limits.asksEntities().getAsBoolean() ? most : all);
-          case FAILING_IDLE, RETRYING_IDLE -> calling < all && underWayOfFailing < most;
+          case RETRYING_ONCE -> calling < all && underWayOfFailing < most;
+          case FAILING_IDLE, RETRYING_IDLE ->
+              calling < all && underWayOfFailing < Math.max(1, all * 3 / 4);
           case FAILING_BUSY, RETRYING_BUSY -> calling < all && underWayOfFailing < all / 2;
         };
-    if (!hasRoom || (line != Line.ENDING && !takeTokens(line))) {
+    if (!hasRoom
+        || (line != Line.ENDING
+            && !takeTokens(purpose == Purpose.RETRY && line != Line.IDLE && line != Line.BUSY))) {
       return false;
     }
     underWay.merge(purpose, 1, Integer::sum);
@@ -332,8 +354,8 @@ final class CallTurns {
     return underWay.getOrDefault(purpose, 0);
   }
 
-  private boolean takeTokens(Line line) {
-    boolean isPaced = isInOutage() && (line == Line.RETRYING_IDLE || line == Line.RETRYING_BUSY);
+  private boolean takeTokens(boolean isRetryOfFailing) {
+    boolean isPaced = isInOutage() && isRetryOfFailing;
     long waitMillis = rateWaitMillis();
     if (waitMillis == 0
         && isPaced

@@ -3,9 +3,9 @@ package io.troupe.sharding.internal.entity.delivery;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.machine.rows.DueFeed;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -16,6 +16,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Reading never stops for lack of room. If there are too many queues, those with the last {@link
  * Arrival} go to the {@link Overflow}. They come back in the order of the index, and have room of
  * their own for that, so that they neither starve nor keep a new arrival out. {@link Stragglers}
- * come back sooner.
+ * come back sooner. Groups of calls that keep failing have a second overflow, so that no other
+ * group waits behind them.
  */
 final class DueQueues {
   /** The most deliveries in memory for one receiver. It falls as more queues are in use. */
@@ -34,11 +37,15 @@ final class DueQueues {
 
   private static final int LEAST_ROOM = 4;
 
+  /** The least time between two searches of all queues for groups that keep failing. */
+  private static final long MOVE_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
+
   /** The reasons to read the index, which take turns. */
   private enum Read {
     UNREAD,
     BACKLOG,
     OVERFLOW,
+    FAILING,
     STRAGGLERS
   }
 
@@ -48,10 +55,7 @@ final class DueQueues {
   private final Consumer<ReceiverQueue> onChange;
   private final Map<String, ReceiverQueue> queues = new LinkedHashMap<>();
 
-  /** The queues that have come back from the overflow, and have taken nothing else. */
-  private final Set<ReceiverQueue> returned = new HashSet<>();
-
-  /** The other queues, except those with attempts under way, which {@link Turns} bounds. */
+  /** The queues that have not returned, and have no attempt under way. */
   private final NavigableMap<Arrival, ReceiverQueue> arrived = new TreeMap<>();
 
   /** The queues that need more of their backlog, in the order in which they get it. */
@@ -59,6 +63,8 @@ final class DueQueues {
 
   private final SkippedReceivers skipped = new SkippedReceivers();
   private final Overflow overflow;
+  private final Overflow failing = new Overflow(ReceiverFilter.small());
+  private final Predicate<String> keepsFailing;
 
   /** Null until a receiver with few deliveries has to go to the overflow, and after its end. */
   private @Nullable Stragglers stragglers;
@@ -66,13 +72,20 @@ final class DueQueues {
   /** The count of the stragglers has two turns, so that it catches up and shares its ranges. */
   private final Deque<Read> reads =
       new ArrayDeque<>(
-          List.of(Read.UNREAD, Read.STRAGGLERS, Read.BACKLOG, Read.STRAGGLERS, Read.OVERFLOW));
+          List.of(
+              Read.UNREAD,
+              Read.STRAGGLERS,
+              Read.BACKLOG,
+              Read.STRAGGLERS,
+              Read.OVERFLOW,
+              Read.FAILING));
 
   /** Each delivery before this place belongs to a queue, the overflow or a skipped receiver. */
   private DuePlace unread = DuePlace.BEFORE_ALL;
 
   private Delivery lastSorted = Delivery.getDefaultInstance();
   private int sortedOfWrite;
+  private long nextMoveNanos = Long.MIN_VALUE;
 
   /**
    * @param maxQueues bounds the queues that have arrived, and also those that have returned
@@ -80,6 +93,16 @@ final class DueQueues {
    * @param onChange gets each queue that may have another next delivery
    */
   DueQueues(DueKind kind, int maxQueues, LongSupplier clock, Consumer<ReceiverQueue> onChange) {
+    this(kind, maxQueues, clock, onChange, receiver -> false);
+  }
+
+  DueQueues(
+      DueKind kind,
+      int maxQueues,
+      LongSupplier clock,
+      Consumer<ReceiverQueue> onChange,
+      Predicate<String> keepsFailing) {
+    this.keepsFailing = keepsFailing;
     this.kind = kind;
     this.maxQueues = maxQueues;
     this.clock = clock;
@@ -101,6 +124,7 @@ final class DueQueues {
     List.copyOf(queues.values()).forEach(queue -> change(queue, queue::clear));
     skipped.clear();
     overflow.clear();
+    failing.clear();
     stragglers = null;
     unread = DuePlace.BEFORE_ALL;
   }
@@ -144,31 +168,37 @@ final class DueQueues {
       skipped.passOver(place);
     } else if (kind.dueAt(place) > nowMillis) {
       unread = unread.min(place);
+    } else if (keepsFailing.test(receiver)) {
+      sortOverflowing(failing, delivery, known, isUntried, nowMillis);
     } else if (overflow.mayHave(receiver)) {
-      sortOverflowing(delivery, known, isUntried, nowMillis);
+      sortOverflowing(overflow, delivery, known, isUntried, nowMillis);
     } else {
       arrive(delivery, Arrival.fresh(weigh(delivery), place, clock.getAsLong()), isUntried);
     }
   }
 
-  /** Sorts a delivery whose receiver may have earlier ones in the overflow. */
+  /** Sorts a delivery whose receiver may have earlier ones in an overflow. */
   private void sortOverflowing(
-      Delivery delivery, @Nullable ReceiverQueue known, boolean isUntried, long nowMillis) {
+      Overflow line,
+      Delivery delivery,
+      @Nullable ReceiverQueue known,
+      boolean isUntried,
+      long nowMillis) {
     DuePlace place = DuePlace.of(delivery);
     int count = stragglers == null ? Arrival.MANY : stragglers.countOf(delivery);
     Arrival arrival = Arrival.late(Math.max(weigh(delivery), count), place, clock.getAsLong());
     boolean isOfFew = mayLeaveOverflow(arrival.rank());
-    boolean hasTurn = place.isBefore(overflow.first());
+    boolean hasTurn = place.isBefore(line.first());
     if (known != null && (known.reaches(place) || hasTurn)) {
       change(known, () -> known.add(delivery, arrival, isUntried, room()));
-    } else if (hasTurn && returned.size() < maxQueues) {
+    } else if (hasTurn && line.returned.size() < maxQueues) {
       ReceiverQueue queue = queueOf(delivery, arrival);
-      returned.add(queue);
+      line.returned.add(queue);
       change(queue, () -> queue.add(delivery, arrival, isUntried, room()));
     } else if (isOfFew && stragglers != null && stragglers.hasCounted(delivery)) {
       arrive(delivery, arrival, isUntried);
     } else {
-      overflow.add(DueKind.receiverOf(delivery), place, place);
+      line.add(DueKind.receiverOf(delivery), place, place);
       if (isOfFew && stragglers != null) {
         stragglers.add(arrival.rank(), place, place, nowMillis);
       }
@@ -210,7 +240,7 @@ final class DueQueues {
         queue,
         () -> {
           if (!queue.reaches(arrival.place())) {
-            returned.remove(queue);
+            endReturn(queue);
           }
           queue.add(delivery, arrival, isUntried, room());
         });
@@ -232,6 +262,24 @@ final class DueQueues {
       }
       stragglers.add(queue.arrival().rank(), from, queue.last(), nowMillis);
     }
+  }
+
+  /** Frees the room of the groups that have begun to fail while they were in memory. */
+  private void moveFailing() {
+    for (ReceiverQueue queue :
+        queues.values().stream().filter(it -> keepsFailing.test(it.name().receiver())).toList()) {
+      if (failing.returned.add(queue)) {
+        change(queue, () -> overflow.returned.remove(queue));
+      }
+      if (failing.returned.size() > maxQueues && !queue.hasBegun()) {
+        change(queue, () -> failing.add(queue.name().receiver(), queue.clear(), queue.last()));
+      }
+    }
+  }
+
+  private void endReturn(ReceiverQueue queue) {
+    overflow.returned.remove(queue);
+    failing.returned.remove(queue);
   }
 
   /** Takes a delivery that has left the index. */
@@ -266,10 +314,9 @@ final class DueQueues {
     if (range.covers(unread)) {
       unread = range.until();
     }
-    boolean servesOverflow = range.covers(overflow.first());
-    if (servesOverflow) {
-      overflow.readUntil(range.until());
-    }
+    List<Overflow> lines =
+        Stream.of(overflow, failing).filter(it -> range.covers(it.first())).toList();
+    lines.forEach(it -> it.readUntil(range.until()));
     if (stragglers != null) {
       stragglers.read(range);
     }
@@ -279,9 +326,7 @@ final class DueQueues {
       }
     }
     served.forEach(queue -> change(queue, () -> {}));
-    if (servesOverflow) {
-      overflow.forgetRead();
-    }
+    lines.forEach(Overflow::forgetRead);
     makeRoom(nowMillis); // only now, as a queue that is half served does not know its first place
     if (overflow.isEmpty()) {
       stragglers = null;
@@ -301,8 +346,10 @@ final class DueQueues {
     }
     if (queue.size() == 0 && !queue.hasBacklog()) {
       queues.remove(queue.name().receiver(), queue);
-      returned.remove(queue);
-    } else if (!queue.hasBegun() && !returned.contains(queue)) {
+      endReturn(queue);
+    } else if (!queue.hasBegun()
+        && !overflow.returned.contains(queue)
+        && !failing.returned.contains(queue)) {
       arrived.put(queue.arrival(), queue);
     }
     onChange.accept(queue);
@@ -319,13 +366,19 @@ final class DueQueues {
     return reads.stream().mapToLong(this::millisOf).min().orElseThrow();
   }
 
-  /** A read of the overflow is worth several new queues. */
+  /**
+   * A read of an overflow is worth several new queues. Calls have few queues, and so refill most of
+   * them at once.
+   */
   private long millisOf(Read read) {
     return switch (read) {
       case UNREAD -> Math.min(kind.dueAt(unread), endOfSkipMillis());
       case BACKLOG -> toRefill.isEmpty() ? Long.MAX_VALUE : 0;
       case OVERFLOW ->
-          overflow.isEmpty() || returned.size() > maxQueues * 3 / 4 ? Long.MAX_VALUE : 0;
+          overflow.needsRead(kind.hasGroups() ? maxQueues / 4 : maxQueues * 3 / 4)
+              ? 0
+              : Long.MAX_VALUE;
+      case FAILING -> failing.needsRead(maxQueues * 3 / 4) ? 0 : Long.MAX_VALUE;
       case STRAGGLERS -> firstStraggler().isEmpty() ? Long.MAX_VALUE : 0;
     };
   }
@@ -349,6 +402,10 @@ final class DueQueues {
 
   /** Returns the place from which to read. */
   Optional<DuePlace> nextRead(long nowMillis) {
+    if (kind.hasGroups() && !overflow.isEmpty() && clock.getAsLong() >= nextMoveNanos) {
+      nextMoveNanos = clock.getAsLong() + MOVE_PAUSE_NANOS;
+      moveFailing();
+    }
     for (int i = 0; i < reads.size(); i++) {
       Read read = reads.remove();
       reads.add(read);
@@ -358,6 +415,7 @@ final class DueQueues {
               case UNREAD -> firstUnread(nowMillis);
               case BACKLOG -> firstToRefill();
               case OVERFLOW -> overflow.first();
+              case FAILING -> failing.first();
               case STRAGGLERS -> firstStraggler().orElseThrow();
             });
       }

@@ -1,6 +1,8 @@
 package io.troupe.sharding.internal.entity.delivery;
 
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * Any number of receivers whose deliveries wait on disk until there is room for their queues. They
@@ -11,6 +13,9 @@ import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
  * older filter goes when all its deliveries have been read again.
  */
 final class Overflow {
+  /** The queues that have come back, and have taken nothing else. */
+  final Set<ReceiverQueue> returned = new HashSet<>();
+
   private ReceiverFilter older;
   private ReceiverFilter newer;
   private DuePlace lastOfOlder = DuePlace.BEFORE_ALL;
@@ -35,6 +40,11 @@ final class Overflow {
 
   boolean isEmpty() {
     return older.isEmpty() && newer.isEmpty();
+  }
+
+  /** Returns whether deliveries wait, and at most so many returned queues are left. */
+  boolean needsRead(int maxReturned) {
+    return !isEmpty() && returned.size() <= maxReturned;
   }
 
   /** Returns the place from which to read again; {@link DuePlace#AFTER_ALL} if there is none. */

@@ -131,7 +131,11 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     int shards = setup.access().placedNow().orElseThrow().all().size();
     this.queues =
         new ShardQueues(
-            shards, setup.run().clock(), calls::update, queue -> setup.turns().update(queue, this));
+            shards,
+            setup.run().clock(),
+            calls::update,
+            queue -> setup.turns().update(queue, this),
+            call -> setup.calls().turnsOf(call).failingGroups());
     feed.watch(lead::wake);
   }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -35,6 +36,7 @@ final class ShardQueues {
 
   private final LongSupplier clock;
   private final Consumer<ReceiverQueue> onCalls;
+  private final Function<String, FailingGroups> failingOfCall;
   private final Map<DueKind, DueQueues> shared = new EnumMap<>(DueKind.class);
   private final Map<OfCall, DueQueues> own = new HashMap<>();
 
@@ -48,7 +50,9 @@ final class ShardQueues {
       int shards,
       LongSupplier clock,
       Consumer<ReceiverQueue> onCalls,
-      Consumer<ReceiverQueue> onOthers) {
+      Consumer<ReceiverQueue> onOthers,
+      Function<String, FailingGroups> failingOfCall) {
+    this.failingOfCall = failingOfCall;
     this.clock = clock;
     this.onCalls = onCalls;
     for (DueKind kind : DueKind.values()) {
@@ -82,7 +86,7 @@ final class ShardQueues {
     OfCall name = new OfCall(kind, call);
     DueQueues queues = own.get(name);
     if (queues == null && own.size() < MAX_OWN) {
-      queues = new DueQueues(kind, MAX_GROUPS, clock, onCalls);
+      queues = new DueQueues(kind, MAX_GROUPS, clock, onCalls, failingOfCall.apply(call)::has);
       queues.skipReadOf(of(kind));
       own.put(name, queues);
       all.add(queues);
