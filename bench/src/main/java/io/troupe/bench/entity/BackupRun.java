@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * One backup and its restore, of entities with one event of 1 KB each. The store is filled from a
+ * One backup and its restore, of entities with events of 1 KB. The store is filled from a
  * generated backup, whose ids are shuffled: so they lie on disk as if they had been written in a
  * random order.
  */
@@ -65,6 +65,7 @@ final class BackupRun {
 
   private final Path directory;
   private final int entities;
+private final int events;
   private final String maxRate;
 
   private long turnNanos;
@@ -72,9 +73,10 @@ final class BackupRun {
   /**
    * @param maxRate empty for the default
    */
-  BackupRun(Path directory, int entities, String maxRate) {
+  BackupRun(Path directory, int entities, int events, String maxRate) {
     this.directory = directory;
     this.entities = entities;
+this.events = events;
     this.maxRate = maxRate;
   }
 
@@ -143,22 +145,55 @@ final class BackupRun {
         incrementSize[1] / 1e3);
   }
 
-  private long restore(Path backups) throws IOException {
+  /** Returns a table for the rows of {@link #drill}. */
+static Table drillTable() {
+return new Table().column("entities", "%,d").column("MB", "%,.0f").column("start s", "%.1f").column("restore s", "%.1f").column("view s", "%.1f").column("in all", "%.1f");
+}
+
+/** Restores a generated backup into new nodes. Fails unless their view has all entities. */
+void drill(Table table) throws IOException {
+Path backups = directory.resolve("generated");
+announce("generating a backup");
+generate(backups);
+long beganNanos = System.nanoTime();
+try (TallyJvms nodes = start("drill", "-D" + ShardingContestant.HAS_VIEW + "=true")) {
+awaitPlaced(nodes);
+long startedNanos = System.nanoTime();
+announce("restoring");
+long bytes = nodes.ask(0, "restore", backups)[1];
+long restoredNanos = System.nanoTime();
+announce("building the view");
+long rows = nodes.ask(1, "rows", "")[0];
+long endedNanos = System.nanoTime();
+if (rows != entities) {
+throw new IllegalStateException("the view has " + rows + " rows");
+}
+requireSamples(nodes);
+table.print(entities, bytes / 1e6, (startedNanos - beganNanos) / 1e9, (restoredNanos - startedNanos) / 1e9, (endedNanos - restoredNanos) / 1e9, (endedNanos - beganNanos) / 1e9);
+}
+Directories.deleteAll(directory);
+}
+
+private long restore(Path backups) throws IOException {
     try (TallyJvms nodes = start("second")) {
       awaitPlaced(nodes);
       announce("restoring");
       long beganNanos = System.nanoTime();
       nodes.ask(0, "restore", backups);
       long tookNanos = System.nanoTime() - beganNanos;
-      for (long sample = 0; sample < SAMPLES; sample++) {
-        String entity = Tally.name((int) (sample * entities / SAMPLES));
-        if (nodes.ask(1, "count", entity)[0] != 1) {
-          throw new IllegalStateException(entity + " is not restored");
-        }
-      }
-      return tookNanos;
-    }
-  }
+      requireSamples(nodes);
+return tookNanos;
+}
+}
+
+private void requireSamples(TallyJvms nodes) {
+for (long sample = 0; sample < SAMPLES; sample++) {
+String entity = Tally.name((int) (sample * entities / SAMPLES));
+if (nodes.ask(1, "count", entity)[0] != events) {
+throw new IllegalStateException(entity + " is not restored");
+}
+}
+}
 
   private void generate(Path target) throws IOException {
     SplittableRandom random = new SplittableRandom(entities);
@@ -168,16 +203,20 @@ final class BackupRun {
 
       long passed = 0;
       for (String id : shuffledIds()) {
-        passed += MICROS_BETWEEN_EVENTS;
-        writer.add(history(id, passed, now, random));
+        History.Builder history = History.newBuilder().setPersistenceId(id).setHighest(events);
+String writerId = new UUID(random.nextLong(), random.nextLong()).toString();
+for (int number = 1; number <= events; number++) {
+passed += MICROS_BETWEEN_EVENTS;
+history.addEventsBuilder().setEvent(event(number, now, random)).setWriter(writerId).setOffset(passed);
+}
+writer.add(BackupRecord.newBuilder().setHistory(history).build());
       }
       writer.complete(
           Moment.newBuilder().setMillis(now).setShards(1).setPassedOffset(passed).build());
     }
   }
 
-  /** Returns the record of an entity with one event. */
-  private static BackupRecord history(String id, long offset, long now, SplittableRandom random) {
+  private static Event.Builder event(int number, long now, SplittableRandom random) {
     byte[] payload = new byte[EVENT_BYTES];
     random.nextBytes(payload);
     Serialized.Builder counted =
@@ -185,14 +224,7 @@ final class BackupRun {
             .setSerializerId(TallySerializer.IDENTIFIER)
             .setManifest(Tally.Counted.class.getSimpleName())
             .setPayload(ByteString.copyFrom(payload));
-    EventRecord.Builder event =
-        EventRecord.newBuilder()
-            .setEvent(Event.newBuilder().setSequenceNr(1).setTimestamp(now).setEvent(counted))
-            .setWriter(new UUID(random.nextLong(), random.nextLong()).toString())
-            .setOffset(offset);
-    return BackupRecord.newBuilder()
-        .setHistory(History.newBuilder().setPersistenceId(id).setHighest(1).addEvents(event))
-        .build();
+    return Event.newBuilder().setSequenceNr(number).setTimestamp(now).setEvent(counted);
   }
 
   /** Returns all persistence ids, shuffled within each few shards. */
@@ -211,7 +243,7 @@ final class BackupRun {
         .toList();
   }
 
-  private TallyJvms start(String name) throws IOException {
+  private TallyJvms start(String name, String... more) throws IOException {
     List<String> options =
         new ArrayList<>(
             List.of(
@@ -221,7 +253,8 @@ final class BackupRun {
                 "-XX:MetaspaceSize=128m",
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
                 "-Dtroupe.sharding.await-restore=on"));
-    if (!maxRate.isEmpty()) {
+    options.addAll(List.of(more));
+if (!maxRate.isEmpty()) {
       options.add("-Dtroupe.sharding.backup.max-rate=" + maxRate);
     }
     Path data = Files.createDirectories(directory.resolve(name));

@@ -1,5 +1,7 @@
 package io.troupe.bench.entity;
 
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.ViewKey;
 import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.sharding.ReplicatedSharding;
@@ -39,7 +41,10 @@ enum ShardingContestant {
   /** The role of nodes that run entities; the client has none. */
   static final String ROLE = "host";
 
-  private final String settings;
+  /** The system property that gives Troupe's tallies a view. */
+static final String HAS_VIEW = "tally.has-view";
+
+private final String settings;
 
   ShardingContestant(String settings) {
     this.settings = settings;
@@ -79,10 +84,12 @@ enum ShardingContestant {
                 spec.directory());
     ActorSystem<Void> system =
         Nodes.start("tally", isClient ? 0 : spec.ports().get(node), own + settings + more);
-    sharding(system)
-        .init(
-            Entity.of(Tally.TYPE, context -> new Tally(context.getEntityId(), node))
-                .withRole(ROLE));
+    var tallies = Entity.of(Tally.TYPE, context -> new Tally(context.getEntityId(), node)).withRole(ROLE);
+if (Boolean.getBoolean(HAS_VIEW)) {
+ReplicatedSharding.get(system).init(tallies, DurableEffects.ofEvents(Tally.TYPE, Tally.Counted.class, Integer.class).view(Tally.COUNTS, (count, rows) -> rows.put(ViewKey.of(count), count)));
+} else {
+sharding(system).init(tallies);
+}
     return system;
   }
 }

@@ -1,5 +1,6 @@
 package io.troupe.bench.entity;
 
+import io.troupe.sharding.View;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -14,7 +15,9 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 final class Tally extends EventSourcedBehavior<Tally.Count, Tally.Counted, Integer> {
   static final EntityTypeKey<Count> TYPE = EntityTypeKey.create(Count.class, "Tally");
 
-  /**
+  static final View<Integer> COUNTS = View.of("counts", Integer.class);
+
+/**
    * Count one more, or only say how many.
    *
    * @param eventBytes size of the event that is stored

@@ -1,5 +1,6 @@
 package io.troupe.bench.entity;
 
+import io.troupe.sharding.Views;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -83,7 +84,12 @@ final class TallyNode {
       case "/placed" -> join(admin().status().thenApply(status -> ""));
       case "/restore" -> sizeOf(admin().restore(Path.of(argument).toUri(), progress -> {}));
       case "/backup" -> sizeOf(admin().backup(Path.of(argument).toUri(), false, progress -> {}));
-      case "/count" -> String.valueOf(count(argument, TIMEOUT));
+      case "/rows" -> {
+Views views = Views.get(system);
+join(views.whenReady(Tally.COUNTS, progress -> {}));
+yield String.valueOf(join(views.count(Tally.COUNTS.all())));
+}
+case "/count" -> String.valueOf(count(argument, TIMEOUT));
       case "/answers" -> {
         String[] words = argument.split(",", 2); // the entity, and the timeout
         count(words[0], Duration.parse(words[1]));
