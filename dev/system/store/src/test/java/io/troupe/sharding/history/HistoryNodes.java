@@ -249,7 +249,14 @@ final class HistoryNodes implements AutoCloseable {
     }
   }
 
-  private String problemsOf(JvmProcess jvm) {
+  /** Waits until the health of each node that runs has these words. */
+void awaitProblem(String words) {
+for (JvmProcess jvm : jvms()) {
+Waiting.until(jvm.name() + " says: " + words, PATIENCE, () -> Optional.of(problemsOf(jvm)).filter(it -> it.contains(words)));
+}
+}
+
+private String problemsOf(JvmProcess jvm) {
     Path file = directory.resolve(jvm.name() + NodeMain.PROBLEMS);
     try {
       Files.deleteIfExists(file);

@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.shard.client;
 
+import java.util.stream.IntStream;
+import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.JournalException;
@@ -79,11 +81,7 @@ class ShortNodesTest {
     nodes.set(A, true);
     nodes.set(B, true);
 
-    assertThat(
-            List.of(
-                stateOf("Cart|anna"),
-                Command.newBuilder().setSaveSnapshot(SaveSnapshot.getDefaultInstance()).build()))
-        .allMatch(this::refuses);
+    assertThat(List.of(stateOf("Cart|anna"), APPEND)).allMatch(this::refuses);
     assertThat(
             List.of(
                 stateOf(ProjectionIds.PREFIX + "totals"),
@@ -109,7 +107,24 @@ class ShortNodesTest {
     assertThat(refusesStep(Load.newBuilder().setCancel(true))).isFalse();
   }
 
-  private boolean refusesStep(Load.Builder step) {
+  @Test
+void snapshots_are_taken_as_long_as_deletions_of_events_follow_them() {
+nodes.set(A, true);
+nodes.set(B, true);
+
+assertThat(refuses(snapshotOf("anna"))).isFalse();
+assertThat(refuses(snapshotOf("anna"))).isTrue();
+assertThat(IntStream.range(0, 100).filter(id -> !refuses(snapshotOf("id-" + id)))).hasSize(3);
+
+refuses(Command.newBuilder().setDeleteEvents(DeleteEvents.newBuilder().setPersistenceId("anna")).build());
+assertThat(refuses(snapshotOf("bob"))).isFalse();
+}
+
+private static Command snapshotOf(String id) {
+return saveSnapshot(id, 1, 1, "x".repeat(1 << 20));
+}
+
+private boolean refusesStep(Load.Builder step) {
     return refuses(Command.newBuilder().setLoad(step).build());
   }
 
