@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.health;
 
+import java.util.Map;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
@@ -19,7 +20,11 @@ final class ArteryCheck {
   private static final String QUESTION = "artery-question-1";
   private static final String ANSWER = "artery-answer-1";
 
-  private final ReplicaHost host;
+  /** After an outage, Artery connects later than Troupe's own port, and a downed node ends. */
+private static final int TICKS_OF_GRACE = 10;
+
+private final ReplicaHost host;
+private final Map<NodeId, Integer> ticksWithout = new ConcurrentHashMap<>();
   private final Set<NodeId> answered = ConcurrentHashMap.newKeySet();
 
   ArteryCheck(ReplicaHost host, Notes notes) {
@@ -42,10 +47,16 @@ final class ArteryCheck {
         || answered.contains(node);
   }
 
-  /** Returns a finding if some of the nodes are heard, but not through Artery. */
-  List<Finding> problems(List<NodeId> nodes) {
-    List<NodeId> without =
-        nodes.stream().filter(node -> host.contactWith(node) == Contact.WITHOUT_ARTERY).toList();
+  /** Counts for how long nodes have been heard without Artery. Call it each second. */
+void tick(List<NodeId> nodes) {
+List<NodeId> without = nodes.stream().filter(node -> host.contactWith(node) == Contact.WITHOUT_ARTERY).toList();
+ticksWithout.keySet().retainAll(without);
+without.forEach(node -> ticksWithout.merge(node, 1, Integer::sum));
+}
+
+/** Returns a finding if some of the nodes keep being heard, but not through Artery. */
+List<Finding> problems(List<NodeId> nodes) {
+List<NodeId> without = nodes.stream().filter(node -> ticksWithout.getOrDefault(node, 0) >= TICKS_OF_GRACE).toList();
     return without.isEmpty()
         ? List.of()
         : List.of(

@@ -223,6 +223,7 @@ public final class HealthMonitor {
   }
 
   private CompletionStage<Void> surveyIfDue() {
+artery.tick(knownNodes());
     Optional<Placement> placement = setup.placement().get();
     if (placement.filter(Placement::isCurrent).isEmpty()) {
       waitsSinceNanos = tickNanos;
