@@ -79,7 +79,8 @@ final class CommitLog implements AutoCloseable {
   private final long fileBytes;
   private final int fileEntries;
   private final RecentEntries recent;
-  private final Mover mover;
+  private final NeededLogs needed = new NeededLogs();
+private final Mover mover;
   private final LogWriter writer;
   private long lastNumber;
   private long first;
@@ -132,7 +133,7 @@ final class CommitLog implements AutoCloseable {
     this.fileBytes = settings.logFileBytes();
     this.fileEntries = settings.inHeap().fileEntries();
     this.recent = database.recent();
-    this.mover = new Mover(database, highWater, settings);
+    this.mover = new Mover(database, highWater, needed, settings);
     this.lastNumber = found.lastNumber();
     this.first = found.files().lastKey();
     Path file = fileOf(directory, first);
@@ -149,6 +150,7 @@ final class CommitLog implements AutoCloseable {
     List<Long> files = List.copyOf(found.files().keySet());
     for (int i = 0; i < files.size(); i++) {
       Path file = fileOf(directory, files.get(i));
+needed.add(file);
       long next = i + 1 < files.size() ? files.get(i + 1) : Long.MAX_VALUE;
       if (next - 1 <= lastInTables) {
         mover.addUnneeded(LogPart.open(files.get(i), file));
@@ -263,7 +265,7 @@ final class CommitLog implements AutoCloseable {
 
   private void requireInPlaceNow() throws IOException {
     DirectoryAnchor.require(directory);
-    Optional<String> lost = place.whyLost().or(highWaterPlace::whyLost);
+    Optional<String> lost = place.whyLost().or(highWaterPlace::whyLost).or(needed::whyLost);
     if (lost.isPresent()) {
       throw new IOException(lost.get() + " while the journal was open");
     }
@@ -325,6 +327,7 @@ final class CommitLog implements AutoCloseable {
     channel = unneeded == null ? newFile(directory, first) : renamed(unneeded, directory, first);
     writer.moveTo(channel, first);
     place = FilePlace.of(fileOf(directory, first));
+needed.add(place.path());
     end = 0;
     reserved = channel.size();
     recent.begin(LogPart.open(first, fileOf(directory, first)));
@@ -335,8 +338,10 @@ final class CommitLog implements AutoCloseable {
   @Override
   public void close() throws IOException {
     try (highWater;
-        writer) {
-      mover.close(lastNumber);
+        writer; needed) { mover.close(lastNumber);
+if (highWaterPlace.whyLost().isEmpty()) { // else the path leads to another journal
+needed.putBack(directory);
+}
     }
   }
 }

@@ -82,7 +82,8 @@ final class Mover {
   private final Database database;
   private final RecentEntries recent;
   private final HighWater highWater;
-  private final boolean fsync;
+  private final NeededLogs needed;
+private final boolean fsync;
   private final long logFileBytes;
   private final ArrayDeque<Moved> moved = new ArrayDeque<>();
   private final BlockingQueue<Path> unneeded = new ArrayBlockingQueue<>(UNNEEDED_FILES);
@@ -96,10 +97,11 @@ final class Mover {
   private volatile boolean closing;
   private volatile boolean reusesFiles = true;
 
-  Mover(Database database, HighWater highWater, JournalSettings settings) {
+  Mover(Database database, HighWater highWater, NeededLogs needed, JournalSettings settings) {
     this.database = database;
     this.recent = database.recent();
     this.highWater = highWater;
+this.needed = needed;
     this.fsync = settings.fsync();
     this.logFileBytes = settings.logFileBytes();
   }
@@ -282,6 +284,7 @@ final class Mover {
     LogPart oldest = moved.isEmpty() ? recent.oldest() : moved.element().file();
     highWater.recordFirst(oldest.first(), oldestLog);
     for (LogPart file : files) {
+needed.remove(file.path());
       if (!reusesFiles || file.isInUse() || unneeded.remainingCapacity() == 0) {
         Files.deleteIfExists(file.path());
       } else {

@@ -1,5 +1,6 @@
 package io.troupe.persistence.commit;
 
+import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.DataDirectory;
@@ -144,7 +145,14 @@ public final class StoreDirectory implements AutoCloseable {
     }
   }
 
-  public Path databasePath() {
+  /** Returns the oldest file of the log that a start needs, if it is missing. Takes no lock. */
+public static Optional<Path> missingLog(Path journal) throws IOException {
+Path log = journal.resolve(CommitLog.DIRECTORY);
+long first = HighWater.read(journal.resolve(HighWater.FILE)).first();
+return CommitLog.filesIn(log).headMap(first + 1).isEmpty() ? Optional.of(CommitLog.fileOf(log, first)) : Optional.empty();
+}
+
+public Path databasePath() {
     return directory.resolve(DATABASE);
   }
 

@@ -131,6 +131,12 @@ final class LeveldbStateDatabase implements StateDatabase {
   }
 
   @Override
+public Optional<Path> missingFile() throws IOException {
+Optional<Path> manifest = DatabaseFiles.missingManifest(database.path());
+return manifest.isPresent() ? manifest : DatabaseFiles.missingTable(database.path(), database.tables().keySet());
+}
+
+@Override
   public long mark() throws IOException {
     return marks.mark();
   }

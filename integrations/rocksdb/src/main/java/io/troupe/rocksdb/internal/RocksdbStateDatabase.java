@@ -1,5 +1,8 @@
 package io.troupe.rocksdb.internal;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
+import io.troupe.persistence.database.DatabaseFiles;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Compactor;
@@ -136,6 +139,11 @@ final class RocksdbStateDatabase implements StateDatabase {
   }
 
   @Override
+public Optional<Path> missingFile() throws IOException {
+return DatabaseFiles.missingManifest(handle.files()).or(() -> new Tables(handle).liveFiles().stream().filter(Files::notExists).min(Path::compareTo));
+}
+
+@Override
   public long mark() {
     return writes.mark();
   }

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.node;
 
+import java.util.stream.Stream;
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
@@ -20,7 +21,7 @@ import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * Looks at this node's disk, each second or more often: whether the directories are in their
+ * Looks at this node's disk, each second or more often: whether the directories and files are in their
  * places, and how much room is left. It holds the shards' database up if need be, and tells all
  * nodes while this node is short of room. One look runs at a time.
  */
@@ -40,6 +41,7 @@ final class DiskWatch {
   private final Notes notes;
   private final ExecutionContextExecutor blocking;
   private final DiskReserve reserve;
+private final LostFiles files;
   private final OwnRoom room = new OwnRoom();
   private boolean wasShort;
   private long toldNanos;
@@ -58,6 +60,7 @@ final class DiskWatch {
     this.shortNodes = shortNodes;
     this.notes = notes;
     this.blocking = blocking;
+this.files = new LostFiles(host.directory(""), database, host.surroundings()::nanoTime);
     this.reserve =
         new DiskReserve(config, List.of(host.directory("shards"), host.directory("journal")));
   }
@@ -103,7 +106,7 @@ final class DiskWatch {
                 now)
             != Level.ENOUGH;
     database.hinder(lost.or(room::whyFull), blocking);
-    problems = room.problem().stream().toList();
+    problems = Stream.concat(room.problem().stream(), lost.isPresent() ? Stream.of() : files.problem().stream()).toList();
     if (isShort != wasShort || (isShort && now - toldNanos >= REPEAT_NANOS)) {
       tell(isShort);
       toldNanos = now;
