@@ -1,5 +1,6 @@
 package io.troupe.persistence.database;
 
+import io.troupe.persistence.DiskSpace;
 import io.troupe.persistence.database.KeyRanges.Range;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +23,8 @@ final class RangeCompaction {
   /** Tables have about 2 MB. Closing the database waits for the step that is under way. */
   private static final int TABLES_PER_STEP = 16;
 
-  private static final int MAX_FLUSHES = 20;
+  private static final long ROOM_PER_TABLE = 6 << 20;
+private static final int MAX_FLUSHES = 20;
 
   private final Database database;
 
@@ -71,12 +73,20 @@ final class RangeCompaction {
     return starts;
   }
 
-  private static List<Range> steps(Range range, NavigableSet<byte[]> tableStarts) {
+  /** A step has old and new tables of several levels, and must keep the disk above its floor. */
+private long tablesPerStep() {
+DiskSpace disk = DiskSpace.of(database.path());
+long fitting = (disk.freeBytes() - disk.floorBytes()) / ROOM_PER_TABLE;
+return disk.totalBytes() == 0 ? TABLES_PER_STEP : Math.max(1, Math.min(TABLES_PER_STEP, fitting));
+}
+
+private List<Range> steps(Range range, NavigableSet<byte[]> tableStarts) {
     List<Range> steps = new ArrayList<>();
     byte[] from = range.from;
     int tables = 0;
+long tablesPerStep = tablesPerStep();
     for (byte[] start : tableStarts.subSet(range.from, false, range.to, false)) {
-      if (++tables % TABLES_PER_STEP == 0) {
+      if (++tables % tablesPerStep == 0) {
         steps.add(new Range(from, start));
         from = start;
       }

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Judges the room on this node's disk. The judgement gets worse at once. It gets better only after
- * there has been clearly more room for some seconds, since each merge takes space and gives it
- * back. Not thread-safe.
+ * there has been more room for some seconds, since each merge takes space and gives it
+ * back. Replicas run again as soon as they can, because they must apply the deletions. Not thread-safe.
  */
 final class OwnRoom {
   static final Duration CALM = Duration.ofSeconds(5);
@@ -41,7 +41,7 @@ final class OwnRoom {
   Level look(DiskSpace now, boolean isMergeWaiting, long nowNanos) {
     disk = now;
     Level found;
-    if (now.freeBytes() < (level == Level.FULL ? now.reserveBytes() : now.floorBytes())) {
+    if (now.freeBytes() < now.floorBytes()) {
       found = Level.FULL;
     } else if (isMergeWaiting
         || now.freeBytes() < (level == Level.ENOUGH ? now.reserveBytes() : now.resumeBytes())) {
@@ -80,7 +80,7 @@ final class OwnRoom {
               FindingCode.DISK_RESERVE.of(
                   "this node has reached the reserve of its disk. A shard refuses writes unless"
                       + " most of its nodes have room",
-                  "enlarge the volume, or delete data with `troupe erase` or in the application,"
+                  "enlarge the volume, or delete data, as with `troupe erase`,"
                       + goal));
       case FULL ->
           Optional.of(
@@ -93,7 +93,7 @@ final class OwnRoom {
   /** Returns why the replicas must wait, if they must. */
   Optional<String> whyFull() {
     return level == Level.FULL
-        ? Optional.of("less than " + inMib(disk.reserveBytes()) + " are free")
+        ? Optional.of("less than " + inMib(disk.floorBytes()) + " are free")
         : Optional.empty();
   }
 }

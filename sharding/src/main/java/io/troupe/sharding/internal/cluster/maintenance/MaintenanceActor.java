@@ -70,6 +70,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private final List<LeaseExpiry> leases;
   private final long ticksPerCheckpoint;
   private boolean isPurging;
+private boolean isShortOfRoom;
   private long ticks;
 
   private MaintenanceActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
@@ -110,7 +111,9 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
       setup.largeItems().dropUnused();
     }
     setup.links().forEach(link -> link.cuts().age(INTERVAL));
-    setup.shards().forEach(this::compareDigests);
+    isShortOfRoom = setup.shared().shortNodes().isShort(setup.shared().self());
+setup.links().forEach(link -> link.setShortOfRoom(isShortOfRoom));
+setup.shards().forEach(this::compareDigests);
     for (Shard shard : setup.shards()) {
       ages.get(shard.number())
           .observe(shard.link().receipts().newestOffset(), setup.run().clock().getAsLong());
@@ -164,7 +167,8 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private Behavior<Event> onPurge(PurgeRound round) {
     for (int number = round.fromShard(); number < setup.shards().size(); number++) {
       Shard shard = setup.shards().get(number);
-      if (shard.isHere() && setup.links().get(number).status().hasSpaceToFree()) {
+      // An idle replica has published its status before the shortage.
+if (shard.isHere() && (isShortOfRoom || setup.links().get(number).status().hasSpaceToFree())) {
         isPurging = true;
         getContext()
             .pipeToSelf(

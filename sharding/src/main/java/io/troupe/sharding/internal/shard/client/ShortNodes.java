@@ -25,7 +25,9 @@ public final class ShortNodes {
   private final Predicate<NodeId> isReachable;
   private final Map<NodeId, Long> untilNanos = new ConcurrentHashMap<>();
 
-  public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
+  private final SnapshotCredit snapshots = new SnapshotCredit();
+
+public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
     this.clock = clock;
     this.isReachable = isReachable;
   }
@@ -36,19 +38,30 @@ public final class ShortNodes {
       untilNanos.put(node, clock.getAsLong() + LIFETIME.toNanos());
     } else {
       untilNanos.remove(node);
+if (untilNanos.isEmpty()) {
+snapshots.clear();
+}
     }
   }
 
-  /** Returns the failure of a command that must not be sent to the shard on these nodes. */
+  /** Returns whether a node has last said that it is short. */
+public boolean isShort(NodeId node) {
+return untilNanos.containsKey(node);
+}
+
+/** Returns the failure of a command that must not be sent to the shard on these nodes. */
   Optional<JournalException> refusal(Command command, int shard, List<NodeId> nodes) {
-    if (untilNanos.isEmpty() || !CommandTraits.has(command, Trait.ADDS_DATA)) {
+    if (command.hasDeleteEvents()) {
+snapshots.repay(command.getDeleteEvents().getPersistenceId());
+}
+if (untilNanos.isEmpty() || !CommandTraits.has(command, Trait.ADDS_DATA)) {
       return Optional.empty();
     }
     long now = clock.getAsLong();
     untilNanos.values().removeIf(until -> now - until >= 0);
     List<NodeId> lacking = nodes.stream().filter(untilNanos::containsKey).sorted().toList();
     long withRoom = nodes.stream().filter(it -> !lacking.contains(it)).filter(isReachable).count();
-    return lacking.isEmpty() || 2 * withRoom > nodes.size()
+    return lacking.isEmpty() || 2 * withRoom > nodes.size() || (command.hasSaveSnapshot() && snapshots.take(command.getSaveSnapshot()))
         ? Optional.empty()
         : Optional.of(
             PassingRefusal.of(

@@ -72,6 +72,7 @@ public final class ReplicaLink {
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
   private volatile boolean hasAnnouncedViews;
+private volatile boolean isShortOfRoom;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
   public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock, LongSupplier nanos) {
@@ -102,7 +103,16 @@ public final class ReplicaLink {
     entityWatchers.remove(removed);
   }
 
-  public ErasedTraces erasedTraces() {
+  /** Sets whether the disk is at its reserve, so that even little space is worth a compaction. */
+public void setShortOfRoom(boolean isShort) {
+isShortOfRoom = isShort;
+}
+
+boolean isShortOfRoom() {
+return isShortOfRoom;
+}
+
+public ErasedTraces erasedTraces() {
     return erasedTraces;
   }
 

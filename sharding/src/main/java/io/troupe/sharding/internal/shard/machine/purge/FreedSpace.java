@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
+import java.util.function.BooleanSupplier;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
@@ -24,6 +25,7 @@ public final class FreedSpace {
   private final StateDatabase database;
   private final Overlay overlay;
   private final Digest digest;
+private final BooleanSupplier isShortOfRoom;
 
   /** These are values of {@link Overlay#freedBytes}; below 0 for what an earlier machine freed. */
   private long compactedBytes;
@@ -39,7 +41,8 @@ public final class FreedSpace {
   /** Whether that compaction was requested before a restart, which may have cancelled it. */
   private boolean mayBeCancelled;
 
-  public FreedSpace(ShardKeys keys, StateDatabase database, Overlay overlay, Digest digest) {
+  public FreedSpace(ShardKeys keys, StateDatabase database, Overlay overlay, Digest digest, BooleanSupplier isShortOfRoom) {
+this.isShortOfRoom = isShortOfRoom;
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
@@ -75,19 +78,27 @@ public final class FreedSpace {
 
   /** Returns whether {@link #compactIfWorthwhile} has something to decide. */
   boolean hasWork() {
-    return mayBeCancelled || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
+    return mayBeCancelled || isUrgent() || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
   }
 
-  /** A compaction that may have been cancelled is repeated once, unless the shard has shrunk. */
+  /** At the disk's reserve, an operator must get back what was deleted, whatever that costs. */
+private boolean isUrgent() {
+return isShortOfRoom.getAsBoolean() && overlay.freedBytes() - compactedBytes >= BYTES_TO_STORE;
+}
+
+/**
+ * A compaction that may have been cancelled is repeated once, unless the shard has shrunk. While
+ * the disk is short of room, it is repeated after each restart.
+ */
   void compactIfWorthwhile() {
     consideredBytes = overlay.freedBytes();
     long freed = consideredBytes - compactedBytes;
-    if (freed < MIN_BYTES_TO_COMPACT && !mayBeCancelled) {
+    if (freed < MIN_BYTES_TO_COMPACT && !mayBeCancelled && !isUrgent()) {
       return;
     }
     byte[] end = new ShardKeys(keys.shard() + 1).all();
     long size = database.approximateBytes(keys.all(), end);
-    boolean isWorthwhile = freed >= MIN_BYTES_TO_COMPACT && freed >= size / SHARE_TO_COMPACT;
+    boolean isWorthwhile = isUrgent() || (freed >= MIN_BYTES_TO_COMPACT && freed >= size / SHARE_TO_COMPACT) || (mayBeCancelled && isShortOfRoom.getAsBoolean());
     boolean isRepeated =
         mayBeCancelled && size >= sizeAtRequest - Math.min(requestedBytes, sizeAtRequest) / 2;
     if (isWorthwhile || isRepeated) {
@@ -95,7 +106,7 @@ public final class FreedSpace {
       compactedBytes = consideredBytes;
     }
     if (isWorthwhile || mayBeCancelled) {
-      requestedBytes = isWorthwhile ? freed : 0;
+      requestedBytes = isWorthwhile ? Math.max(1, freed) : 0;
       sizeAtRequest = size;
       mayBeCancelled = false;
       put();

@@ -61,4 +61,20 @@ class FreedSpaceTest {
       assertThat(shard.compactions()).isOne();
     }
   }
+
+@Test
+void a_disk_at_its_reserve_gets_back_even_little_space_however_often_that_is_cancelled() throws IOException {
+try (OneShard shard = new OneShard(directory, 7)) {
+saveAndDelete(shard, 20 * KIB);
+assertThat(shard.compactions()).isZero();
+
+shard.link().setShortOfRoom(true);
+for (int start = 1; start <= 3; start++) {
+shard.machine().freeSpace();
+shard.freeSpace();
+assertThat(shard.compactions()).isEqualTo(start);
+shard.restartMachine();
+}
+}
+}
 }
