@@ -72,7 +72,7 @@ public final class ShardingAdmin implements Extension {
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
     JobRunner runner = new JobRunner(system, store.run(), store.shards().placed());
-    this.members = new MemberJobs(system, runner);
+    this.members = new MemberJobs(system, store, runner);
     this.data = new OperatorJobs(system, runner);
     this.pausesCalls = false;
   }
@@ -267,8 +267,7 @@ public final class ShardingAdmin implements Extension {
    * needs a majority without it, and is asked for up to 30 seconds. A node that will not come back
    * is {@linkplain #drain drained} instead.
    *
-   * @param node runs with its old {@code troupe.node-id}, an empty data directory and {@code
-   *     troupe.raft.begin-groups = off}
+   * @param node runs with its old {@code troupe.node-id} and an empty data directory
    * @return the groups of that node, once each has begun to fill it; {@link #status} tells when
    *     they have ended
    */

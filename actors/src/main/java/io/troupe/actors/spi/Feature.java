@@ -141,6 +141,8 @@ public enum Feature {
   SHORT_PAGES(6),
   /** A health report has findings with codes in the place of lines. */
   CODED_FINDINGS(6),
+  /** The ring group has one lost disk filled by itself, and remembers when. */
+  AUTOMATIC_REPLACEMENT(6),
   /** On LevelDB, a replica stores large values apart from its other keys. */
   LARGE_VALUES_APART(6),
   /** Sends and timers have seeds, and calls have groups and count their attempts. */

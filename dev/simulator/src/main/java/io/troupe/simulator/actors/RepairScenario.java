@@ -22,7 +22,11 @@ final class RepairScenario {
     DISK_LOST,
     /** The node stays away until the operator starts it with an empty disk. */
     MACHINE_LOST,
-    ABSENT,
+    /** As {@link #DISK_LOST}, but the volume is kept. */
+NOT_MOUNTED,
+/** The node starts again on the volume that was kept, and loses what it has got meanwhile. */
+MOUNTED_AGAIN,
+ABSENT,
     DRAINED,
     /** All nodes that run are killed, and start again. */
     POWER_CUT
@@ -55,16 +59,17 @@ final class RepairScenario {
         troupe.client.request-timeout = 2s
         troupe.sharding { founding-nodes = [%s], shards = %d, replace-after = %s }
         troupe.sharding.state.scan-interval = 15s
+        troupe.sharding.replace-lost-disk-after = %s
         troupe.sharding.raft { leases = %s, snapshot-after-bytes = 2KiB, retained-bytes = 2KiB }
         """
             .formatted(
                 String.join(", ", List.of("n1", "n2", "n3", "n4", "n5").subList(0, nodes)),
                 SHARDS,
-                random.nextBoolean() ? "10s" : "15m",
+                random.nextBoolean() ? "10s" : "15m", isUnattended() || recipe.seed() % 7 == 5 ? "5s" : "1m",
                 random.nextBoolean());
     List<Strike> all =
         new ArrayList<>(
-            switch (shape) {
+            isUnattended() ? oneDiskLost() : switch (shape) {
               case 1 -> lastNodeDamaged();
               case 2 -> damagedCrosswise();
               case 3 -> duringMove();
@@ -76,7 +81,12 @@ final class RepairScenario {
     this.strikes = recipe.faults().map(kept -> kept.stream().map(all::get).toList()).orElse(all);
   }
 
-  Recipe recipe() {
+  /** Returns whether one disk is lost, which the store must replace by itself. */
+boolean isUnattended() {
+return Math.floorMod(recipe.seed(), 5) == 4;
+}
+
+Recipe recipe() {
     return recipe;
   }
 
@@ -92,7 +102,23 @@ final class RepairScenario {
     return strikes;
   }
 
-  /** Two nodes of a shard lose their disks, and the third is damaged. */
+  /** Other faults, and the volume's return, come before, during or after the replacement. */
+private List<Strike> oneDiskLost() {
+Kind loss = oneOf(Kind.DISK_LOST, Kind.NOT_MOUNTED);
+int node = random.nextInt(nodes);
+List<Strike> all = new ArrayList<>();
+all.add(strike(loss, node, 0, Duration.ofMillis(random.nextInt(4_000, 14_000))));
+if (loss == Kind.NOT_MOUNTED) {
+all.add(strike(Kind.MOUNTED_AGAIN, node, 0, anyPause()));
+}
+for (int left = random.nextInt(3); left > 0; left--) {
+Kind kind = oneOf(Kind.ABSENT, Kind.POWER_CUT, Kind.DRAINED, left == 1 ? anyDamage() : Kind.ABSENT);
+all.add(random.nextInt(all.size() + 1), strike(kind, random.nextInt(nodes), 0, anyPause()));
+}
+return all;
+}
+
+/** Two nodes of a shard lose their disks, and the third is damaged. */
   private List<Strike> lastNodeDamaged() {
     return List.of(
         strike(oneOf(Kind.DISK_LOST, Kind.MACHINE_LOST), 0, 0, Duration.ZERO),

@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * One run of a store that meets several faults at once: damage, lost disks, absent nodes and moves.
  * Then an operator starts the nodes that are away, and does what health advises. No node may give
  * up the last copy of a shard (I37), health must not advise more than is needed (I38), and each
- * shard that is whole on some node must come back with all that was acknowledged (L10).
+ * shard that is whole on some node must come back with all that was acknowledged (L10). After a single lost disk, the operator gives no command.
  */
 public final class RepairSimulation extends ActorWorld<NodeId> {
   /** Long enough for the logs to be cut. */
@@ -51,6 +51,8 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   private final Set<NodeId> wiped = new TreeSet<>();
   private final Set<NodeId> beingReplaced = new TreeSet<>();
   private int stepsWithoutMajority;
+private boolean isVolumeKept;
+private boolean isVolumeBack;
 
   RepairSimulation(RepairScenario scenario, Optional<Appendable> traceSink) {
     super(
@@ -117,7 +119,13 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
         shardOf(node, strike).ifPresent(shard -> copies.misread(node.id(), shard));
         restartIfAsked(node, strike);
       }
-      case DISK_LOST -> {
+      case MOUNTED_AGAIN -> mountAgain(node);
+case DISK_LOST, NOT_MOUNTED -> {
+if (strike.kind() == RepairScenario.Kind.NOT_MOUNTED) {
+node.crash(Loss.SUFFIX);
+node.copyDisk();
+isVolumeKept = true;
+}
         wipe(node);
         time().after(STEP.toNanos(), () -> startNode(node));
       }
@@ -128,7 +136,22 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
     }
   }
 
-  private void alter(ActorNode<NodeId> node, Strike strike, Effect effect) {
+  private void mountAgain(ActorNode<NodeId> node) {
+if (isVolumeKept) {
+countIf(isReplacedAutomatically(), RepairCase.VOLUME_BACK_AFTER_REPLACEMENT);
+copies.wiped(node.id());
+node.crash(Loss.SUFFIX);
+node.restoreCopy();
+isVolumeBack = true;
+time().after(STEP.toNanos(), () -> startNode(node));
+}
+}
+
+private boolean isReplacedAutomatically() {
+return informed().anyMatch(at -> StoreNode.get(at.system()).ring().client().newestState().getReplacement().getIsDone());
+}
+
+private void alter(ActorNode<NodeId> node, Strike strike, Effect effect) {
     shardOf(node, strike)
         .ifPresent(shard -> node.stateDisk().alter(shard::equals, strike.oneKeyIn(), effect));
     restartIfAsked(node, strike);
@@ -160,7 +183,9 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
     copies.wiped(node.id());
     node.crash(Loss.EVERYTHING);
     node.wipe();
-    node.configure(ConfigFactory.parseString("troupe.raft.begin-groups = off"));
+    if (!scenario.isUnattended()) {
+node.configure(ConfigFactory.parseString("troupe.raft.begin-groups = off"));
+}
     wiped.add(node.id());
   }
 
@@ -188,7 +213,8 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
           .forEach(
               shard -> fail("I38", process.node() + " says " + problems + copies.describe(shard)));
     }
-    for (Placement now : placements()) {
+    countIf(isReplacedAutomatically(), RepairCase.DISK_REPLACED_AUTOMATICALLY);
+for (Placement now : placements()) {
       countIf(!now.moved().isEmpty(), RepairCase.SHARD_MOVED);
       countIf(
           now.members().size() + now.drained().size() < nodes().size(),
@@ -240,7 +266,11 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
     } else if (stepsWithoutMajority == 0 && step > PATIENCE / 2) {
       all().forEach(this::startNode);
     }
-    Advice.REPLACE.in(problems).stream().map(NodeId::new).forEach(this::replace);
+    if (!scenario.isUnattended() || !copies.lost().isEmpty()) {
+Advice.REPLACE.in(problems).stream().map(NodeId::new).forEach(this::replace);
+} else if (isVolumeBack) {
+Advice.REPLACE_AGAIN.in(problems).stream().map(NodeId::new).forEach(this::replace);
+}
   }
 
   private void replace(NodeId node) {

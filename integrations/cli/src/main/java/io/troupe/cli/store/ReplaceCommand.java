@@ -26,8 +26,7 @@ import picocli.CommandLine.Spec;
     description = {
       "Fill a node again that has lost its disk.",
       "",
-      "It must run, with its old troupe.node-id, an empty data directory and"
-          + " troupe.raft.begin-groups = off. Stop no other node until this is done."
+      "The store fills a single lost disk by itself. The node must run, with its old troupe.node-id and an empty data directory. Stop no other node until this is done."
     })
 public final class ReplaceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

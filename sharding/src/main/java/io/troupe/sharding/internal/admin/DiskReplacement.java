@@ -27,7 +27,7 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
   /** The node counts in this group, and is needed: it got the group after it had lost its disk. */
   private static final String HAS_ITS_LOG = "has its log, and the group has no majority without it";
 
-  CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable) {
+  CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable, Predicate<GroupId> isWanted) {
     return StepResults.andThen(
         Attempts.once(ring::read),
         placement -> {
@@ -40,11 +40,10 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
           } else if (!isReachable.test(node)) {
             return StepResults.refused(
                 ("node %s is away: check whether it runs, and the network. If its disk is lost,"
-                        + " start it with an empty troupe.data-dir and"
-                        + " troupe.raft.begin-groups = off, or drain it")
+                        + " start it with an empty troupe.data-dir, or drain it")
                     .formatted(node));
           }
-          groups.forEach(group -> steps.put(group.id(), attempts.repeat(() -> renew(group))));
+          groups.stream().filter(group -> isWanted.test(group.id())).forEach(group -> steps.put(group.id(), attempts.repeat(() -> renew(group))));
           return StepResults.ofAll(steps);
         });
   }

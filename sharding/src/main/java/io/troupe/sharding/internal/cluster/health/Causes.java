@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.health;
 
+import static io.troupe.sharding.internal.common.FindingCode.DISK_NOT_REPLACED;
 import static io.troupe.sharding.internal.common.FindingCode.ARTERY_BLOCKED;
 import static io.troupe.sharding.internal.common.FindingCode.CLUSTER_SPLIT;
 import static io.troupe.sharding.internal.common.FindingCode.DISK_FAILS;
@@ -51,7 +52,8 @@ final class Causes {
           OF_REPLICAS,
           REPLICAS_BEHIND.code(),
           OF_REPLICAS,
-          DISK_LOW.code(),
+          DISK_LOST.code(), List.of(DISK_NOT_REPLACED),
+DISK_LOW.code(),
           List.of(DISK_RESERVE, DISK_FULL),
           DISK_FAILS.code(),
           List.of(DISK_FULL),

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.health;
 
+import java.util.function.Consumer;
 import io.troupe.actors.Group;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.Feature;
@@ -118,7 +119,8 @@ public final class HealthMonitor {
   private volatile @Nullable View view;
   private volatile @Nullable Verdicts verdicts;
   private volatile @Nullable Problems reportedProblems;
-  private volatile long tickNanos;
+  private volatile Consumer<Survey> surveyWatcher = survey -> {};
+private volatile long tickNanos;
   private volatile boolean hasNews;
   private volatile boolean isReady;
   private volatile @Nullable String failure;
@@ -166,7 +168,12 @@ public final class HealthMonitor {
     group.failure().whenComplete((never, cause) -> failure = "group " + group.id());
   }
 
-  /** Returns the registry by which other parts add problems to this node's health. */
+  /** Sets who gets each routine survey, one at a time. The watcher must not block. */
+public void watchSurveys(Consumer<Survey> watcher) {
+surveyWatcher = watcher;
+}
+
+/** Returns the registry by which other parts add problems to this node's health. */
   public ProblemSources problems() {
     return ownProblems;
   }
@@ -293,6 +300,7 @@ artery.tick(knownNodes());
       wasEverReady = true;
       LOG.info("node {} is ready", self);
     }
+surveyWatcher.accept(now);
   }
 
   private List<NodeId> knownNodes() {

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.cluster.ring;
 
+import io.troupe.sharding.internal.proto.ring.Replacement;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.sharding.internal.proto.ring.Founding;
@@ -60,7 +61,8 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
                   .addAllKeepers(command.getKeepers().getNodesList())
                   .build();
           case REFILL -> refill(command.getRefill());
-          case SET_REPLICAS -> setReplicas(command.getSetReplicas());
+          case REPLACEMENT -> replacement(command.getReplacement());
+case SET_REPLICAS -> setReplicas(command.getSetReplicas());
           case RESTORED -> state.toBuilder().setIsRestored(true).build();
           case ERASED -> ErasureRecords.erased(state, command.getErased());
           case SCRUBBED -> ErasureRecords.scrubbed(state, command.getScrubbed());
@@ -142,7 +144,12 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
     return state.toBuilder().clearRefilled().addAllRefilled(nodes).build();
   }
 
-  /** With fewer members than replicas, no member could be drained or replaced. */
+  private RingState replacement(Replacement next) {
+Replacement last = state.getReplacement();
+return next.getMillis() > last.getMillis() || next.equals(last.toBuilder().setIsDone(true).build()) ? state.toBuilder().setReplacement(next).build() : state;
+}
+
+/** With fewer members than replicas, no member could be drained or replaced. */
   private RingState setReplicas(SetReplicas change) {
     int now = RingRecords.replicas(state);
     boolean isPossible =
