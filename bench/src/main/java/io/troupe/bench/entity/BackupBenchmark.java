@@ -32,22 +32,22 @@ public final class BackupBenchmark extends Benchmark {
   private int warmUp = 30;
 
   @Option(names = "--events", description = "Events of 1 KB that each entity has.")
-private int events = 1;
+  private int events = 1;
 
-@Option(names = "--drill", description = "Only restore a backup, and wait until a view answers.")
-private boolean isDrill;
+  @Option(names = "--drill", description = "Only restore a backup, and wait until a view answers.")
+  private boolean isDrill;
 
-@Override
+  @Override
   protected boolean run() throws Exception {
     Path scratch = scratch();
     Table table = isDrill ? BackupRun.drillTable() : BackupRun.table();
     for (int count : entities) {
       BackupRun run = new BackupRun(scratch.resolve(String.valueOf(count)), count, events, maxRate);
       if (isDrill) {
-run.drill(table);
-} else {
-run.run(writers, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds), table);
-}
+        run.drill(table);
+      } else {
+        run.run(writers, Duration.ofSeconds(warmUp), Duration.ofSeconds(seconds), table);
+      }
     }
     return true;
   }

@@ -14,7 +14,6 @@ import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
-import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;
@@ -36,9 +35,9 @@ import java.util.stream.IntStream;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * One backup and its restore, of entities with events of 1 KB. The store is filled from a
- * generated backup, whose ids are shuffled: so they lie on disk as if they had been written in a
- * random order.
+ * One backup and its restore, of entities with events of 1 KB. The store is filled from a generated
+ * backup, whose ids are shuffled: so they lie on disk as if they had been written in a random
+ * order.
  */
 final class BackupRun {
 
@@ -65,7 +64,7 @@ final class BackupRun {
 
   private final Path directory;
   private final int entities;
-private final int events;
+  private final int events;
   private final String maxRate;
 
   private long turnNanos;
@@ -76,7 +75,7 @@ private final int events;
   BackupRun(Path directory, int entities, int events, String maxRate) {
     this.directory = directory;
     this.entities = entities;
-this.events = events;
+    this.events = events;
     this.maxRate = maxRate;
   }
 
@@ -146,35 +145,47 @@ this.events = events;
   }
 
   /** Returns a table for the rows of {@link #drill}. */
-static Table drillTable() {
-return new Table().column("entities", "%,d").column("MB", "%,.0f").column("start s", "%.1f").column("restore s", "%.1f").column("view s", "%.1f").column("in all", "%.1f");
-}
+  static Table drillTable() {
+    return new Table()
+        .column("entities", "%,d")
+        .column("MB", "%,.0f")
+        .column("start s", "%.1f")
+        .column("restore s", "%.1f")
+        .column("view s", "%.1f")
+        .column("in all", "%.1f");
+  }
 
-/** Restores a generated backup into new nodes. Fails unless their view has all entities. */
-void drill(Table table) throws IOException {
-Path backups = directory.resolve("generated");
-announce("generating a backup");
-generate(backups);
-long beganNanos = System.nanoTime();
-try (TallyJvms nodes = start("drill", "-D" + ShardingContestant.HAS_VIEW + "=true")) {
-awaitPlaced(nodes);
-long startedNanos = System.nanoTime();
-announce("restoring");
-long bytes = nodes.ask(0, "restore", backups)[1];
-long restoredNanos = System.nanoTime();
-announce("building the view");
-long rows = nodes.ask(1, "rows", "")[0];
-long endedNanos = System.nanoTime();
-if (rows != entities) {
-throw new IllegalStateException("the view has " + rows + " rows");
-}
-requireSamples(nodes);
-table.print(entities, bytes / 1e6, (startedNanos - beganNanos) / 1e9, (restoredNanos - startedNanos) / 1e9, (endedNanos - restoredNanos) / 1e9, (endedNanos - beganNanos) / 1e9);
-}
-Directories.deleteAll(directory);
-}
+  /** Restores a generated backup into new nodes. Fails unless their view has all entities. */
+  void drill(Table table) throws IOException {
+    Path backups = directory.resolve("generated");
+    announce("generating a backup");
+    generate(backups);
+    long beganNanos = System.nanoTime();
+    try (TallyJvms nodes = start("drill", "-D" + ShardingContestant.HAS_VIEW + "=true")) {
+      awaitPlaced(nodes);
+      long startedNanos = System.nanoTime();
+      announce("restoring");
+      long bytes = nodes.ask(0, "restore", backups)[1];
+      long restoredNanos = System.nanoTime();
+      announce("building the view");
+      long rows = nodes.ask(1, "rows", "")[0];
+      long endedNanos = System.nanoTime();
+      if (rows != entities) {
+        throw new IllegalStateException("the view has " + rows + " rows");
+      }
+      requireSamples(nodes);
+      table.print(
+          entities,
+          bytes / 1e6,
+          (startedNanos - beganNanos) / 1e9,
+          (restoredNanos - startedNanos) / 1e9,
+          (endedNanos - restoredNanos) / 1e9,
+          (endedNanos - beganNanos) / 1e9);
+    }
+    Directories.deleteAll(directory);
+  }
 
-private long restore(Path backups) throws IOException {
+  private long restore(Path backups) throws IOException {
     try (TallyJvms nodes = start("second")) {
       awaitPlaced(nodes);
       announce("restoring");
@@ -182,18 +193,18 @@ private long restore(Path backups) throws IOException {
       nodes.ask(0, "restore", backups);
       long tookNanos = System.nanoTime() - beganNanos;
       requireSamples(nodes);
-return tookNanos;
-}
-}
+      return tookNanos;
+    }
+  }
 
-private void requireSamples(TallyJvms nodes) {
-for (long sample = 0; sample < SAMPLES; sample++) {
-String entity = Tally.name((int) (sample * entities / SAMPLES));
-if (nodes.ask(1, "count", entity)[0] != events) {
-throw new IllegalStateException(entity + " is not restored");
-}
-}
-}
+  private void requireSamples(TallyJvms nodes) {
+    for (long sample = 0; sample < SAMPLES; sample++) {
+      String entity = Tally.name((int) (sample * entities / SAMPLES));
+      if (nodes.ask(1, "count", entity)[0] != events) {
+        throw new IllegalStateException(entity + " is not restored");
+      }
+    }
+  }
 
   private void generate(Path target) throws IOException {
     SplittableRandom random = new SplittableRandom(entities);
@@ -204,12 +215,16 @@ throw new IllegalStateException(entity + " is not restored");
       long passed = 0;
       for (String id : shuffledIds()) {
         History.Builder history = History.newBuilder().setPersistenceId(id).setHighest(events);
-String writerId = new UUID(random.nextLong(), random.nextLong()).toString();
-for (int number = 1; number <= events; number++) {
-passed += MICROS_BETWEEN_EVENTS;
-history.addEventsBuilder().setEvent(event(number, now, random)).setWriter(writerId).setOffset(passed);
-}
-writer.add(BackupRecord.newBuilder().setHistory(history).build());
+        String writerId = new UUID(random.nextLong(), random.nextLong()).toString();
+        for (int number = 1; number <= events; number++) {
+          passed += MICROS_BETWEEN_EVENTS;
+          history
+              .addEventsBuilder()
+              .setEvent(event(number, now, random))
+              .setPrevious(number - 1).setWriter(writerId)
+              .setOffset(passed);
+        }
+        writer.add(BackupRecord.newBuilder().setHistory(history).build());
       }
       writer.complete(
           Moment.newBuilder().setMillis(now).setShards(1).setPassedOffset(passed).build());
@@ -254,7 +269,7 @@ writer.add(BackupRecord.newBuilder().setHistory(history).build());
                 "--add-opens=java.base/java.nio=ALL-UNNAMED",
                 "-Dtroupe.sharding.await-restore=on"));
     options.addAll(List.of(more));
-if (!maxRate.isEmpty()) {
+    if (!maxRate.isEmpty()) {
       options.add("-Dtroupe.sharding.backup.max-rate=" + maxRate);
     }
     Path data = Files.createDirectories(directory.resolve(name));

@@ -1,10 +1,10 @@
 package io.troupe.bench.entity;
 
-import io.troupe.sharding.DurableEffects;
-import io.troupe.sharding.ViewKey;
 import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Nodes;
+import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ViewKey;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -42,9 +42,9 @@ enum ShardingContestant {
   static final String ROLE = "host";
 
   /** The system property that gives Troupe's tallies a view. */
-static final String HAS_VIEW = "tally.has-view";
+  static final String HAS_VIEW = "tally.has-view";
 
-private final String settings;
+  private final String settings;
 
   ShardingContestant(String settings) {
     this.settings = settings;
@@ -84,12 +84,17 @@ private final String settings;
                 spec.directory());
     ActorSystem<Void> system =
         Nodes.start("tally", isClient ? 0 : spec.ports().get(node), own + settings + more);
-    var tallies = Entity.of(Tally.TYPE, context -> new Tally(context.getEntityId(), node)).withRole(ROLE);
-if (Boolean.getBoolean(HAS_VIEW)) {
-ReplicatedSharding.get(system).init(tallies, DurableEffects.ofEvents(Tally.TYPE, Tally.Counted.class, Integer.class).view(Tally.COUNTS, (count, rows) -> rows.put(ViewKey.of(count), count)));
-} else {
-sharding(system).init(tallies);
-}
+    var tallies =
+        Entity.of(Tally.TYPE, context -> new Tally(context.getEntityId(), node)).withRole(ROLE);
+    if (Boolean.getBoolean(HAS_VIEW)) {
+      ReplicatedSharding.get(system)
+          .init(
+              tallies,
+              DurableEffects.ofEvents(Tally.TYPE, Tally.Counted.class, Integer.class)
+                  .view(Tally.COUNTS, (count, rows) -> rows.put(ViewKey.of(count), count)));
+    } else {
+      sharding(system).init(tallies);
+    }
     return system;
   }
 }

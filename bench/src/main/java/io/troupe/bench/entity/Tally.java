@@ -17,7 +17,7 @@ final class Tally extends EventSourcedBehavior<Tally.Count, Tally.Counted, Integ
 
   static final View<Integer> COUNTS = View.of("counts", Integer.class);
 
-/**
+  /**
    * Count one more, or only say how many.
    *
    * @param eventBytes size of the event that is stored

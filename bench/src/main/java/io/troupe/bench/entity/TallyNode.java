@@ -1,6 +1,5 @@
 package io.troupe.bench.entity;
 
-import io.troupe.sharding.Views;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -13,6 +12,7 @@ import io.troupe.bench.driver.OpenLoop;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.Views;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -85,11 +85,11 @@ final class TallyNode {
       case "/restore" -> sizeOf(admin().restore(Path.of(argument).toUri(), progress -> {}));
       case "/backup" -> sizeOf(admin().backup(Path.of(argument).toUri(), false, progress -> {}));
       case "/rows" -> {
-Views views = Views.get(system);
-join(views.whenReady(Tally.COUNTS, progress -> {}));
-yield String.valueOf(join(views.count(Tally.COUNTS.all())));
-}
-case "/count" -> String.valueOf(count(argument, TIMEOUT));
+        Views views = Views.get(system);
+        join(views.whenReady(Tally.COUNTS, progress -> {}));
+        yield String.valueOf(join(views.count(Tally.COUNTS.all())));
+      }
+      case "/count" -> String.valueOf(count(argument, TIMEOUT));
       case "/answers" -> {
         String[] words = argument.split(",", 2); // the entity, and the timeout
         count(words[0], Duration.parse(words[1]));

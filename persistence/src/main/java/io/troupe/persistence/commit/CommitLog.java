@@ -80,7 +80,7 @@ final class CommitLog implements AutoCloseable {
   private final int fileEntries;
   private final RecentEntries recent;
   private final NeededLogs needed = new NeededLogs();
-private final Mover mover;
+  private final Mover mover;
   private final LogWriter writer;
   private long lastNumber;
   private long first;
@@ -150,7 +150,7 @@ private final Mover mover;
     List<Long> files = List.copyOf(found.files().keySet());
     for (int i = 0; i < files.size(); i++) {
       Path file = fileOf(directory, files.get(i));
-needed.add(file);
+      needed.add(file);
       long next = i + 1 < files.size() ? files.get(i + 1) : Long.MAX_VALUE;
       if (next - 1 <= lastInTables) {
         mover.addUnneeded(LogPart.open(files.get(i), file));
@@ -327,7 +327,7 @@ needed.add(file);
     channel = unneeded == null ? newFile(directory, first) : renamed(unneeded, directory, first);
     writer.moveTo(channel, first);
     place = FilePlace.of(fileOf(directory, first));
-needed.add(place.path());
+    needed.add(place.path());
     end = 0;
     reserved = channel.size();
     recent.begin(LogPart.open(first, fileOf(directory, first)));
@@ -338,10 +338,12 @@ needed.add(place.path());
   @Override
   public void close() throws IOException {
     try (highWater;
-        writer; needed) { mover.close(lastNumber);
-if (highWaterPlace.whyLost().isEmpty()) { // else the path leads to another journal
-needed.putBack(directory);
-}
+        writer;
+        needed) {
+      mover.close(lastNumber);
+      if (highWaterPlace.whyLost().isEmpty()) { // else the path leads to another journal
+        needed.putBack(directory);
+      }
     }
   }
 }

@@ -83,7 +83,7 @@ final class Mover {
   private final RecentEntries recent;
   private final HighWater highWater;
   private final NeededLogs needed;
-private final boolean fsync;
+  private final boolean fsync;
   private final long logFileBytes;
   private final ArrayDeque<Moved> moved = new ArrayDeque<>();
   private final BlockingQueue<Path> unneeded = new ArrayBlockingQueue<>(UNNEEDED_FILES);
@@ -101,7 +101,7 @@ private final boolean fsync;
     this.database = database;
     this.recent = database.recent();
     this.highWater = highWater;
-this.needed = needed;
+    this.needed = needed;
     this.fsync = settings.fsync();
     this.logFileBytes = settings.logFileBytes();
   }
@@ -284,7 +284,7 @@ this.needed = needed;
     LogPart oldest = moved.isEmpty() ? recent.oldest() : moved.element().file();
     highWater.recordFirst(oldest.first(), oldestLog);
     for (LogPart file : files) {
-needed.remove(file.path());
+      needed.remove(file.path());
       if (!reusesFiles || file.isInUse() || unneeded.remainingCapacity() == 0) {
         Files.deleteIfExists(file.path());
       } else {

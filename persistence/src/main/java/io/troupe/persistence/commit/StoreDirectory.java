@@ -1,6 +1,5 @@
 package io.troupe.persistence.commit;
 
-import java.util.Optional;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.persistence.DataDirectory;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -146,13 +146,15 @@ public final class StoreDirectory implements AutoCloseable {
   }
 
   /** Returns the oldest file of the log that a start needs, if it is missing. Takes no lock. */
-public static Optional<Path> missingLog(Path journal) throws IOException {
-Path log = journal.resolve(CommitLog.DIRECTORY);
-long first = HighWater.read(journal.resolve(HighWater.FILE)).first();
-return CommitLog.filesIn(log).headMap(first + 1).isEmpty() ? Optional.of(CommitLog.fileOf(log, first)) : Optional.empty();
-}
+  public static Optional<Path> missingLog(Path journal) throws IOException {
+    Path log = journal.resolve(CommitLog.DIRECTORY);
+    long first = HighWater.read(journal.resolve(HighWater.FILE)).first();
+    return CommitLog.filesIn(log).headMap(first + 1).isEmpty()
+        ? Optional.of(CommitLog.fileOf(log, first))
+        : Optional.empty();
+  }
 
-public Path databasePath() {
+  public Path databasePath() {
     return directory.resolve(DATABASE);
   }
 

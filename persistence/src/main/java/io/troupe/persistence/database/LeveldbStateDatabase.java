@@ -131,12 +131,14 @@ final class LeveldbStateDatabase implements StateDatabase {
   }
 
   @Override
-public Optional<Path> missingFile() throws IOException {
-Optional<Path> manifest = DatabaseFiles.missingManifest(database.path());
-return manifest.isPresent() ? manifest : DatabaseFiles.missingTable(database.path(), database.tables().keySet());
-}
+  public Optional<Path> missingFile() throws IOException {
+    Optional<Path> manifest = DatabaseFiles.missingManifest(database.path());
+    return manifest.isPresent()
+        ? manifest
+        : DatabaseFiles.missingTable(database.path(), database.tables().keySet());
+  }
 
-@Override
+  @Override
   public long mark() throws IOException {
     return marks.mark();
   }

@@ -24,7 +24,7 @@ final class RangeCompaction {
   private static final int TABLES_PER_STEP = 16;
 
   private static final long ROOM_PER_TABLE = 6 << 20;
-private static final int MAX_FLUSHES = 20;
+  private static final int MAX_FLUSHES = 20;
 
   private final Database database;
 
@@ -74,17 +74,19 @@ private static final int MAX_FLUSHES = 20;
   }
 
   /** A step has old and new tables of several levels, and must keep the disk above its floor. */
-private long tablesPerStep() {
-DiskSpace disk = DiskSpace.of(database.path());
-long fitting = (disk.freeBytes() - disk.floorBytes()) / ROOM_PER_TABLE;
-return disk.totalBytes() == 0 ? TABLES_PER_STEP : Math.max(1, Math.min(TABLES_PER_STEP, fitting));
-}
+  private long tablesPerStep() {
+    DiskSpace disk = DiskSpace.of(database.path());
+    long fitting = (disk.freeBytes() - disk.floorBytes()) / ROOM_PER_TABLE;
+    return disk.totalBytes() == 0
+        ? TABLES_PER_STEP
+        : Math.max(1, Math.min(TABLES_PER_STEP, fitting));
+  }
 
-private List<Range> steps(Range range, NavigableSet<byte[]> tableStarts) {
+  private List<Range> steps(Range range, NavigableSet<byte[]> tableStarts) {
     List<Range> steps = new ArrayList<>();
     byte[] from = range.from;
     int tables = 0;
-long tablesPerStep = tablesPerStep();
+    long tablesPerStep = tablesPerStep();
     for (byte[] start : tableStarts.subSet(range.from, false, range.to, false)) {
       if (++tables % tablesPerStep == 0) {
         steps.add(new Range(from, start));

@@ -249,14 +249,14 @@ public interface StateDatabase extends AutoCloseable {
   }
 
   /**
- * Returns a file that the next opening needs, and that is missing. It may be a file that a merge
- * has just replaced, so ask twice. Reads the directory.
- */
-default Optional<Path> missingFile() throws IOException {
-return Optional.empty();
-}
+   * Returns a file that the next opening needs, and that is missing. It may be a file that a merge
+   * has just replaced, so ask twice. Reads the directory.
+   */
+  default Optional<Path> missingFile() throws IOException {
+    return Optional.empty();
+  }
 
-/**
+  /**
    * Returns a mark for {@link #isDurable}, which stands for all changes made before this call. This
    * may read a directory.
    */

@@ -12,7 +12,7 @@ enum Advice {
   RESTORE("no node has a whole state of the shards \\[(.*?)]"),
   START_TYPES("the nodes \\[([^]]*)] lack entity types that get messages"),
   REPLACE_AGAIN("replaced within a day.*run `troupe replace (.*?)`"),
-REPLACE("run `troupe replace (.*?)`");
+  REPLACE("run `troupe replace (.*?)`");
 
   private final Pattern words;
 

@@ -23,10 +23,10 @@ final class RepairScenario {
     /** The node stays away until the operator starts it with an empty disk. */
     MACHINE_LOST,
     /** As {@link #DISK_LOST}, but the volume is kept. */
-NOT_MOUNTED,
-/** The node starts again on the volume that was kept, and loses what it has got meanwhile. */
-MOUNTED_AGAIN,
-ABSENT,
+    NOT_MOUNTED,
+    /** The node starts again on the volume that was kept, and loses what it has got meanwhile. */
+    MOUNTED_AGAIN,
+    ABSENT,
     DRAINED,
     /** All nodes that run are killed, and start again. */
     POWER_CUT
@@ -65,16 +65,19 @@ ABSENT,
             .formatted(
                 String.join(", ", List.of("n1", "n2", "n3", "n4", "n5").subList(0, nodes)),
                 SHARDS,
-                random.nextBoolean() ? "10s" : "15m", isUnattended() || recipe.seed() % 7 == 5 ? "5s" : "1m",
+                random.nextBoolean() ? "10s" : "15m",
+                isUnattended() || recipe.seed() % 7 == 5 ? "5s" : "1m",
                 random.nextBoolean());
     List<Strike> all =
         new ArrayList<>(
-            isUnattended() ? oneDiskLost() : switch (shape) {
-              case 1 -> lastNodeDamaged();
-              case 2 -> damagedCrosswise();
-              case 3 -> duringMove();
-              default -> random.nextBoolean() ? anyFaults() : damagedTwice();
-            });
+            isUnattended()
+                ? oneDiskLost()
+                : switch (shape) {
+                  case 1 -> lastNodeDamaged();
+                  case 2 -> damagedCrosswise();
+                  case 3 -> duringMove();
+                  default -> random.nextBoolean() ? anyFaults() : damagedTwice();
+                });
     if (random.nextInt(3) == 0) {
       all.add(strike(Kind.POWER_CUT, 0, 0, anyPause()));
     }
@@ -82,11 +85,11 @@ ABSENT,
   }
 
   /** Returns whether one disk is lost, which the store must replace by itself. */
-boolean isUnattended() {
-return Math.floorMod(recipe.seed(), 5) == 4;
-}
+  boolean isUnattended() {
+    return Math.floorMod(recipe.seed(), 5) == 4;
+  }
 
-Recipe recipe() {
+  Recipe recipe() {
     return recipe;
   }
 
@@ -103,22 +106,23 @@ Recipe recipe() {
   }
 
   /** Other faults, and the volume's return, come before, during or after the replacement. */
-private List<Strike> oneDiskLost() {
-Kind loss = oneOf(Kind.DISK_LOST, Kind.NOT_MOUNTED);
-int node = random.nextInt(nodes);
-List<Strike> all = new ArrayList<>();
-all.add(strike(loss, node, 0, Duration.ofMillis(random.nextInt(4_000, 14_000))));
-if (loss == Kind.NOT_MOUNTED) {
-all.add(strike(Kind.MOUNTED_AGAIN, node, 0, anyPause()));
-}
-for (int left = random.nextInt(3); left > 0; left--) {
-Kind kind = oneOf(Kind.ABSENT, Kind.POWER_CUT, Kind.DRAINED, left == 1 ? anyDamage() : Kind.ABSENT);
-all.add(random.nextInt(all.size() + 1), strike(kind, random.nextInt(nodes), 0, anyPause()));
-}
-return all;
-}
+  private List<Strike> oneDiskLost() {
+    Kind loss = oneOf(Kind.DISK_LOST, Kind.NOT_MOUNTED);
+    int node = random.nextInt(nodes);
+    List<Strike> all = new ArrayList<>();
+    all.add(strike(loss, node, 0, Duration.ofMillis(random.nextInt(4_000, 14_000))));
+    if (loss == Kind.NOT_MOUNTED) {
+      all.add(strike(Kind.MOUNTED_AGAIN, node, 0, anyPause()));
+    }
+    for (int left = random.nextInt(3); left > 0; left--) {
+      Kind kind =
+          oneOf(Kind.ABSENT, Kind.POWER_CUT, Kind.DRAINED, left == 1 ? anyDamage() : Kind.ABSENT);
+      all.add(random.nextInt(all.size() + 1), strike(kind, random.nextInt(nodes), 0, anyPause()));
+    }
+    return all;
+  }
 
-/** Two nodes of a shard lose their disks, and the third is damaged. */
+  /** Two nodes of a shard lose their disks, and the third is damaged. */
   private List<Strike> lastNodeDamaged() {
     return List.of(
         strike(oneOf(Kind.DISK_LOST, Kind.MACHINE_LOST), 0, 0, Duration.ZERO),

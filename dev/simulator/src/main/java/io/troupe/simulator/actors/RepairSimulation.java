@@ -33,7 +33,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * One run of a store that meets several faults at once: damage, lost disks, absent nodes and moves.
  * Then an operator starts the nodes that are away, and does what health advises. No node may give
  * up the last copy of a shard (I37), health must not advise more than is needed (I38), and each
- * shard that is whole on some node must come back with all that was acknowledged (L10). After a single lost disk, the operator gives no command.
+ * shard that is whole on some node must come back with all that was acknowledged (L10). After a
+ * single lost disk, the operator gives no command.
  */
 public final class RepairSimulation extends ActorWorld<NodeId> {
   /** Long enough for the logs to be cut. */
@@ -51,8 +52,8 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   private final Set<NodeId> wiped = new TreeSet<>();
   private final Set<NodeId> beingReplaced = new TreeSet<>();
   private int stepsWithoutMajority;
-private boolean isVolumeKept;
-private boolean isVolumeBack;
+  private boolean isVolumeKept;
+  private boolean isVolumeBack;
 
   RepairSimulation(RepairScenario scenario, Optional<Appendable> traceSink) {
     super(
@@ -120,12 +121,12 @@ private boolean isVolumeBack;
         restartIfAsked(node, strike);
       }
       case MOUNTED_AGAIN -> mountAgain(node);
-case DISK_LOST, NOT_MOUNTED -> {
-if (strike.kind() == RepairScenario.Kind.NOT_MOUNTED) {
-node.crash(Loss.SUFFIX);
-node.copyDisk();
-isVolumeKept = true;
-}
+      case DISK_LOST, NOT_MOUNTED -> {
+        if (strike.kind() == RepairScenario.Kind.NOT_MOUNTED) {
+          node.crash(Loss.SUFFIX);
+          node.copyDisk();
+          isVolumeKept = true;
+        }
         wipe(node);
         time().after(STEP.toNanos(), () -> startNode(node));
       }
@@ -137,21 +138,29 @@ isVolumeKept = true;
   }
 
   private void mountAgain(ActorNode<NodeId> node) {
-if (isVolumeKept) {
-countIf(isReplacedAutomatically(), RepairCase.VOLUME_BACK_AFTER_REPLACEMENT);
-copies.wiped(node.id());
-node.crash(Loss.SUFFIX);
-node.restoreCopy();
-isVolumeBack = true;
-time().after(STEP.toNanos(), () -> startNode(node));
-}
-}
+    if (isVolumeKept) {
+      countIf(isReplacedAutomatically(), RepairCase.VOLUME_BACK_AFTER_REPLACEMENT);
+      copies.wiped(node.id());
+      node.crash(Loss.SUFFIX);
+      node.restoreCopy();
+      isVolumeBack = true;
+      time().after(STEP.toNanos(), () -> startNode(node));
+    }
+  }
 
-private boolean isReplacedAutomatically() {
-return informed().anyMatch(at -> StoreNode.get(at.system()).ring().client().newestState().getReplacement().getIsDone());
-}
+  private boolean isReplacedAutomatically() {
+    return informed()
+        .anyMatch(
+            at ->
+                StoreNode.get(at.system())
+                    .ring()
+                    .client()
+                    .newestState()
+                    .getReplacement()
+                    .getIsDone());
+  }
 
-private void alter(ActorNode<NodeId> node, Strike strike, Effect effect) {
+  private void alter(ActorNode<NodeId> node, Strike strike, Effect effect) {
     shardOf(node, strike)
         .ifPresent(shard -> node.stateDisk().alter(shard::equals, strike.oneKeyIn(), effect));
     restartIfAsked(node, strike);
@@ -184,8 +193,8 @@ private void alter(ActorNode<NodeId> node, Strike strike, Effect effect) {
     node.crash(Loss.EVERYTHING);
     node.wipe();
     if (!scenario.isUnattended()) {
-node.configure(ConfigFactory.parseString("troupe.raft.begin-groups = off"));
-}
+      node.configure(ConfigFactory.parseString("troupe.raft.begin-groups = off"));
+    }
     wiped.add(node.id());
   }
 
@@ -214,7 +223,7 @@ node.configure(ConfigFactory.parseString("troupe.raft.begin-groups = off"));
               shard -> fail("I38", process.node() + " says " + problems + copies.describe(shard)));
     }
     countIf(isReplacedAutomatically(), RepairCase.DISK_REPLACED_AUTOMATICALLY);
-for (Placement now : placements()) {
+    for (Placement now : placements()) {
       countIf(!now.moved().isEmpty(), RepairCase.SHARD_MOVED);
       countIf(
           now.members().size() + now.drained().size() < nodes().size(),
@@ -267,10 +276,10 @@ for (Placement now : placements()) {
       all().forEach(this::startNode);
     }
     if (!scenario.isUnattended() || !copies.lost().isEmpty()) {
-Advice.REPLACE.in(problems).stream().map(NodeId::new).forEach(this::replace);
-} else if (isVolumeBack) {
-Advice.REPLACE_AGAIN.in(problems).stream().map(NodeId::new).forEach(this::replace);
-}
+      Advice.REPLACE.in(problems).stream().map(NodeId::new).forEach(this::replace);
+    } else if (isVolumeBack) {
+      Advice.REPLACE_AGAIN.in(problems).stream().map(NodeId::new).forEach(this::replace);
+    }
   }
 
   private void replace(NodeId node) {

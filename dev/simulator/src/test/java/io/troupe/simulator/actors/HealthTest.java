@@ -1,8 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.sharding.ring.Finding;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
@@ -11,6 +8,7 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
 import io.troupe.sharding.spi.StorePresence;
@@ -29,6 +27,8 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The answers of a store of real actors about its health, and its recovery. */
 class HealthTest {
@@ -356,40 +356,51 @@ class HealthTest {
     return result.join();
   }
 
-@Test
-void one_lost_disk_is_filled_without_an_operator_and_a_second_one_within_a_day_is_not() {
-run(3, "", world -> {
-loseDisk(world, 0);
-world.pass(Duration.ofSeconds(55));
-assertThat(codes(world, 1)).containsExactly("disk-lost");
-world.pass(Duration.ofSeconds(20));
-assertThat(codes(world, 1)).isEmpty();
-assertThat(canStop(world, N2).isYes()).isTrue();
+  @Test
+  void one_lost_disk_is_filled_without_an_operator_and_a_second_one_within_a_day_is_not() {
+    run(
+        3,
+        "",
+        world -> {
+          loseDisk(world, 0);
+          world.pass(Duration.ofSeconds(55));
+          assertThat(codes(world, 1)).containsExactly("disk-lost");
+          world.pass(Duration.ofSeconds(20));
+          assertThat(codes(world, 1)).isEmpty();
+          assertThat(canStop(world, N2).isYes()).isTrue();
 
-loseDisk(world, 2);
-world.pass(Duration.ofSeconds(75));
-assertThat(codes(world, 1)).containsExactly("disk-not-replaced");
-assertThat(health(world, 1).problems().get(0)).contains("within a day", "troupe replace n3");
-});
-}
+          loseDisk(world, 2);
+          world.pass(Duration.ofSeconds(75));
+          assertThat(codes(world, 1)).containsExactly("disk-not-replaced");
+          assertThat(health(world, 1).problems().get(0))
+              .contains("within a day", "troupe replace n3");
+        });
+  }
 
-@ParameterizedTest
-@ValueSource(strings = {"troupe.sharding.replace-lost-disk-after = off", "troupe.compatibility.max-level = 5"})
-void a_lost_disk_is_left_to_the_operator_with(String setting) {
-run(3, "troupe.sharding.replace-lost-disk-after = 10s\n" + setting, world -> {
-loseDisk(world, 2);
-world.pass(Duration.ofSeconds(75));
-assertThat(health(world, 0).problems()).anyMatch(it -> it.contains("troupe replace n3"));
-});
-}
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "troupe.sharding.replace-lost-disk-after = off",
+        "troupe.compatibility.max-level = 5"
+      })
+  void a_lost_disk_is_left_to_the_operator_with(String setting) {
+    run(
+        3,
+        "troupe.sharding.replace-lost-disk-after = 10s\n" + setting,
+        world -> {
+          loseDisk(world, 2);
+          world.pass(Duration.ofSeconds(75));
+          assertThat(health(world, 0).problems()).anyMatch(it -> it.contains("troupe replace n3"));
+        });
+  }
 
-private static void loseDisk(StoreWorld world, int node) {
-crash(world, node);
-world.all().get(node).wipe();
-world.all().get(node).restart();
-}
+  private static void loseDisk(StoreWorld world, int node) {
+    crash(world, node);
+    world.all().get(node).wipe();
+    world.all().get(node).restart();
+  }
 
-private static List<String> codes(StoreWorld world, int node) {
-return health(world, node).findings().stream().map(Finding::code).toList();
-}
+  private static List<String> codes(StoreWorld world, int node) {
+    return health(world, node).findings().stream().map(Finding::code).toList();
+  }
 }

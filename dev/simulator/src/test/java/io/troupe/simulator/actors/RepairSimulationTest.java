@@ -26,11 +26,13 @@ class RepairSimulationTest {
   }
 
   @Test
-void one_lost_disk_needs_no_operator_and_a_volume_that_returns_loses_no_write() {
-assertReached(REPAIRS.run(4).coverage(), List.of(RepairCase.DISK_REPLACED_AUTOMATICALLY, RepairCase.VOLUME_BACK_AFTER_REPLACEMENT));
-}
+  void one_lost_disk_needs_no_operator_and_a_volume_that_returns_loses_no_write() {
+    assertReached(
+        REPAIRS.run(84).coverage(),
+        List.of(RepairCase.DISK_REPLACED_AUTOMATICALLY, RepairCase.VOLUME_BACK_AFTER_REPLACEMENT));
+  }
 
-/** Two disks of the ring group are lost before the node that is to join it has any entry. */
+  /** Two disks of the ring group are lost before the node that is to join it has any entry. */
   @Test
   @Tag("ci")
   void a_ring_group_that_stopped_in_a_change_of_members_is_recovered() {

@@ -1,9 +1,5 @@
 package io.troupe.sharding;
 
-import java.util.Set;
-import io.troupe.sharding.ShardingAdmin;
-import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,10 +12,13 @@ import io.troupe.rig.samples.Accounts;
 import io.troupe.testkit.multijvm.ProxiedNetwork;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.remote.RemoteActorRefProvider;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -100,26 +99,31 @@ class DownedNodeTest {
                         .blackholeThrottleMode()));
   }
 
-@Test
-@Tag("soak")
-void health_does_not_blame_a_port_when_a_downed_node_returns() {
-assumeTrue(ProxiedNetwork.whyUnavailable(3).isEmpty());
-String settings = SETTINGS.formatted(3) + "troupe.sharding.down-after = 12s";
-try (Rig cluster = Rig.of(3, directory).settings(settings).withProxies().onStart(Accounts::init).start()) {
-cluster.awaitPekkoMembers();
-List<ShardingAdmin> admins = cluster.systems().stream().map(ShardingAdmin::get).toList();
-List.of("node-1", "node-2").forEach(other -> cutArtery(cluster, "node-3", other));
-cluster.cutOff("node-3");
-awaitMembers(cluster, "node-1", 2);
-cluster.heal();
+  @Test
+  @Tag("soak")
+  void health_does_not_blame_a_port_when_a_downed_node_returns() {
+    assumeTrue(ProxiedNetwork.whyUnavailable(3).isEmpty());
+    String settings = SETTINGS.formatted(3) + "troupe.sharding.down-after = 12s";
+    try (Rig cluster =
+        Rig.of(3, directory).settings(settings).withProxies().onStart(Accounts::init).start()) {
+      cluster.awaitPekkoMembers();
+      List<ShardingAdmin> admins = cluster.systems().stream().map(ShardingAdmin::get).toList();
+      List.of("node-1", "node-2").forEach(other -> cutArtery(cluster, "node-3", other));
+      cluster.cutOff("node-3");
+      awaitMembers(cluster, "node-1", 2);
+      cluster.heal();
 
-Set<String> codes = new TreeSet<>();
-until("node-3 has ended", () -> {
-admins.forEach(admin -> admin.health().orElseThrow().findings().forEach(it -> codes.add(it.code())));
-return hasEnded(cluster, "node-3");
-});
+      Set<String> codes = new TreeSet<>();
+      until(
+          "node-3 has ended",
+          () -> {
+            admins.forEach(
+                admin ->
+                    admin.health().orElseThrow().findings().forEach(it -> codes.add(it.code())));
+            return hasEnded(cluster, "node-3");
+          });
 
-assertThat(codes).contains("node-unreachable").doesNotContain("artery-blocked");
-}
-}
+      assertThat(codes).contains("node-unreachable").doesNotContain("artery-blocked");
+    }
+  }
 }

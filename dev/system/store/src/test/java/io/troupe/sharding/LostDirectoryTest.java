@@ -1,19 +1,16 @@
 package io.troupe.sharding;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.io.File;
-import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.TestEngine;
-import java.nio.file.PathMatcher;
+import static io.troupe.rig.Jobs.done;
 import static io.troupe.testkit.multijvm.Waiting.get;
 import static io.troupe.testkit.multijvm.Waiting.until;
-import static io.troupe.rig.Jobs.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.Directories;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -22,6 +19,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory of a running node leaves its place. {@code LostJournalTest} is the short form. */
@@ -71,55 +69,67 @@ class LostDirectoryTest {
   }
 
   @Test
-void a_sole_node_writes_its_deleted_logs_again_and_loses_nothing() throws IOException {
-try (StoredAccounts accounts = new StoredAccounts(directory, 1, TestEngine.USUAL, "")) {
-accounts.assertServed(NODE);
+  void a_sole_node_writes_its_deleted_logs_again_and_loses_nothing() throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, 1, TestEngine.USUAL, "")) {
+      accounts.assertServed(NODE);
 
-delete(accounts, "**.log");
+      delete(accounts, "**.log");
 
-accounts.assertServed(NODE);
-backUp(accounts);
-until("health names nothing", () -> accounts.problems(NODE), List::isEmpty);
-accounts.cluster.kill(NODE);
-accounts.cluster.start(NODE);
-accounts.assertServed(NODE);
-}
-}
+      accounts.assertServed(NODE);
+      backUp(accounts);
+      until("health names nothing", () -> accounts.problems(NODE), List::isEmpty);
+      accounts.cluster.kill(NODE);
+      accounts.cluster.start(NODE);
+      accounts.assertServed(NODE);
+    }
+  }
 
-@Test
-void health_names_a_deleted_manifest_while_a_backup_still_saves_the_data() throws IOException {
-health_names_any_deleted_file(TestEngine.USUAL, "**/MANIFEST-*");
-}
+  @Test
+  void health_names_a_deleted_manifest_while_a_backup_still_saves_the_data() throws IOException {
+    health_names_any_deleted_file(TestEngine.USUAL, "**/MANIFEST-*");
+  }
 
-@Tag("soak")
-@ParameterizedTest
-@CsvSource({"ROCKSDB, shards/db/MANIFEST-*", "ROCKSDB, shards/db/*.sst", "JAVA, shards/db/CURRENT", "JAVA, journal/store", "JAVA, identity"})
-void health_names_any_deleted_file(TestEngine engine, String files) throws IOException {
-try (StoredAccounts accounts = new StoredAccounts(directory, 1, engine, "")) {
-accounts.assertServed(NODE);
-until("a file is deleted, and health names it", () -> {
-delete(accounts, files);
-return accounts.store(NODE).health().now().orElseThrow().findings();
-}, found -> found.stream().anyMatch(it -> it.code().equals("files-lost")));
+  @Tag("soak")
+  @ParameterizedTest
+  @CsvSource({
+    "ROCKSDB, shards/db/MANIFEST-*",
+    "ROCKSDB, shards/db/*.sst",
+    "JAVA, shards/db/CURRENT",
+    "JAVA, journal/store",
+    "JAVA, identity"
+  })
+  void health_names_any_deleted_file(TestEngine engine, String files) throws IOException {
+    try (StoredAccounts accounts = new StoredAccounts(directory, 1, engine, "")) {
+      accounts.assertServed(NODE);
+      until(
+          "a file is deleted, and health names it",
+          () -> {
+            delete(accounts, files);
+            return accounts.store(NODE).health().now().orElseThrow().findings();
+          },
+          found -> found.stream().anyMatch(it -> it.code().equals("files-lost")));
 
-backUp(accounts);
-}
-}
+      backUp(accounts);
+    }
+  }
 
-private void backUp(StoredAccounts accounts) {
-ShardingAdmin admin = ShardingAdmin.get(accounts.cluster.system(NODE));
-assertThat(done(admin.backup(directory.resolve("backup").toUri(), true, step -> {})).records()).isGreaterThanOrEqualTo(StoredAccounts.ACCOUNTS);
-}
+  private void backUp(StoredAccounts accounts) {
+    ShardingAdmin admin = ShardingAdmin.get(accounts.cluster.system(NODE));
+    assertThat(done(admin.backup(directory.resolve("backup").toUri(), true, step -> {})).records())
+        .isGreaterThanOrEqualTo(StoredAccounts.ACCOUNTS);
+  }
 
-private static void delete(StoredAccounts accounts, String glob) {
-Path data = accounts.cluster.directory(NODE);
-PathMatcher matcher = data.getFileSystem().getPathMatcher("glob:" + glob);
-for (String part : List.of("", "journal", "journal/log", "journal/db", "shards/db")) {
-Stream.of(data.resolve(part).toFile().listFiles()).filter(file -> matcher.matches(data.relativize(file.toPath()))).forEach(File::delete);
-}
-}
+  private static void delete(StoredAccounts accounts, String glob) {
+    Path data = accounts.cluster.directory(NODE);
+    PathMatcher matcher = data.getFileSystem().getPathMatcher("glob:" + glob);
+    for (String part : List.of("", "journal", "journal/log", "journal/db", "shards/db")) {
+      Stream.of(data.resolve(part).toFile().listFiles())
+          .filter(file -> matcher.matches(data.relativize(file.toPath())))
+          .forEach(File::delete);
+    }
+  }
 
-private static void assertRefuses(StoredAccounts accounts, Path place, String why) {
+  private static void assertRefuses(StoredAccounts accounts, Path place, String why) {
     until(
         "health names the directory",
         () -> accounts.problems(NODE),

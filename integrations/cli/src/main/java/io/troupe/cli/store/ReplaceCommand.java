@@ -26,7 +26,8 @@ import picocli.CommandLine.Spec;
     description = {
       "Fill a node again that has lost its disk.",
       "",
-      "The store fills a single lost disk by itself. The node must run, with its old troupe.node-id and an empty data directory. Stop no other node until this is done."
+      "The store fills a single lost disk by itself. The node must run, with its old troupe.node-id"
+          + " and an empty data directory. Stop no other node until this is done."
     })
 public final class ReplaceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

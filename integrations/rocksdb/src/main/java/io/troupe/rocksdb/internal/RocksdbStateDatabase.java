@@ -1,11 +1,9 @@
 package io.troupe.rocksdb.internal;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import io.troupe.persistence.database.DatabaseFiles;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Compactor;
+import io.troupe.persistence.database.DatabaseFiles;
 import io.troupe.persistence.database.Scrub;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
@@ -13,6 +11,8 @@ import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.persistence.database.StateDatabase.Visitor;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -139,11 +139,15 @@ final class RocksdbStateDatabase implements StateDatabase {
   }
 
   @Override
-public Optional<Path> missingFile() throws IOException {
-return DatabaseFiles.missingManifest(handle.files()).or(() -> new Tables(handle).liveFiles().stream().filter(Files::notExists).min(Path::compareTo));
-}
+  public Optional<Path> missingFile() throws IOException {
+    return DatabaseFiles.missingManifest(handle.files())
+        .or(
+            () ->
+                new Tables(handle)
+                    .liveFiles().stream().filter(Files::notExists).min(Path::compareTo));
+  }
 
-@Override
+  @Override
   public long mark() {
     return writes.mark();
   }

@@ -1,34 +1,34 @@
 package io.troupe.sharding.internal.admin;
 
-import org.apache.pekko.actor.typed.ActorSystem;
-import io.troupe.sharding.AdminResult;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import com.typesafe.config.Config;
-import org.apache.pekko.Done;
-import java.time.Duration;
 import io.troupe.actors.spi.Feature;
-import io.troupe.sharding.ring.Finding;
-import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.protocols.GroupId;
-import io.troupe.sharding.internal.admin.job.JobRunner;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.troupe.protocols.NodeId;
-import java.util.Optional;
 import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.sharding.spi.Requester;
+import io.troupe.persistence.internal.settings.Section;
+import io.troupe.protocols.GroupId;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.internal.admin.job.JobRunner;
+import io.troupe.sharding.internal.cluster.health.LostDisks;
+import io.troupe.sharding.internal.cluster.health.Survey;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.ring.Replacement;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
-import io.troupe.persistence.internal.settings.Section;
+import io.troupe.sharding.ring.Finding;
+import io.troupe.sharding.spi.Requester;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import io.troupe.sharding.internal.common.Steps;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.common.StoreSettings;
-import io.troupe.sharding.internal.cluster.health.Survey;
-import io.troupe.sharding.internal.proto.ring.Replacement;
-import io.troupe.sharding.internal.cluster.health.LostDisks;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link DiskReplacement} of one lost disk on the leader of the ring group. Every node
@@ -36,117 +36,150 @@ import io.troupe.sharding.internal.cluster.health.LostDisks;
  * replacement, so that the next leader finishes it, and leaves a second loss to an operator.
  */
 final class AutomaticReplacement {
-private static final Logger LOG = LoggerFactory.getLogger(AutomaticReplacement.class);
-private static final String KEY = "replace-lost-disk-after";
-private static final Requester REQUESTER = new Requester("troupe", "troupe.sharding." + KEY);
+  private static final Logger LOG = LoggerFactory.getLogger(AutomaticReplacement.class);
+  private static final String KEY = "replace-lost-disk-after";
+  private static final Requester REQUESTER = new Requester("troupe", "troupe.sharding." + KEY);
 
-/** Losses that follow each other have a cause, such as a volume that is not always mounted. */
-private static final Duration BETWEEN_LOSSES = Duration.ofDays(1);
+  /** Losses that follow each other have a cause, such as a volume that is not always mounted. */
+  private static final Duration BETWEEN_LOSSES = Duration.ofDays(1);
 
-private final StoreNode store;
-private final ReplicaHost host;
-private final Steps steps;
-private final MemberJobs jobs;
-private final Duration delay;
+  private final StoreNode store;
+  private final ReplicaHost host;
+  private final Steps steps;
+  private final MemberJobs jobs;
+  private final Duration delay;
 
-/** Used by one survey at a time. */
-private List<NodeId> lost = List.of();
+  /** Used by one survey at a time. */
+  private List<NodeId> lost = List.of();
 
-private volatile long sinceNanos;
-private volatile boolean isBusy;
-private volatile List<Finding> problems = List.of();
+  private volatile long sinceNanos;
+  private volatile boolean isBusy;
+  private volatile List<Finding> problems = List.of();
 
-private AutomaticReplacement(ActorSystem<?> system, StoreNode store, Duration delay) {
-this.store = store;
-this.host = ReplicaHost.get(system);
-this.steps = Steps.of(system);
-this.jobs = new MemberJobs(system, store, new JobRunner(system, store.run(), store.shards().placed()));
-this.delay = delay;
-}
+  private AutomaticReplacement(ActorSystem<?> system, StoreNode store, Duration delay) {
+    this.store = store;
+    this.host = ReplicaHost.get(system);
+    this.steps = Steps.of(system);
+    this.jobs =
+        new MemberJobs(system, store, new JobRunner(system, store.run(), store.shards().placed()));
+    this.delay = delay;
+  }
 
-static AutomaticReplacement start(ActorSystem<?> system, StoreNode store, Duration delay) {
-AutomaticReplacement started = new AutomaticReplacement(system, store, delay);
-store.health().problems().add("lost disks", () -> started.problems);
-store.health().watchSurveys(started::onSurvey);
-return started;
-}
+  static AutomaticReplacement start(ActorSystem<?> system, StoreNode store, Duration delay) {
+    AutomaticReplacement started = new AutomaticReplacement(system, store, delay);
+    store.health().problems().add("lost disks", () -> started.problems);
+    store.health().watchSurveys(started::onSurvey);
+    return started;
+  }
 
-static Optional<Duration> delayIn(Config system) {
-Section section = StoreSettings.section(system);
-return section.text(KEY).equals("off") ? Optional.empty() : Optional.of(section.duration(KEY, Duration.ofSeconds(5), Duration.ofDays(1)));
-}
+  static Optional<Duration> delayIn(Config system) {
+    Section section = StoreSettings.section(system);
+    return section.text(KEY).equals("off")
+        ? Optional.empty()
+        : Optional.of(section.duration(KEY, Duration.ofSeconds(5), Duration.ofDays(1)));
+  }
 
-private void onSurvey(Survey now) {
-LostDisks disks = new LostDisks(now);
-List<NodeId> before = lost;
-lost = disks.nodes();
-if (!lost.equals(before)) {
-sinceNanos = steps.nowNanos();
-}
-boolean decides = store.ring().client().replica().leads() && host.compatibility().supports(Feature.AUTOMATIC_REPLACEMENT);
-boolean isDue = !lost.isEmpty() && steps.nowNanos() - sinceNanos >= delay.toNanos();
-if (!decides || !isDue) {
-problems = List.of();
-}
-if (!decides || isBusy) {
-return;
-}
-Replacement last = last();
-if (isDue) {
-await(steps.blocking(store.health()::storedBytes).thenCompose(bytes -> decide(disks, bytes)));
-} else if (!last.getNode().isEmpty() && !last.getIsDone() && disks.isFilled(new NodeId(last.getNode()))) {
-await(write(last.toBuilder().setIsDone(true).build()));
-}
-}
+  private void onSurvey(Survey now) {
+    LostDisks disks = new LostDisks(now);
+    List<NodeId> before = lost;
+    lost = disks.nodes();
+    if (!lost.equals(before)) {
+      sinceNanos = steps.nowNanos();
+    }
+    boolean decides =
+        store.ring().client().replica().leads()
+            && host.compatibility().supports(Feature.AUTOMATIC_REPLACEMENT);
+    boolean isDue = !lost.isEmpty() && steps.nowNanos() - sinceNanos >= delay.toNanos();
+    if (!decides || !isDue) {
+      problems = List.of();
+    }
+    if (!decides || isBusy) {
+      return;
+    }
+    Replacement last = last();
+    if (isDue) {
+      await(steps.blocking(store.health()::storedBytes).thenCompose(bytes -> decide(disks, bytes)));
+    } else if (!last.getNode().isEmpty()
+        && !last.getIsDone()
+        && disks.isFilled(new NodeId(last.getNode()))) {
+      await(write(last.toBuilder().setIsDone(true).build()));
+    }
+  }
 
-private void await(CompletionStage<?> work) {
-isBusy = true;
-work.whenComplete((done, failure) -> {
-isBusy = false;
-if (failure != null) {
-LOG.debug("A step of a disk's replacement has failed, and is repeated", failure);
-}
-});
-}
+  private void await(CompletionStage<?> work) {
+    isBusy = true;
+    work.whenComplete(
+        (done, failure) -> {
+          isBusy = false;
+          if (failure != null) {
+            LOG.debug("A step of a disk's replacement has failed, and is repeated", failure);
+          }
+        });
+  }
 
-private CompletionStage<Done> decide(LostDisks disks, long storedBytes) {
-long replicaBytes = storedBytes / Math.max(1, disks.now().placement().heldBy(store.run().self()));
-NodeId node = disks.nodes().get(0);
-Replacement last = last();
-long nowMillis = store.run().currentMillis();
-boolean isRecent = !last.getNode().isEmpty() && nowMillis - last.getMillis() < BETWEEN_LOSSES.toMillis();
-Optional<String> doubt = isRecent && (last.getIsDone() || !last.getNode().equals(node.value()))
- ? Optional.of("the disk of node " + last.getNode() + " was replaced within a day")
- : disks.doubtAbout(node, replicaBytes);
-problems = doubt.stream().flatMap(why -> disks.nodes().stream().map(it -> leftAlone(it, why))).toList();
-if (doubt.isPresent()) {
-return CompletableFuture.completedStage(Done.getInstance());
-}
-Replacement next = isRecent ? last : Replacement.newBuilder().setNode(node.value()).setMillis(nowMillis).build();
-return write(next).thenCompose(state -> state.getReplacement().equals(next) ? replace(node, Set.copyOf(disks.groupsOf(node))) : CompletableFuture.completedStage(Done.getInstance()));
-}
+  private CompletionStage<Done> decide(LostDisks disks, long storedBytes) {
+    long replicaBytes =
+        storedBytes / Math.max(1, disks.now().placement().heldBy(store.run().self()));
+    NodeId node = disks.nodes().get(0);
+    Replacement last = last();
+    long nowMillis = store.run().currentMillis();
+    boolean isRecent =
+        !last.getNode().isEmpty() && nowMillis - last.getMillis() < BETWEEN_LOSSES.toMillis();
+    Optional<String> doubt =
+        isRecent && (last.getIsDone() || !last.getNode().equals(node.value()))
+            ? Optional.of("the disk of node " + last.getNode() + " was replaced within a day")
+            : disks.doubtAbout(node, replicaBytes);
+    problems =
+        doubt.stream()
+            .flatMap(why -> disks.nodes().stream().map(it -> leftAlone(it, why)))
+            .toList();
+    if (doubt.isPresent()) {
+      return CompletableFuture.completedStage(Done.getInstance());
+    }
+    Replacement next =
+        isRecent
+            ? last
+            : Replacement.newBuilder().setNode(node.value()).setMillis(nowMillis).build();
+    return write(next)
+        .thenCompose(
+            state ->
+                state.getReplacement().equals(next)
+                    ? replace(node, Set.copyOf(disks.groupsOf(node)))
+                    : CompletableFuture.completedStage(Done.getInstance()));
+  }
 
-/** Groups that have not taken the node in are asked again after the delay. */
-private CompletionStage<Done> replace(NodeId node, Set<GroupId> groups) {
-LOG.warn("Node {} has lost its disk, and is filled from the other nodes", node);
-return REQUESTER.run(() -> jobs.replace(node, groups::contains)).thenApply(result -> {
-sinceNanos = steps.nowNanos();
-if (!(result instanceof AdminResult.Done)) {
-LOG.warn("Not all groups have begun to fill node {}: {}", node, result);
-}
-return Done.getInstance();
-});
-}
+  /** Groups that have not taken the node in are asked again after the delay. */
+  private CompletionStage<Done> replace(NodeId node, Set<GroupId> groups) {
+    LOG.warn("Node {} has lost its disk, and is filled from the other nodes", node);
+    return REQUESTER
+        .run(() -> jobs.replace(node, groups::contains))
+        .thenApply(
+            result -> {
+              sinceNanos = steps.nowNanos();
+              if (!(result instanceof AdminResult.Done)) {
+                LOG.warn("Not all groups have begun to fill node {}: {}", node, result);
+              }
+              return Done.getInstance();
+            });
+  }
 
-private static Finding leftAlone(NodeId node, String why) {
-return FindingCode.DISK_NOT_REPLACED.of(List.of(node), "node " + node + " has lost its disk, and is not filled automatically, because " + why, "check that the right volume is mounted, and then run `troupe replace " + node + "`; stop no other node");
-}
+  private static Finding leftAlone(NodeId node, String why) {
+    return FindingCode.DISK_NOT_REPLACED.of(
+        List.of(node),
+        "node " + node + " has lost its disk, and is not filled automatically, because " + why,
+        "check that the right volume is mounted, and then run `troupe replace "
+            + node
+            + "`; stop no other node");
+  }
 
-private Replacement last() {
-return store.ring().client().newestState().getReplacement();
-}
+  private Replacement last() {
+    return store.ring().client().newestState().getReplacement();
+  }
 
-private CompletionStage<RingState> write(Replacement replacement) {
-return store.ring().client().writeState(RingCommand.newBuilder().setReplacement(replacement).build());
-}
+  private CompletionStage<RingState> write(Replacement replacement) {
+    return store
+        .ring()
+        .client()
+        .writeState(RingCommand.newBuilder().setReplacement(replacement).build());
+  }
 }

@@ -27,7 +27,8 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
   /** The node counts in this group, and is needed: it got the group after it had lost its disk. */
   private static final String HAS_ITS_LOG = "has its log, and the group has no majority without it";
 
-  CompletionStage<AdminResult<List<GroupId>>> run(Predicate<NodeId> isReachable, Predicate<GroupId> isWanted) {
+  CompletionStage<AdminResult<List<GroupId>>> run(
+      Predicate<NodeId> isReachable, Predicate<GroupId> isWanted) {
     return StepResults.andThen(
         Attempts.once(ring::read),
         placement -> {
@@ -43,7 +44,9 @@ record DiskReplacement(RingClient ring, List<Shard> shards, Attempts attempts, N
                         + " start it with an empty troupe.data-dir, or drain it")
                     .formatted(node));
           }
-          groups.stream().filter(group -> isWanted.test(group.id())).forEach(group -> steps.put(group.id(), attempts.repeat(() -> renew(group))));
+          groups.stream()
+              .filter(group -> isWanted.test(group.id()))
+              .forEach(group -> steps.put(group.id(), attempts.repeat(() -> renew(group))));
           return StepResults.ofAll(steps);
         });
   }

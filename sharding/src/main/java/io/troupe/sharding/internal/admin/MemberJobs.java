@@ -31,7 +31,8 @@ public final class MemberJobs {
   private final Predicate<NodeId> isReachable;
   private final Attempts attempts;
 
-  public MemberJobs(ActorSystem<?> system, StoreNode store, JobRunner runner) { this.store = store;
+  public MemberJobs(ActorSystem<?> system, StoreNode store, JobRunner runner) {
+    this.store = store;
     this.runner = runner;
     this.host = ReplicaHost.get(system);
     this.isReachable = host::isReachable;
@@ -101,14 +102,15 @@ public final class MemberJobs {
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node) {
-return replace(node, group -> true);
-}
+    return replace(node, group -> true);
+  }
 
-CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node, Predicate<GroupId> isWanted) {
+  CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node, Predicate<GroupId> isWanted) {
     return run(
         Order.of("replace", "replace the disk of node " + node).on(node.value()),
         shards ->
-            new DiskReplacement(store.ring().client(), shards, attempts, node).run(isReachable, isWanted));
+            new DiskReplacement(store.ring().client(), shards, attempts, node)
+                .run(isReachable, isWanted));
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {

@@ -1,21 +1,28 @@
 package io.troupe.sharding.internal.admin;
 
-import org.apache.pekko.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
-import java.util.List;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.node.StoreParts;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorSystem;
+
 /** Checks the setting of the {@link AutomaticReplacement}, and starts that with the store. */
 public final class ReplacementModule implements NodeModule {
-@Override
-public List<String> check(Config config) {
-var unused = AutomaticReplacement.delayIn(config);
-return List.of();
-}
+  @Override
+  public List<String> check(Config config) {
+    var unused = AutomaticReplacement.delayIn(config);
+    return List.of();
+  }
 
-@Override
-public void attach(ActorSystem<?> system, ReplicaHost host) {
-AutomaticReplacement.delayIn(system.settings().config()).ifPresent(delay -> StoreParts.add(system, AutomaticReplacement.class, store -> AutomaticReplacement.start(system, store, delay)));
-}
+  @Override
+  public void attach(ActorSystem<?> system, ReplicaHost host) {
+    AutomaticReplacement.delayIn(system.settings().config())
+        .ifPresent(
+            delay ->
+                StoreParts.add(
+                    system,
+                    AutomaticReplacement.class,
+                    store -> AutomaticReplacement.start(system, store, delay)));
+  }
 }

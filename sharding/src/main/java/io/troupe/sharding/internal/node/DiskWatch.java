@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.node;
 
-import java.util.stream.Stream;
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
@@ -16,14 +15,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
- * Looks at this node's disk, each second or more often: whether the directories and files are in their
- * places, and how much room is left. It holds the shards' database up if need be, and tells all
- * nodes while this node is short of room. One look runs at a time.
+ * Looks at this node's disk, each second or more often: whether the directories and files are in
+ * their places, and how much room is left. It holds the shards' database up if need be, and tells
+ * all nodes while this node is short of room. One look runs at a time.
  */
 final class DiskWatch {
   private static final Logger LOG = LoggerFactory.getLogger(DiskWatch.class);
@@ -41,7 +41,7 @@ final class DiskWatch {
   private final Notes notes;
   private final ExecutionContextExecutor blocking;
   private final DiskReserve reserve;
-private final LostFiles files;
+  private final LostFiles files;
   private final OwnRoom room = new OwnRoom();
   private boolean wasShort;
   private long toldNanos;
@@ -60,7 +60,7 @@ private final LostFiles files;
     this.shortNodes = shortNodes;
     this.notes = notes;
     this.blocking = blocking;
-this.files = new LostFiles(host.directory(""), database, host.surroundings()::nanoTime);
+    this.files = new LostFiles(host.directory(""), database, host.surroundings()::nanoTime);
     this.reserve =
         new DiskReserve(config, List.of(host.directory("shards"), host.directory("journal")));
   }
@@ -105,8 +105,12 @@ this.files = new LostFiles(host.directory(""), database, host.surroundings()::na
                 database.isWaitingForRoom(),
                 now)
             != Level.ENOUGH;
-    database.hinder(lost.or(room::whyFull), blocking);
-    problems = Stream.concat(room.problem().stream(), lost.isPresent() ? Stream.of() : files.problem().stream()).toList();
+    shortNodes.setLowHere(room.isLow());
+database.hinder(lost.or(room::whyFull), blocking);
+    problems =
+        Stream.concat(
+                room.problem().stream(), lost.isPresent() ? Stream.of() : files.problem().stream())
+            .toList();
     if (isShort != wasShort || (isShort && now - toldNanos >= REPEAT_NANOS)) {
       tell(isShort);
       toldNanos = now;

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * Judges the room on this node's disk. The judgement gets worse at once. It gets better only after
- * there has been more room for some seconds, since each merge takes space and gives it
- * back. Replicas run again as soon as they can, because they must apply the deletions. Not thread-safe.
+ * there has been more room for some seconds, since each merge takes space and gives it back.
+ * Replicas run again as soon as they can, because they must apply the deletions. Not thread-safe.
  */
 final class OwnRoom {
   static final Duration CALM = Duration.ofSeconds(5);
@@ -56,7 +56,11 @@ final class OwnRoom {
     return level;
   }
 
-  /** Returns a time in which a fast writer cannot take the disk far into the next level. */
+  boolean isLow() {
+return level != Level.ENOUGH || disk.freeBytes() < disk.lowBytes();
+}
+
+/** Returns a time in which a fast writer cannot take the disk far into the next level. */
   Duration pause() {
     long next = level == Level.ENOUGH ? disk.reserveBytes() : disk.floorBytes();
     long millis =
@@ -72,7 +76,7 @@ final class OwnRoom {
         " until "
             + inMib(disk.resumeBytes())
             + " are free and the engine can merge its tables. troupe.sharding.disk-reserve sets the"
-            + " reserve";
+            + " reserve; retention needs new events, and so a lower reserve";
     return switch (level) {
       case ENOUGH -> Optional.empty();
       case SHORT ->
@@ -80,8 +84,7 @@ final class OwnRoom {
               FindingCode.DISK_RESERVE.of(
                   "this node has reached the reserve of its disk. A shard refuses writes unless"
                       + " most of its nodes have room",
-                  "enlarge the volume, or delete data, as with `troupe erase`,"
-                      + goal));
+                  "enlarge the volume, or delete data, as with `troupe erase`," + goal));
       case FULL ->
           Optional.of(
               FindingCode.DISK_FULL.of(

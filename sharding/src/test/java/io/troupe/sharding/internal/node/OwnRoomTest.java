@@ -50,12 +50,12 @@ class OwnRoomTest {
   void space_that_comes_and_goes_with_merges_ends_no_shortage() {
     assertThat(see(63, 95, 95, 95, 95, 95, 95, 200, 200, 200, 200, 70, 200)).containsOnly(SHORT);
     assertThat(see(31, 63, 63, 63, 31, 63, 63)).containsOnly(FULL);
-}
+  }
 
-@Test
-void a_node_that_has_dipped_under_its_floor_runs_again_and_so_can_delete() {
-assertThat(see(31, 40, 40, 40, 40, 40)).endsWith(FULL, SHORT);
-}
+  @Test
+  void a_node_that_has_dipped_under_its_floor_runs_again_and_so_can_delete() {
+    assertThat(see(31, 40, 40, 40, 40, 40)).endsWith(FULL, SHORT);
+  }
 
   @Test
   void room_that_stays_ends_a_shortage() {

@@ -250,13 +250,16 @@ final class HistoryNodes implements AutoCloseable {
   }
 
   /** Waits until the health of each node that runs has these words. */
-void awaitProblem(String words) {
-for (JvmProcess jvm : jvms()) {
-Waiting.until(jvm.name() + " says: " + words, PATIENCE, () -> Optional.of(problemsOf(jvm)).filter(it -> it.contains(words)));
-}
-}
+  void awaitProblem(String words) {
+    for (JvmProcess jvm : jvms()) {
+      Waiting.until(
+          jvm.name() + " says: " + words,
+          PATIENCE,
+          () -> Optional.of(problemsOf(jvm)).filter(it -> it.contains(words)));
+    }
+  }
 
-private String problemsOf(JvmProcess jvm) {
+  private String problemsOf(JvmProcess jvm) {
     Path file = directory.resolve(jvm.name() + NodeMain.PROBLEMS);
     try {
       Files.deleteIfExists(file);

@@ -1,9 +1,8 @@
 package io.troupe.sharding.history;
 
-import io.troupe.persistence.Directories;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.Directories;
 import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.history.Adversary.Trouble;
 import io.troupe.sharding.history.FailedAsks.Failure;
@@ -11,6 +10,7 @@ import io.troupe.testkit.multijvm.Disruption;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,38 +72,46 @@ class KeyedAsksTest {
   }
 
   /** The node is a founder, and the first seed node. */
-@Test
-@Tag("soak")
-void a_node_that_returns_empty_is_filled_so_that_another_may_die_within_three_minutes() throws IOException {
-System.out.println("seed " + seed + "; the logs are in " + directory);
-try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, SETTINGS + "history.clients = 2")) {
-Notebooks notebooks = new Notebooks(directory);
-nodes.start(HistoryNodes.FOUNDERS);
-notebooks.awaitWrites(nodes.jvms());
-nodes.awaitHealthy();
+  @Test
+  @Tag("soak")
+  void a_node_that_returns_empty_is_filled_so_that_another_may_die_within_three_minutes()
+      throws IOException {
+    System.out.println("seed " + seed + "; the logs are in " + directory);
+    try (HistoryNodes nodes =
+        new HistoryNodes(
+            HistoryNodes.FOUNDERS, directory, seed, SETTINGS + "history.clients = 2")) {
+      Notebooks notebooks = new Notebooks(directory);
+      nodes.start(HistoryNodes.FOUNDERS);
+      notebooks.awaitWrites(nodes.jvms());
+      nodes.awaitHealthy();
 
-long lostNanos = System.nanoTime();
-nodes.lose("node-1");
-Directories.deleteAll(directory.resolve("node-1"));
-nodes.start(List.of("node-1"));
-nodes.awaitProblem("troupe replace node-1");
-nodes.awaitHealthy();
-Duration took = Duration.ofNanos(System.nanoTime() - lostNanos);
-nodes.lose("node-2");
-notebooks.awaitWrites(nodes.jvms());
-nodes.end();
+      long lostNanos = System.nanoTime();
+      nodes.lose("node-1");
+      Directories.deleteAll(directory.resolve("node-1"));
+      nodes.start(List.of("node-1"));
+      nodes.awaitProblem("troupe replace node-1");
+      nodes.awaitHealthy();
+      Duration took = Duration.ofNanos(System.nanoTime() - lostNanos);
+      nodes.lose("node-2");
+      notebooks.awaitWrites(nodes.jvms());
+      nodes.end();
 
-System.out.printf("All replicas counted %d s after the loss%n", took.toSeconds());
-assertThat(took).isLessThan(Duration.ofMinutes(3));
-assertThat(new FailedAsks(directory).all()).filteredOn(Failure::hasKey).isEmpty();
-Findings findings = new Findings(notebooks.all(), List.of());
-findings.assertLinearizable(directory);
-assertThat(findings.entitiesWithTooManyVersions()).isEmpty();
-assertThat((Files.readString(directory.resolve("node-2.log")) + Files.readString(directory.resolve("node-3.log"))).lines().filter(line -> line.contains("\"who\":\"troupe\""))).anyMatch(line -> line.matches(".*\"replace\".*\"done\".*node-1.*"));
-}
-}
+      System.out.printf("All replicas counted %d s after the loss%n", took.toSeconds());
+      assertThat(took).isLessThan(Duration.ofMinutes(3));
+      assertThat(new FailedAsks(directory).all()).filteredOn(Failure::hasKey).isEmpty();
+      Findings findings = new Findings(notebooks.all(), List.of());
+      findings.assertLinearizable(directory);
+      assertThat(findings.entitiesWithTooManyVersions()).isEmpty();
+      assertThat(
+              (Files.readString(directory.resolve("node-2.log"))
+                      + Files.readString(directory.resolve("node-3.log")))
+                  .lines()
+                  .filter(line -> line.contains("\"who\":\"troupe\"")))
+          .anyMatch(line -> line.matches(".*\"replace\".*\"done\".*node-1.*"));
+    }
+  }
 
-/**
+  /**
    * Every other fault is a kill. The next one waits until the clients of all nodes have written.
    */
   private Findings run() {

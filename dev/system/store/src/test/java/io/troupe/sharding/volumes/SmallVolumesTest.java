@@ -36,12 +36,12 @@ class SmallVolumesTest {
     Volume.inOwnJvm(FillingMain.class, directory, engine.name());
   }
 
-@Tag("soak")
-@ParameterizedTest
-@EnumSource(names = {"NATIVE", "JAVA", "ROCKSDB"})
-void each_way_out_of_a_full_store_brings_the_writes_back(TestEngine engine) throws Exception {
-Volume.inOwnJvm(WayOutMain.class, directory, engine.name());
-}
+  @Tag("soak")
+  @ParameterizedTest
+  @EnumSource(names = {"NATIVE", "JAVA", "ROCKSDB"})
+  void each_way_out_of_a_full_store_brings_the_writes_back(TestEngine engine) throws Exception {
+    Volume.inOwnJvm(WayOutMain.class, directory, engine.name());
+  }
 
   @Tag("soak")
   @ParameterizedTest

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.health;
 
-import java.util.Map;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
@@ -9,6 +8,7 @@ import io.troupe.sharding.internal.cluster.health.HealthMessage.Note;
 import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -21,10 +21,10 @@ final class ArteryCheck {
   private static final String ANSWER = "artery-answer-1";
 
   /** After an outage, Artery connects later than Troupe's own port, and a downed node ends. */
-private static final int TICKS_OF_GRACE = 10;
+  private static final int TICKS_OF_GRACE = 10;
 
-private final ReplicaHost host;
-private final Map<NodeId, Integer> ticksWithout = new ConcurrentHashMap<>();
+  private final ReplicaHost host;
+  private final Map<NodeId, Integer> ticksWithout = new ConcurrentHashMap<>();
   private final Set<NodeId> answered = ConcurrentHashMap.newKeySet();
 
   ArteryCheck(ReplicaHost host, Notes notes) {
@@ -48,15 +48,19 @@ private final Map<NodeId, Integer> ticksWithout = new ConcurrentHashMap<>();
   }
 
   /** Counts for how long nodes have been heard without Artery. Call it each second. */
-void tick(List<NodeId> nodes) {
-List<NodeId> without = nodes.stream().filter(node -> host.contactWith(node) == Contact.WITHOUT_ARTERY).toList();
-ticksWithout.keySet().retainAll(without);
-without.forEach(node -> ticksWithout.merge(node, 1, Integer::sum));
-}
+  void tick(List<NodeId> nodes) {
+    List<NodeId> without =
+        nodes.stream().filter(node -> host.contactWith(node) == Contact.WITHOUT_ARTERY).toList();
+    ticksWithout.keySet().retainAll(without);
+    without.forEach(node -> ticksWithout.merge(node, 1, Integer::sum));
+  }
 
-/** Returns a finding if some of the nodes keep being heard, but not through Artery. */
-List<Finding> problems(List<NodeId> nodes) {
-List<NodeId> without = nodes.stream().filter(node -> ticksWithout.getOrDefault(node, 0) >= TICKS_OF_GRACE).toList();
+  /** Returns a finding if some of the nodes keep being heard, but not through Artery. */
+  List<Finding> problems(List<NodeId> nodes) {
+    List<NodeId> without =
+        nodes.stream()
+            .filter(node -> ticksWithout.getOrDefault(node, 0) >= TICKS_OF_GRACE)
+            .toList();
     return without.isEmpty()
         ? List.of()
         : List.of(

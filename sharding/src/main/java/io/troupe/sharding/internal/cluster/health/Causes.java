@@ -1,12 +1,12 @@
 package io.troupe.sharding.internal.cluster.health;
 
-import static io.troupe.sharding.internal.common.FindingCode.DISK_NOT_REPLACED;
 import static io.troupe.sharding.internal.common.FindingCode.ARTERY_BLOCKED;
 import static io.troupe.sharding.internal.common.FindingCode.CLUSTER_SPLIT;
 import static io.troupe.sharding.internal.common.FindingCode.DISK_FAILS;
 import static io.troupe.sharding.internal.common.FindingCode.DISK_FULL;
 import static io.troupe.sharding.internal.common.FindingCode.DISK_LOST;
 import static io.troupe.sharding.internal.common.FindingCode.DISK_LOW;
+import static io.troupe.sharding.internal.common.FindingCode.DISK_NOT_REPLACED;
 import static io.troupe.sharding.internal.common.FindingCode.DISK_RESERVE;
 import static io.troupe.sharding.internal.common.FindingCode.ENGINE_CHANGING;
 import static io.troupe.sharding.internal.common.FindingCode.FILES_LOST;
@@ -52,8 +52,9 @@ final class Causes {
           OF_REPLICAS,
           REPLICAS_BEHIND.code(),
           OF_REPLICAS,
-          DISK_LOST.code(), List.of(DISK_NOT_REPLACED),
-DISK_LOW.code(),
+          DISK_LOST.code(),
+          List.of(DISK_NOT_REPLACED),
+          DISK_LOW.code(),
           List.of(DISK_RESERVE, DISK_FULL),
           DISK_FAILS.code(),
           List.of(DISK_FULL),

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.health;
 
-import java.util.function.Consumer;
 import io.troupe.actors.Group;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.Feature;
@@ -38,6 +37,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -120,7 +120,7 @@ public final class HealthMonitor {
   private volatile @Nullable Verdicts verdicts;
   private volatile @Nullable Problems reportedProblems;
   private volatile Consumer<Survey> surveyWatcher = survey -> {};
-private volatile long tickNanos;
+  private volatile long tickNanos;
   private volatile boolean hasNews;
   private volatile boolean isReady;
   private volatile @Nullable String failure;
@@ -169,11 +169,11 @@ private volatile long tickNanos;
   }
 
   /** Sets who gets each routine survey, one at a time. The watcher must not block. */
-public void watchSurveys(Consumer<Survey> watcher) {
-surveyWatcher = watcher;
-}
+  public void watchSurveys(Consumer<Survey> watcher) {
+    surveyWatcher = watcher;
+  }
 
-/** Returns the registry by which other parts add problems to this node's health. */
+  /** Returns the registry by which other parts add problems to this node's health. */
   public ProblemSources problems() {
     return ownProblems;
   }
@@ -230,7 +230,7 @@ surveyWatcher = watcher;
   }
 
   private CompletionStage<Void> surveyIfDue() {
-artery.tick(knownNodes());
+    artery.tick(knownNodes());
     Optional<Placement> placement = setup.placement().get();
     if (placement.filter(Placement::isCurrent).isEmpty()) {
       waitsSinceNanos = tickNanos;
@@ -300,7 +300,7 @@ artery.tick(knownNodes());
       wasEverReady = true;
       LOG.info("node {} is ready", self);
     }
-surveyWatcher.accept(now);
+    surveyWatcher.accept(now);
   }
 
   private List<NodeId> knownNodes() {

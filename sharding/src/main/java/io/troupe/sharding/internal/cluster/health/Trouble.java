@@ -42,7 +42,8 @@ public enum Trouble {
       Vote.LOST,
       Outlook.LASTS,
       "has empty replicas, which do not count",
-      "if its disk was lost and the store does not fill it by itself, run `troupe replace %1$s`; stop no other node"),
+      "if its disk was lost and the store does not fill it by itself, run `troupe replace %1$s`;"
+          + " stop no other node"),
   /** {@link #EMPTY} as it is told while nothing says that a disk was lost. */
   NEW(
       Vote.LOST,
@@ -52,7 +53,8 @@ public enum Trouble {
   LOST_LOG(
       Vote.LOST,
       Outlook.LASTS,
-      "has lost its disk, and does not count in majorities", "unless the store fills it by itself, run `troupe replace %1$s`; stop no other node"),
+      "has lost its disk, and does not count in majorities",
+      "unless the store fills it by itself, run `troupe replace %1$s`; stop no other node"),
   OLD_COPY(
       Vote.LOST,
       Outlook.LASTS,

@@ -70,7 +70,7 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
   private final List<LeaseExpiry> leases;
   private final long ticksPerCheckpoint;
   private boolean isPurging;
-private boolean isShortOfRoom;
+  private boolean isShortOfRoom;
   private long ticks;
 
   private MaintenanceActor(ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
@@ -111,9 +111,9 @@ private boolean isShortOfRoom;
       setup.largeItems().dropUnused();
     }
     setup.links().forEach(link -> link.cuts().age(INTERVAL));
-    isShortOfRoom = setup.shared().shortNodes().isShort(setup.shared().self());
-setup.links().forEach(link -> link.setShortOfRoom(isShortOfRoom));
-setup.shards().forEach(this::compareDigests);
+    isShortOfRoom = setup.shared().shortNodes().isLowHere();
+    setup.links().forEach(link -> link.setShortOfRoom(isShortOfRoom));
+    setup.shards().forEach(this::compareDigests);
     for (Shard shard : setup.shards()) {
       ages.get(shard.number())
           .observe(shard.link().receipts().newestOffset(), setup.run().clock().getAsLong());
@@ -168,7 +168,8 @@ setup.shards().forEach(this::compareDigests);
     for (int number = round.fromShard(); number < setup.shards().size(); number++) {
       Shard shard = setup.shards().get(number);
       // An idle replica has published its status before the shortage.
-if (shard.isHere() && (isShortOfRoom || setup.links().get(number).status().hasSpaceToFree())) {
+      if (shard.isHere()
+          && (isShortOfRoom || setup.links().get(number).status().hasSpaceToFree())) {
         isPurging = true;
         getContext()
             .pipeToSelf(

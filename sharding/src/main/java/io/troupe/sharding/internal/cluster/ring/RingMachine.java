@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.cluster.ring;
 
-import io.troupe.sharding.internal.proto.ring.Replacement;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.sharding.internal.proto.ring.Founding;
@@ -9,6 +8,7 @@ import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Moves;
 import io.troupe.sharding.internal.proto.ring.Proposal;
 import io.troupe.sharding.internal.proto.ring.Refill;
+import io.troupe.sharding.internal.proto.ring.Replacement;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
@@ -62,7 +62,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
                   .build();
           case REFILL -> refill(command.getRefill());
           case REPLACEMENT -> replacement(command.getReplacement());
-case SET_REPLICAS -> setReplicas(command.getSetReplicas());
+          case SET_REPLICAS -> setReplicas(command.getSetReplicas());
           case RESTORED -> state.toBuilder().setIsRestored(true).build();
           case ERASED -> ErasureRecords.erased(state, command.getErased());
           case SCRUBBED -> ErasureRecords.scrubbed(state, command.getScrubbed());
@@ -145,11 +145,14 @@ case SET_REPLICAS -> setReplicas(command.getSetReplicas());
   }
 
   private RingState replacement(Replacement next) {
-Replacement last = state.getReplacement();
-return next.getMillis() > last.getMillis() || next.equals(last.toBuilder().setIsDone(true).build()) ? state.toBuilder().setReplacement(next).build() : state;
-}
+    Replacement last = state.getReplacement();
+    return next.getMillis() > last.getMillis()
+            || next.equals(last.toBuilder().setIsDone(true).build())
+        ? state.toBuilder().setReplacement(next).build()
+        : state;
+  }
 
-/** With fewer members than replicas, no member could be drained or replaced. */
+  /** With fewer members than replicas, no member could be drained or replaced. */
   private RingState setReplicas(SetReplicas change) {
     int now = RingRecords.replicas(state);
     boolean isPossible =

@@ -26,8 +26,9 @@ public final class ShortNodes {
   private final Map<NodeId, Long> untilNanos = new ConcurrentHashMap<>();
 
   private final SnapshotCredit snapshots = new SnapshotCredit();
+private volatile boolean isLowHere;
 
-public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
+  public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
     this.clock = clock;
     this.isReachable = isReachable;
   }
@@ -38,30 +39,36 @@ public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
       untilNanos.put(node, clock.getAsLong() + LIFETIME.toNanos());
     } else {
       untilNanos.remove(node);
-if (untilNanos.isEmpty()) {
-snapshots.clear();
-}
+      if (untilNanos.isEmpty()) {
+        snapshots.clear();
+      }
     }
   }
 
-  /** Returns whether a node has last said that it is short. */
-public boolean isShort(NodeId node) {
-return untilNanos.containsKey(node);
+  /** Takes note whether this node is short, or near enough for health to ask for room. */
+public void setLowHere(boolean isLow) {
+isLowHere = isLow;
 }
 
-/** Returns the failure of a command that must not be sent to the shard on these nodes. */
+public boolean isLowHere() {
+return isLowHere;
+}
+
+  /** Returns the failure of a command that must not be sent to the shard on these nodes. */
   Optional<JournalException> refusal(Command command, int shard, List<NodeId> nodes) {
     if (command.hasDeleteEvents()) {
-snapshots.repay(command.getDeleteEvents().getPersistenceId());
-}
-if (untilNanos.isEmpty() || !CommandTraits.has(command, Trait.ADDS_DATA)) {
+      snapshots.repay(command.getDeleteEvents().getPersistenceId());
+    }
+    if (untilNanos.isEmpty() || !CommandTraits.has(command, Trait.ADDS_DATA)) {
       return Optional.empty();
     }
     long now = clock.getAsLong();
     untilNanos.values().removeIf(until -> now - until >= 0);
     List<NodeId> lacking = nodes.stream().filter(untilNanos::containsKey).sorted().toList();
     long withRoom = nodes.stream().filter(it -> !lacking.contains(it)).filter(isReachable).count();
-    return lacking.isEmpty() || 2 * withRoom > nodes.size() || (command.hasSaveSnapshot() && snapshots.take(command.getSaveSnapshot()))
+    return lacking.isEmpty()
+            || 2 * withRoom > nodes.size()
+            || (command.hasSaveSnapshot() && snapshots.take(command.getSaveSnapshot()))
         ? Optional.empty()
         : Optional.of(
             PassingRefusal.of(

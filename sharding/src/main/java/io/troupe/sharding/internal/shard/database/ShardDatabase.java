@@ -263,12 +263,14 @@ public final class ShardDatabase implements AutoCloseable {
   }
 
   /** See {@link StateDatabase#missingFile}. Damage that is known is left to the repair. */
-public Optional<Path> missingFile() throws IOException {
-Opening now = inUse().orElse(null);
-return now == null || damage.sign().isPresent() ? Optional.empty() : now.database().missingFile();
-}
+  public Optional<Path> missingFile() throws IOException {
+    Opening now = inUse().orElse(null);
+    return now == null || damage.sign().isPresent()
+        ? Optional.empty()
+        : now.database().missingFile();
+  }
 
-/** See {@link StateDatabase#isWaitingForRoom}. */
+  /** See {@link StateDatabase#isWaitingForRoom}. */
   public boolean isWaitingForRoom() {
     return inUse().filter(now -> now.database().isWaitingForRoom()).isPresent();
   }

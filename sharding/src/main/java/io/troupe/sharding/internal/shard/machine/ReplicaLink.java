@@ -72,7 +72,7 @@ public final class ReplicaLink {
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
   private volatile boolean hasAnnouncedViews;
-private volatile boolean isShortOfRoom;
+  private volatile boolean isShortOfRoom;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
   public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock, LongSupplier nanos) {
@@ -103,16 +103,16 @@ private volatile boolean isShortOfRoom;
     entityWatchers.remove(removed);
   }
 
-  /** Sets whether the disk is at its reserve, so that even little space is worth a compaction. */
-public void setShortOfRoom(boolean isShort) {
-isShortOfRoom = isShort;
-}
+  /** Sets whether the disk is near its reserve, so that even little space is worth a compaction. */
+  public void setShortOfRoom(boolean isShort) {
+    isShortOfRoom = isShort;
+  }
 
-boolean isShortOfRoom() {
-return isShortOfRoom;
-}
+  boolean isShortOfRoom() {
+    return isShortOfRoom;
+  }
 
-public ErasedTraces erasedTraces() {
+  public ErasedTraces erasedTraces() {
     return erasedTraces;
   }
 

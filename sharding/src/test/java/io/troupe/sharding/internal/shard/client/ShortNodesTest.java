@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.shard.client;
 
-import java.util.stream.IntStream;
 import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,10 +18,10 @@ import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.proto.store.DeleteSnapshots;
 import io.troupe.sharding.internal.proto.store.Erase;
-import io.troupe.sharding.internal.proto.store.SaveSnapshot;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ShortNodesTest {
@@ -108,23 +107,26 @@ class ShortNodesTest {
   }
 
   @Test
-void snapshots_are_taken_as_long_as_deletions_of_events_follow_them() {
-nodes.set(A, true);
-nodes.set(B, true);
+  void snapshots_are_taken_as_long_as_deletions_of_events_follow_them() {
+    nodes.set(A, true);
+    nodes.set(B, true);
 
-assertThat(refuses(snapshotOf("anna"))).isFalse();
-assertThat(refuses(snapshotOf("anna"))).isTrue();
-assertThat(IntStream.range(0, 100).filter(id -> !refuses(snapshotOf("id-" + id)))).hasSize(3);
+    assertThat(refuses(snapshotOf("anna"))).isFalse();
+    assertThat(refuses(snapshotOf("anna"))).isTrue();
+    assertThat(IntStream.range(0, 100).filter(id -> !refuses(snapshotOf("id-" + id)))).hasSize(3);
 
-refuses(Command.newBuilder().setDeleteEvents(DeleteEvents.newBuilder().setPersistenceId("anna")).build());
-assertThat(refuses(snapshotOf("bob"))).isFalse();
-}
+    refuses(
+        Command.newBuilder()
+            .setDeleteEvents(DeleteEvents.newBuilder().setPersistenceId("anna"))
+            .build());
+    assertThat(refuses(snapshotOf("bob"))).isFalse();
+  }
 
-private static Command snapshotOf(String id) {
-return saveSnapshot(id, 1, 1, "x".repeat(1 << 20));
-}
+  private static Command snapshotOf(String id) {
+    return saveSnapshot(id, 1, 1, "x".repeat(1 << 20));
+  }
 
-private boolean refusesStep(Load.Builder step) {
+  private boolean refusesStep(Load.Builder step) {
     return refuses(Command.newBuilder().setLoad(step).build());
   }
 

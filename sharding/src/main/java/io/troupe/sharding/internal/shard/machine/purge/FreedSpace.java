@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
-import java.util.function.BooleanSupplier;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 
 /**
  * Has the database give back the space of deleted data, once that is worth a compaction. The count
@@ -25,7 +25,7 @@ public final class FreedSpace {
   private final StateDatabase database;
   private final Overlay overlay;
   private final Digest digest;
-private final BooleanSupplier isShortOfRoom;
+  private final BooleanSupplier isShortOfRoom;
 
   /** These are values of {@link Overlay#freedBytes}; below 0 for what an earlier machine freed. */
   private long compactedBytes;
@@ -41,8 +41,13 @@ private final BooleanSupplier isShortOfRoom;
   /** Whether that compaction was requested before a restart, which may have cancelled it. */
   private boolean mayBeCancelled;
 
-  public FreedSpace(ShardKeys keys, StateDatabase database, Overlay overlay, Digest digest, BooleanSupplier isShortOfRoom) {
-this.isShortOfRoom = isShortOfRoom;
+  public FreedSpace(
+      ShardKeys keys,
+      StateDatabase database,
+      Overlay overlay,
+      Digest digest,
+      BooleanSupplier isShortOfRoom) {
+    this.isShortOfRoom = isShortOfRoom;
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
@@ -78,18 +83,20 @@ this.isShortOfRoom = isShortOfRoom;
 
   /** Returns whether {@link #compactIfWorthwhile} has something to decide. */
   boolean hasWork() {
-    return mayBeCancelled || isUrgent() || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
+    return mayBeCancelled
+        || isUrgent()
+        || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
   }
 
-  /** At the disk's reserve, an operator must get back what was deleted, whatever that costs. */
-private boolean isUrgent() {
-return isShortOfRoom.getAsBoolean() && overlay.freedBytes() - compactedBytes >= BYTES_TO_STORE;
-}
+  /** Near the disk's reserve, an operator must get back what was deleted, whatever that costs. */
+  private boolean isUrgent() {
+    return isShortOfRoom.getAsBoolean() && overlay.freedBytes() - compactedBytes >= BYTES_TO_STORE;
+  }
 
-/**
- * A compaction that may have been cancelled is repeated once, unless the shard has shrunk. While
- * the disk is short of room, it is repeated after each restart.
- */
+  /**
+   * A compaction that may have been cancelled is repeated once, unless the shard has shrunk. While
+   * the disk is short of room, it is repeated after each restart.
+   */
   void compactIfWorthwhile() {
     consideredBytes = overlay.freedBytes();
     long freed = consideredBytes - compactedBytes;
@@ -98,7 +105,10 @@ return isShortOfRoom.getAsBoolean() && overlay.freedBytes() - compactedBytes >= 
     }
     byte[] end = new ShardKeys(keys.shard() + 1).all();
     long size = database.approximateBytes(keys.all(), end);
-    boolean isWorthwhile = isUrgent() || (freed >= MIN_BYTES_TO_COMPACT && freed >= size / SHARE_TO_COMPACT) || (mayBeCancelled && isShortOfRoom.getAsBoolean());
+    boolean isWorthwhile =
+        isUrgent()
+            || (freed >= MIN_BYTES_TO_COMPACT && freed >= size / SHARE_TO_COMPACT)
+            || (mayBeCancelled && isShortOfRoom.getAsBoolean());
     boolean isRepeated =
         mayBeCancelled && size >= sizeAtRequest - Math.min(requestedBytes, sizeAtRequest) / 2;
     if (isWorthwhile || isRepeated) {

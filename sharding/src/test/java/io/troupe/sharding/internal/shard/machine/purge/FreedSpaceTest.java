@@ -62,19 +62,20 @@ class FreedSpaceTest {
     }
   }
 
-@Test
-void a_disk_at_its_reserve_gets_back_even_little_space_however_often_that_is_cancelled() throws IOException {
-try (OneShard shard = new OneShard(directory, 7)) {
-saveAndDelete(shard, 20 * KIB);
-assertThat(shard.compactions()).isZero();
+  @Test
+  void a_disk_at_its_reserve_gets_back_even_little_space_however_often_that_is_cancelled()
+      throws IOException {
+    try (OneShard shard = new OneShard(directory, 7)) {
+      saveAndDelete(shard, 20 * KIB);
+      assertThat(shard.compactions()).isZero();
 
-shard.link().setShortOfRoom(true);
-for (int start = 1; start <= 3; start++) {
-shard.machine().freeSpace();
-shard.freeSpace();
-assertThat(shard.compactions()).isEqualTo(start);
-shard.restartMachine();
-}
-}
-}
+      shard.link().setShortOfRoom(true);
+      for (int start = 1; start <= 3; start++) {
+        shard.machine().freeSpace();
+        shard.freeSpace();
+        assertThat(shard.compactions()).isEqualTo(start);
+        shard.restartMachine();
+      }
+    }
+  }
 }
