@@ -221,7 +221,8 @@ final class BackupRun {
           history
               .addEventsBuilder()
               .setEvent(event(number, now, random))
-              .setPrevious(number - 1).setWriter(writerId)
+              .setPrevious(number - 1)
+              .setWriter(writerId)
               .setOffset(passed);
         }
         writer.add(BackupRecord.newBuilder().setHistory(history).build());

@@ -106,7 +106,7 @@ final class DiskWatch {
                 now)
             != Level.ENOUGH;
     shortNodes.setLowHere(room.isLow());
-database.hinder(lost.or(room::whyFull), blocking);
+    database.hinder(lost.or(room::whyFull), blocking);
     problems =
         Stream.concat(
                 room.problem().stream(), lost.isPresent() ? Stream.of() : files.problem().stream())

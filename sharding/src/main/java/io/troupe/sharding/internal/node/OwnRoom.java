@@ -57,10 +57,10 @@ final class OwnRoom {
   }
 
   boolean isLow() {
-return level != Level.ENOUGH || disk.freeBytes() < disk.lowBytes();
-}
+    return level != Level.ENOUGH || disk.freeBytes() < disk.lowBytes();
+  }
 
-/** Returns a time in which a fast writer cannot take the disk far into the next level. */
+  /** Returns a time in which a fast writer cannot take the disk far into the next level. */
   Duration pause() {
     long next = level == Level.ENOUGH ? disk.reserveBytes() : disk.floorBytes();
     long millis =

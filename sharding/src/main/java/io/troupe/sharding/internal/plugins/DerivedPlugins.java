@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.plugins;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Plugin;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +45,19 @@ public final class DerivedPlugins {
   public Plugin of(Plugin own, String kind, Class<?> plugin) {
     return own.config().isPresent()
         ? derive(own, kind, plugin)
-        : known.computeIfAbsent(plugin + " " + own.id(), key -> derive(own, kind, plugin));
+        : known.computeIfAbsent(plugin + " " + own.id(), key -> merged(derive(own, kind, plugin)));
+  }
+
+  /**
+   * Pekko merges a plugin's configuration with the node's several times in each recovery. After a
+   * fallback that is no object, a configuration ignores further ones, and so that costs nothing.
+   */
+  private Plugin merged(Plugin plugin) {
+    return new Plugin(
+        plugin.id(),
+        plugin
+            .config()
+            .map(own -> own.withFallback(node).withFallback(ConfigValueFactory.fromAnyRef(0))));
   }
 
   private Plugin derive(Plugin own, String kind, Class<?> plugin) {

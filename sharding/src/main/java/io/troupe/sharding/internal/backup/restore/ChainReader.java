@@ -17,8 +17,8 @@ import java.util.function.Consumer;
 import troupe.shaded.protobuf.ByteString;
 
 /**
- * Reads the records of a chain of backups, without those that a later one has erased. Holds one
- * piece in memory, and the hashes of the erased ids. Blocks.
+ * Reads the records of a chain of backups, without those that a later one has erased. Holds a few
+ * pieces in memory, and the hashes of the erased ids. Blocks.
  *
  * <p>An interrupted restore goes on by counting records, so their order must depend on nothing but
  * the chain.
@@ -45,18 +45,22 @@ public final class ChainReader {
   /** The number of the last backup that erases an id, by its hash. */
   private final Map<ByteString, Integer> erasedIn = new HashMap<>();
 
+  private final int piecesAhead;
   private int largestBytes;
 
-  private ChainReader(Catalog catalog, List<Manifest> chain, Consumer<Progress> progress) {
+  private ChainReader(
+      Catalog catalog, List<Manifest> chain, int piecesAhead, Consumer<Progress> progress) {
+    this.piecesAhead = piecesAhead;
     this.catalog = catalog;
     this.chain = chain;
     this.progress = progress;
   }
 
   /** Reads and checks all that a backup needs, so that damage shows before anything is written. */
-  static ChainReader verified(Catalog catalog, Manifest last, Consumer<Progress> progress)
-      throws IOException {
-    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), progress);
+  static ChainReader verified(
+      Catalog catalog, Manifest last, int piecesAhead, Consumer<Progress> progress)
+      throws IOException, InterruptedException {
+    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), piecesAhead, progress);
     reader.verify();
     return reader;
   }
@@ -64,7 +68,7 @@ public final class ChainReader {
   /** Reads only the erasures of a chain. Damage in another piece shows in {@link #readInto}. */
   public static ChainReader of(Catalog catalog, Manifest last, Consumer<Progress> progress)
       throws IOException {
-    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), progress);
+    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), 0, progress);
     for (Manifest manifest : reader.chain) {
       for (int index = 0; index < manifest.getPiecesCount(); index++) {
         if (manifest.getPieces(index).getHasErasures()) {
@@ -81,19 +85,21 @@ public final class ChainReader {
     }
   }
 
-  private void verify() throws IOException {
+  private void verify() throws IOException, InterruptedException {
     long total = chain.stream().mapToLong(it -> Manifests.describe(it).bytes()).sum();
     long done = 0;
-    for (Manifest manifest : chain) {
-      for (int index = 0; index < manifest.getPiecesCount(); index++) {
-        for (BackupRecord record : catalog.records(manifest, index)) {
-          noteErasure(record, manifest);
-          for (BackupRecord part : split(record)) {
-            largestBytes = Math.max(largestBytes, part.getSerializedSize());
+    try (PieceReader pieces = new PieceReader(catalog, chain, piecesAhead)) {
+      for (Manifest manifest : chain) {
+        for (int index = 0; index < manifest.getPiecesCount(); index++) {
+          for (BackupRecord record : pieces.next()) {
+            noteErasure(record, manifest);
+            for (BackupRecord part : split(record)) {
+              largestBytes = Math.max(largestBytes, part.getSerializedSize());
+            }
           }
+          done += manifest.getPieces(index).getBytes();
+          progress.accept(new Progress("verifying bytes", done, total));
         }
-        done += manifest.getPieces(index).getBytes();
-        progress.accept(new Progress("verifying bytes", done, total));
       }
     }
   }
@@ -106,13 +112,15 @@ public final class ChainReader {
   public void readInto(Sink sink) throws IOException, InterruptedException {
     long total = chain.stream().mapToLong(it -> Manifests.describe(it).records()).sum();
     long done = 0;
-    for (Manifest manifest : chain) {
-      for (int index = 0; index < manifest.getPiecesCount(); index++) {
-        for (BackupRecord record : catalog.records(manifest, index)) {
-          pass(record, manifest.getNumber(), sink);
+    try (PieceReader pieces = new PieceReader(catalog, chain, piecesAhead)) {
+      for (Manifest manifest : chain) {
+        for (int index = 0; index < manifest.getPiecesCount(); index++) {
+          for (BackupRecord record : pieces.next()) {
+            pass(record, manifest.getNumber(), sink);
+          }
+          done += manifest.getPieces(index).getRecords();
+          progress.accept(new Progress("loading records", done, total));
         }
-        done += manifest.getPieces(index).getRecords();
-        progress.accept(new Progress("loading records", done, total));
       }
     }
   }

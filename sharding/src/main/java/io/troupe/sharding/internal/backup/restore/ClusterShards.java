@@ -7,6 +7,16 @@ import java.util.concurrent.CompletionStage;
 
 /** The shards of a running cluster, as the destination of a restore. */
 public record ClusterShards(Shards known, int maxCommandBytes) implements Destination {
+  /** A piece takes about 10 MiB while it is parsed, and several times as much with tiny records. */
+  private static final long HEAP_PER_PIECE = 256 << 20;
+
+  private static final int MAX_PIECES_AHEAD = 4;
+
+  @Override
+  public int piecesAhead() {
+    return (int) Math.min(MAX_PIECES_AHEAD, heap().bytes() / HEAP_PER_PIECE);
+  }
+
   @Override
   public int shards() {
     return known.all().size();

@@ -29,4 +29,9 @@ public interface Destination {
 
   /** Has a step carried out if it fits, and returns the status after it. */
   CompletionStage<LoadStatus> load(int shard, Load step);
+
+  /** Returns how many pieces of the backup other threads may read ahead. */
+  default int piecesAhead() {
+    return 0;
+  }
 }

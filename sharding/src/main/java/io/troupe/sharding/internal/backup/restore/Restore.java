@@ -90,7 +90,8 @@ public final class Restore {
     }
     List<Manifest> later = catalog.lastSince(backup);
     opening(backup, later); // refuses now what could not be opened
-    ChainReader records = ChainReader.verified(catalog, backup, job::report);
+    ChainReader records =
+        ChainReader.verified(catalog, backup, destination.piecesAhead(), job::report);
     requireRoom(backup, records.largestBytes());
 
     job.beginChanges();

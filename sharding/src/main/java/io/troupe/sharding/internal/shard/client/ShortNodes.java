@@ -26,7 +26,7 @@ public final class ShortNodes {
   private final Map<NodeId, Long> untilNanos = new ConcurrentHashMap<>();
 
   private final SnapshotCredit snapshots = new SnapshotCredit();
-private volatile boolean isLowHere;
+  private volatile boolean isLowHere;
 
   public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
     this.clock = clock;
@@ -46,13 +46,13 @@ private volatile boolean isLowHere;
   }
 
   /** Takes note whether this node is short, or near enough for health to ask for room. */
-public void setLowHere(boolean isLow) {
-isLowHere = isLow;
-}
+  public void setLowHere(boolean isLow) {
+    isLowHere = isLow;
+  }
 
-public boolean isLowHere() {
-return isLowHere;
-}
+  public boolean isLowHere() {
+    return isLowHere;
+  }
 
   /** Returns the failure of a command that must not be sent to the shard on these nodes. */
   Optional<JournalException> refusal(Command command, int shard, List<NodeId> nodes) {
