@@ -84,7 +84,7 @@ final class OwnRoom {
               FindingCode.DISK_RESERVE.of(
                   "this node has reached the reserve of its disk. A shard refuses writes unless"
                       + " most of its nodes have room",
-                  "enlarge the volume, or delete data, as with `troupe erase`," + goal));
+                  "enlarge the volume, or delete data, as with `troupe erase TYPE ID`," + goal));
       case FULL ->
           Optional.of(
               FindingCode.DISK_FULL.of(

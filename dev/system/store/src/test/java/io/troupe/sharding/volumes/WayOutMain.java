@@ -125,14 +125,14 @@ final class WayOutMain {
 
   private void deployRetention() throws IOException {
     volume.removeNeighbour();
-    restartWithReserve(160);
-    reachReserve(155);
+    restartWithReserve(200);
+    reachReserve(195);
     hasRetention = true;
     restartWithReserve(128);
     for (int entity = 2 * DELETED; entity < 3 * DELETED; entity++) {
       assertThat(get(append(entity, 1))).isEqualTo(EVENTS + 1);
     }
-    until("retention has made room", volume::freeMib, free -> free > 185);
+    until("retention has made room", volume::freeMib, free -> free > 225);
   }
 
   private void restartWithReserve(int mib) {
