@@ -354,6 +354,36 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * Writes tables for tools such as DuckDB into a new directory on this node: for each type, its
+   * events and the present state of each entity as plain JSON Lines, all of one moment. This node
+   * must have started the types, as it recovers a copy of each entity. A value that cannot be read
+   * leaves a {@linkplain ExportedTables#gaps gap}. The directory exists only once it is complete,
+   * and cannot be imported.
+   */
+  public CompletionStage<AdminResult<ExportedTables>> exportTables(
+      Path directory, Consumer<Progress> progress) {
+    return data.exportTables(directory, Scope.ALL, progress);
+  }
+
+  /**
+   * {@linkplain #exportTables(Path, Consumer) Exports the tables} of one type. Refused if nothing
+   * of it is stored.
+   */
+  public CompletionStage<AdminResult<ExportedTables>> exportTables(
+      Path directory, String type, Consumer<Progress> progress) {
+    return data.exportTables(directory, Scope.ofType(type), progress);
+  }
+
+  /**
+   * {@linkplain #exportTables(Path, Consumer) Exports the tables} of one entity. Refused if nothing
+   * of it is stored.
+   */
+  public CompletionStage<AdminResult<ExportedTables>> exportTables(
+      Path directory, String type, String entityId, Consumer<Progress> progress) {
+    return data.exportTables(directory, Scope.ofEntity(type, entityId), progress);
+  }
+
+  /**
    * Adds the content of an exported file on this node to the store. Refused, before anything is
    * written, if a line is wrong. Nothing is overwritten: an id that has other data in the store
    * keeps it, and is listed in {@link Copied#refused}. A repeated call adds what is missing. Send

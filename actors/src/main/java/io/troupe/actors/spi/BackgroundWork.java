@@ -17,7 +17,7 @@ public enum BackgroundWork {
    * failing.
    */
   DELIVERIES,
-  /** A page of a backup or an export. */
+  /** A page of a backup or an export, or a few entities for exported tables. */
   BACKUPS,
   /** One id or one command of an import, or of a copy from or to other plugins. */
   COPIES,

@@ -165,7 +165,7 @@ final class BusyMain implements ForkedJvm.Program {
         liveBacklog = node.isFirst() ? Waiting.get(past.countEvents(Account.TYPE.name())) : 0;
         live.start();
       }
-      case VIEW, SEARCH, ERASURE -> past.startType(/* hasView= */ work == Work.VIEW);
+      case VIEW, SEARCH, TABLES, ERASURE -> past.startType(/* hasView= */ work == Work.VIEW);
       case TIMERS -> timers.startWithTimers(/* isFailing= */ false);
       case FAILING -> failing.startWithTimers(/* isFailing= */ true);
       case EXPIRY -> keys.startType();
@@ -194,6 +194,7 @@ final class BusyMain implements ForkedJvm.Program {
       case SEARCH -> past.search();
       case BACKUP -> past.backup(Files.createDirectory(directory.resolve("backup")));
       case EXPORT -> past.export(directory.resolve("export.jsonl"));
+      case TABLES -> past.tables(directory.resolve("tables"));
       case COPY -> past.copy();
       case ERASURE -> past.eraseOne();
       case REFILL -> PastJobs.done(admin.replace(new NodeId(BusyNode.idOf(node.nodes() - 1))));
@@ -212,7 +213,7 @@ final class BusyMain implements ForkedJvm.Program {
       case REMEMBERED, KILL -> all * node.entities() - remembered.running();
       case EXPIRY -> node.isFirst() && !keys.haveExpired() ? 1 : 0;
       case REFILL -> isJobDone() && isFilled() ? 0 : 1;
-      case NONE, QUERY, VIEW, SEARCH, BACKUP, EXPORT, COPY, ERASURE -> isJobDone() ? 0 : 1;
+      case NONE, QUERY, VIEW, SEARCH, BACKUP, EXPORT, TABLES, COPY, ERASURE -> isJobDone() ? 0 : 1;
     };
   }
 

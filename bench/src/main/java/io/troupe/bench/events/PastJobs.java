@@ -125,6 +125,14 @@ final class PastJobs {
         events, done(admin.export(file, TYPE.name(), progress -> {})).thenApply(Copied::events));
   }
 
+  /** The tables have a line for each event and for each entity, and no gap. */
+  CompletionStage<?> tables(Path directory) {
+    return expect(
+        events + entities,
+        done(admin.exportTables(directory, TYPE.name(), progress -> {}))
+            .thenApply(it -> it.events() + it.states() - it.gaps()));
+  }
+
   CompletionStage<?> copy() {
     CopySource other =
         CopySource.empty().withJournal(OTHER_JOURNAL).withTypes(List.of(TYPE.name()));

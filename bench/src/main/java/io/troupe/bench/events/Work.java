@@ -12,6 +12,7 @@ enum Work {
   SEARCH,
   BACKUP,
   EXPORT,
+  TABLES,
   COPY,
   ERASURE,
   TIMERS,

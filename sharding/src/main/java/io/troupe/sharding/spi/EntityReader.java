@@ -2,6 +2,7 @@ package io.troupe.sharding.spi;
 
 import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.mend.EntityHistory;
 import io.troupe.sharding.internal.node.RingView;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.Names;
@@ -92,6 +93,15 @@ public final class EntityReader {
    */
   public record Mended(Optional<String> request, long sequenceNr) {}
 
+  /**
+   * A mend on which the state rests.
+   *
+   * @param at the entity's last event when it was mended
+   * @param to the events after this one, up to {@code at}, are taken back; empty if that is not
+   *     known
+   */
+  public record MendInForce(long at, OptionalLong to) {}
+
   private EntityReader(ActorSystem<?> system, RingView ring, Shard shard, String id) {
     this.id = id;
     this.shard = shard;
@@ -164,6 +174,20 @@ public final class EntityReader {
                                 Optional.of(it.getLast().getRequest())
                                     .filter(text -> !text.isEmpty()),
                                 it.getMendedAt())));
+  }
+
+  /** Returns the mends on which the entity's state rests, the oldest first. */
+  public CompletionStage<List<MendInForce>> mends() {
+    return EntityHistory.mendsOf(shard, id)
+        .thenApply(
+            all ->
+                all.stream()
+                    .map(
+                        it ->
+                            new MendInForce(
+                                it.getAt(),
+                                it.hasTo() ? OptionalLong.of(it.getTo()) : OptionalLong.empty()))
+                    .toList());
   }
 
   /** Returns up to {@code limit} events, as they are stored, from a sequence number on. */

@@ -180,6 +180,12 @@ public final class StoredViews {
     return reads.entities(type, limit, after);
   }
 
+  /** Does the same for the ids that begin with a text. */
+  public CompletionStage<EntityPage> entities(
+      String type, String prefix, int limit, Optional<String> after) {
+    return reads.entities(type, prefix, /* onlyMended= */ false, limit, after);
+  }
+
   /**
    * Does the same for the entities that were mended.
    *
@@ -190,6 +196,6 @@ public final class StoredViews {
       throw new IllegalStateException(
           Feature.MENDED_LIST.refusal("the list of mended entities needs"));
     }
-    return reads.entities(type, /* onlyMended= */ true, limit, after);
+    return reads.entities(type, "", /* onlyMended= */ true, limit, after);
   }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
 import io.troupe.cli.client.Answer;
 import io.troupe.cli.client.ConnectionOptions;
 import io.troupe.cli.client.NodeClient;
@@ -69,7 +70,7 @@ public final class EntityCommand implements Callable<Integer> {
               + " ${DEFAULT-VALUE}.")
   private int limit;
 
-  @Option(names = "--json", description = "Print JSON.")
+  @Option(names = "--json", description = "Print JSON, with the fields of each event and state.")
   private boolean isJson;
 
   @Override
@@ -77,7 +78,7 @@ public final class EntityCommand implements Callable<Integer> {
     if (limit < 1 || limit > MAX_LIMIT || (from != null && from < 1)) {
       throw CommandFailure.usage("--from begins at 1, and --limit lies between 1 and " + MAX_LIMIT);
     }
-    String query = query();
+    String query = query() + (isJson ? "&json=true" : "");
     NodeClient client = connection.client();
     ObjectNode entity = JsonNodeFactory.instance.objectNode();
     client
@@ -112,6 +113,9 @@ public final class EntityCommand implements Callable<Integer> {
   private void print(JsonNode entity) {
     try (Printer out = new Printer(spec)) {
       if (isJson) {
+        for (JsonNode payload : entity.findParents("json")) {
+          ((ObjectNode) payload).putRawValue("json", new RawValue(payload.path("json").asText()));
+        }
         out.json(entity);
       } else {
         EntityText.print(entity, out);

@@ -13,11 +13,17 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export",
     mixinStandardHelpOptions = true,
-    description = {"Write all data, or that of a type or an entity, as JSON Lines."})
+    description = {
+      "Write all data, or that of a type or an entity, as JSON Lines.",
+      "",
+      "With --tables, exits with 1 if the tables have gaps."
+    })
 public final class ExportCommand extends JobCommand {
   @Parameters(
       paramLabel = "FILE",
-      description = "A new file: an absolute path on the node that is asked.")
+      description =
+          "A new file, or for --tables a new directory: an absolute path on the node that is"
+              + " asked.")
   private String target = "";
 
   @Option(names = "--type", paramLabel = "TYPE", description = "Only entities of this type.")
@@ -26,9 +32,19 @@ public final class ExportCommand extends JobCommand {
   @Option(names = "--entity", paramLabel = "ID", description = "Only this entity of that type.")
   private @Nullable String id;
 
+  @Option(
+      names = "--tables",
+      description =
+          "Write the events and the present states of each type as plain JSON, for SQL tools."
+              + " Tables cannot be imported.")
+  private boolean isTables;
+
   @Override
   Request request() throws CommandFailure {
     Map<String, Object> body = new HashMap<>(Map.of("target", Arguments.onNode(target)));
+    if (isTables) {
+      body.put("tables", true);
+    }
     if (type != null) {
       body.put("type", Arguments.decoded(type));
     }

@@ -17,7 +17,7 @@ final class JobReport {
 
   private JobReport() {}
 
-  /** Prints the result of a job, and fails if that has left ids out. */
+  /** Prints the result of a job, and fails if that has left ids or values out. */
   static void print(String summary, JsonNode result, Printer out) throws CommandFailure {
     warnings(result).forEach(out::warning);
     List<List<String>> offsets =
@@ -33,6 +33,9 @@ final class JobReport {
     if (refused > 0) {
       throw new CommandFailure(
           ExitCode.NO, line + ", except the " + refused + " ids that are listed");
+    } else if (result.path("gaps").asLong() > 0) {
+      throw new CommandFailure(
+          ExitCode.NO, line + ", with gaps: the field \"gap\" of their lines says why");
     }
     out.done(line);
   }

@@ -1,6 +1,7 @@
 package io.troupe.management.spi;
 
 import io.troupe.management.internal.security.Operator;
+import io.troupe.management.internal.security.Role;
 import io.troupe.protocols.NodeId;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,14 @@ public record Call(HttpRequest request, Map<String, String> segments) {
   /** Returns whether the answer may have users' data, such as ids and the texts of failures. */
   public boolean mayReadData() {
     return request.getAttribute(Operator.KEY).filter(Operator::mayReadData).isPresent();
+  }
+
+  /** Returns whether the caller may export, and so see all fields of users' objects. */
+  public boolean mayExport() {
+    return request
+        .getAttribute(Operator.KEY)
+        .filter(it -> it.role().includes(Role.CHANGE))
+        .isPresent();
   }
 
   /** Returns the part of the path before {@code /troupe}, such as Pekko Management's base path. */

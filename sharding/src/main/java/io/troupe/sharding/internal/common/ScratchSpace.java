@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.common;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.persistence.ScratchFile;
 import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,16 @@ public record ScratchSpace(Path parent) {
             .file(KEY)
             .orElseGet(() -> Path.of(System.getProperty("java.io.tmpdir")))
             .toAbsolutePath());
+  }
+
+  /** Makes a file without a name, whose directory can therefore go at once. */
+  public ScratchFile newFile(String prefix) throws IOException {
+    Path directory = newDirectory(prefix);
+    try {
+      return ScratchFile.create(directory);
+    } finally {
+      Files.deleteIfExists(directory);
+    }
   }
 
   /** Makes a new directory for its owner only, which the caller deletes. */

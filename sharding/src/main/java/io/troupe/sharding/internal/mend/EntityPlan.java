@@ -313,32 +313,13 @@ final class EntityPlan {
                 .formatted(mend.getAt()));
   }
 
-  /**
-   * Returns the newest snapshot up to an event in which no event counts that is taken back, if it
-   * is readable.
-   */
-  private CompletionStage<Snapshot> startOfReplay(long upTo, MendList list) {
-    return stored
-        .snapshot(upTo, Long.MAX_VALUE)
-        .thenCompose(
-            start ->
-                list.firstMissingIn(MendList.of(start), start.getSequenceNr())
-                    .map(missing -> startOfReplay(missing.getTo(), list))
-                    .orElseGet(
-                        () ->
-                            trials
-                                .reads(start)
-                                .thenApply(
-                                    isRead -> isRead ? start : Snapshot.getDefaultInstance())));
-  }
-
   /** Returns the state of the events that count, up to the last mend of a list. */
   private CompletionStage<Serialized> stateWith(MendList list, Rewind rewind) {
     Executor usersCode = trials.setup().usersCode();
     long last = list.lastCounted(list.end());
     CompletionStage<Snapshot> first =
         rewind.backedUp().isEmpty()
-            ? startOfReplay(Math.max(last, rewind.to()), list)
+            ? trials.startOfReplay(Math.max(last, rewind.to()), list)
             : trials
                 .of(rewind.backedUp().get())
                 .thenApplyAsync(trials::asSnapshot, usersCode)

@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.Printable;
-import io.troupe.persistence.ScratchFile;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Job;
@@ -13,6 +12,7 @@ import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
+import io.troupe.sharding.internal.common.StateText;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
@@ -26,9 +26,6 @@ import io.troupe.sharding.internal.proto.store.MendStatus;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -273,7 +270,7 @@ public final class MendRun {
     }
     ids.forEach(id -> Names.require("persistence id", persistenceIdOf(id)));
     return using(
-        this::newOverflow,
+        () -> ScratchSpace.read(system.settings().config()).newFile("troupe-mend-"),
         overflow -> {
           TrialStates.Setup setup =
               new TrialStates.Setup(
@@ -285,16 +282,6 @@ public final class MendRun {
           return readBackup(ids, setup)
               .thenCompose(backup -> forEach(activity, ids, id -> visit(id, setup, backup, step)));
         });
-  }
-
-  /** The file has no name, so its directory can go at once. */
-  private ScratchFile newOverflow() throws IOException {
-    Path directory = ScratchSpace.read(system.settings().config()).newDirectory("troupe-mend-");
-    try {
-      return ScratchFile.create(directory);
-    } finally {
-      Files.deleteIfExists(directory);
-    }
   }
 
   private CompletionStage<Optional<BackedUpEntities>> readBackup(

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.mend;
 
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
+import io.troupe.sharding.internal.common.StateText;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
 import io.troupe.sharding.internal.entity.once.WriteOutbox;
 import io.troupe.sharding.internal.pekko.TrialRecovery;

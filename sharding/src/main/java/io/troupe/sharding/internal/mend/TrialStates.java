@@ -7,6 +7,7 @@ import io.troupe.persistence.ScratchFile;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.backup.saved.SavedRecoveries;
+import io.troupe.sharding.internal.common.StateText;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Recovered;
@@ -129,6 +130,24 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
     return stored.newest() > 0
         ? of(stored.newestSnapshot(), stored.newest())
         : of(stored.status().getState());
+  }
+
+  /**
+   * Returns the newest snapshot up to an event in which no event counts that is taken back, if it
+   * is readable.
+   */
+  CompletionStage<Snapshot> startOfReplay(long upTo, MendList list) {
+    return stored
+        .snapshot(upTo, Long.MAX_VALUE)
+        .thenCompose(
+            start ->
+                list.firstMissingIn(MendList.of(start), start.getSequenceNr())
+                    .map(missing -> startOfReplay(missing.getTo(), list))
+                    .orElseGet(
+                        () ->
+                            reads(start)
+                                .thenApply(
+                                    isRead -> isRead ? start : Snapshot.getDefaultInstance())));
   }
 
   /** Returns whether the behavior takes its state from a snapshot. */

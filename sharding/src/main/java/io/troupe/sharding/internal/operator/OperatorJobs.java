@@ -7,6 +7,7 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.ExportedTables;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
@@ -22,12 +23,14 @@ import io.troupe.sharding.internal.backup.restore.ClusterShards;
 import io.troupe.sharding.internal.backup.restore.Restore;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
+import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.mend.FailureSearch;
 import io.troupe.sharding.internal.mend.MendRequest;
 import io.troupe.sharding.internal.mend.MendRun;
 import io.troupe.sharding.internal.mover.copy.Copies;
 import io.troupe.sharding.internal.mover.export.Scope;
 import io.troupe.sharding.internal.mover.export.StoreReader;
+import io.troupe.sharding.internal.mover.export.TableExport;
 import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
 import io.troupe.sharding.internal.mover.rehearsal.RehearsalRun;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -324,13 +327,34 @@ public final class OperatorJobs {
   public CompletionStage<AdminResult<Copied>> export(
       Path file, Scope scope, Consumer<Progress> progress) {
     Path absolute = file.toAbsolutePath();
-    Order all = Order.of("export", "export to " + absolute).on(absolute);
-    Order order = scope.type().map(type -> all.withName("type", type)).orElse(all);
     return runner.runBlocking(
         JobKind.EXPORT,
-        scope.entityId().map(id -> order.entity(scope.type().orElse(""), id)).orElse(order),
+        exportOrder(absolute, scope),
         progress,
         (job, shards) -> reader.export(absolute, scope, job));
+  }
+
+  public CompletionStage<AdminResult<ExportedTables>> exportTables(
+      Path directory, Scope scope, Consumer<Progress> progress) {
+    Path absolute = directory.toAbsolutePath();
+    return runner.runBlocking(
+        JobKind.EXPORT,
+        exportOrder(absolute, scope).with("tables", true),
+        progress,
+        (job, shards) -> {
+          TableExport export =
+              new TableExport(
+                  system,
+                  job,
+                  type -> Regions.ifStarted(system).flatMap(it -> it.behaviorsOf(type)));
+          return reader.onLatestCut(() -> export.write(reader, absolute, scope));
+        });
+  }
+
+  private static Order exportOrder(Path target, Scope scope) {
+    Order all = Order.of("export", "export to " + target).on(target);
+    Order order = scope.type().map(type -> all.withName("type", type)).orElse(all);
+    return scope.entityId().map(id -> order.entity(scope.type().orElse(""), id)).orElse(order);
   }
 
   public CompletionStage<AdminResult<Copied>> importFrom(

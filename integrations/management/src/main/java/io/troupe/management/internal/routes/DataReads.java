@@ -1,7 +1,9 @@
 package io.troupe.management.internal.routes;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Problem;
+import io.troupe.sharding.spi.ObjectJson;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -23,10 +25,16 @@ public final class DataReads {
   private static final int MAX_READS = 8;
 
   private final ActorSystem<?> system;
+  private final ObjectJson objects;
   private final Semaphore reads = new Semaphore(MAX_READS);
 
   public DataReads(ActorSystem<?> system) {
     this.system = system;
+    this.objects = new ObjectJson(system);
+  }
+
+  PayloadViews payloadsFor(Call call) {
+    return PayloadViews.of(objects, call);
   }
 
   /**

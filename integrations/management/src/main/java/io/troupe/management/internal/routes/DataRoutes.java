@@ -7,7 +7,6 @@ import io.troupe.management.spi.Problem;
 import io.troupe.management.spi.Router;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.JobSummary;
@@ -63,8 +62,9 @@ public final class DataRoutes {
     // as
     // `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
     router.post("/troupe/restore", this::restore);
-    // Takes `{target, type?, id?}`. Starts a job with the result `{ids, events, snapshots, states,
-    // refused{id: why}, sends, timers, keys, warnings[]}`.
+    // Takes `{target, type?, id?, tables?}`. Starts a job with the result `{ids, events, snapshots,
+    // states, refused{id: why}, sends, timers, keys, warnings[]}`, or for tables `{events, states,
+    // gaps, warnings[]}`.
     router.post("/troupe/export", this::export);
     // Takes `{source, pauseCalls?}`. Starts a job with the result of an export.
     router.post("/troupe/import", this::importFile);
@@ -125,7 +125,7 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> export(Call call) {
-    Body body = Body.of(call, "target", "type", "id");
+    Body body = Body.of(call, "target", "type", "id", "tables");
     Path file = file(body.text("target"));
     Optional<String> type = body.optionalText("type");
     Optional<String> id = body.optionalText("id");
@@ -133,6 +133,20 @@ public final class DataRoutes {
       return Problem.badRequest("An \"id\" needs its \"type\".").toStage();
     }
     ShardingAdmin admin = store.admin();
+    if (body.flag("tables")) {
+      return startCopy(
+          call,
+          "export",
+          file.toString(),
+          progress -> {
+            if (type.isEmpty()) {
+              return admin.exportTables(file, progress);
+            }
+            return id.isEmpty()
+                ? admin.exportTables(file, type.get(), progress)
+                : admin.exportTables(file, type.get(), id.get(), progress);
+          });
+    }
     return startCopy(
         call,
         "export",
@@ -173,11 +187,11 @@ public final class DataRoutes {
             away -> Map.of("away", GroupView.names(away))));
   }
 
-  private CompletionStage<HttpResponse> startCopy(
+  private <T> CompletionStage<HttpResponse> startCopy(
       Call call,
       String kind,
       String subject,
-      Function<Consumer<Progress>, CompletionStage<AdminResult<Copied>>> work) {
+      Function<Consumer<Progress>, CompletionStage<AdminResult<T>>> work) {
     return JobRoutes.begun(call, jobs.start(kind, subject, work, copied -> copied));
   }
 

@@ -78,6 +78,7 @@ public final class DeliveryRoutes {
   }
 
   private CompletionStage<HttpResponse> list(Call call, boolean isAll) {
+    PayloadViews payloads = reads.payloadsFor(call);
     int limit = (int) call.number("limit", 1, MAX_LIMIT, 50);
     DeliveryFilter filter = checked(() -> filterOf(call));
     Optional<String> from = call.parameter("from");
@@ -88,7 +89,7 @@ public final class DeliveryRoutes {
         it ->
             Json.ok(
                 new StuckView(
-                    DeliveryView.of(it.items()),
+                    DeliveryView.of(it.items(), payloads),
                     it.hasMore(),
                     it.next().orElse(null),
                     it.silentShards())));

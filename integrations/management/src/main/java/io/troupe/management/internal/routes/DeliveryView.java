@@ -24,11 +24,11 @@ record DeliveryView(
     PayloadView payload) {
 
   /** Runs the application's serializers. */
-  static List<DeliveryView> of(List<StoredDelivery> deliveries) {
-    return deliveries.stream().map(DeliveryView::of).toList();
+  static List<DeliveryView> of(List<StoredDelivery> deliveries, PayloadViews payloads) {
+    return deliveries.stream().map(it -> of(it, payloads)).toList();
   }
 
-  private static DeliveryView of(StoredDelivery it) {
+  private static DeliveryView of(StoredDelivery it, PayloadViews payloads) {
     return new DeliveryView(
         it.persistenceId(),
         Long.toString(it.number()),
@@ -40,6 +40,6 @@ record DeliveryView(
         it.failures(),
         it.nextAttempt().map(Instant::toString).orElse(null),
         it.lastFailure().orElse(null),
-        PayloadView.of(it.command()));
+        payloads.item(it.command()));
   }
 }

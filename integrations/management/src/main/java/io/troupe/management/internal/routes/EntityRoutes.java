@@ -1,5 +1,6 @@
 package io.troupe.management.internal.routes;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.management.internal.server.Timeouts;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Call;
@@ -10,12 +11,14 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.EntityReader.Stored;
 import io.troupe.sharding.spi.EntityReader.StoredPage;
+import io.troupe.sharding.spi.RecoveredStates;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +34,7 @@ public final class EntityRoutes {
   private final Store store;
   private final DataReads reads;
   private final PresentStates states;
+  private final RecoveredStates recovered;
 
   record PlaceView(
       String persistenceId,
@@ -51,6 +55,12 @@ public final class EntityRoutes {
 
   record StateView(long revision, String timestamp, List<String> tags, PayloadView payload) {}
 
+  record RecoveredView(long sequenceNr, PayloadView state, @Nullable PayloadView before) {}
+
+  record ListedMendView(long at, @Nullable Long to) {}
+
+  record MendsView(List<ListedMendView> mends) {}
+
   record DeliveriesView(List<DeliveryView> deliveries, @Nullable String next) {}
 
   public EntityRoutes(ActorSystem<?> system, Store store, DataReads reads, PresentStates states) {
@@ -58,6 +68,7 @@ public final class EntityRoutes {
     this.store = store;
     this.reads = reads;
     this.states = states;
+    this.recovered = new RecoveredStates(system);
   }
 
   public void addTo(Router router) {
@@ -78,6 +89,46 @@ public final class EntityRoutes {
     // Takes `?type=T&id=I&from=F&limit=100`. Answers `{deliveries[], next}`: the entity's [sends
     // and timers](#sends-and-timers).
     router.get("/troupe/entity/deliveries", Access.DATA, this::deliveries);
+    // Takes `?type=T&id=I&event=N`. Answers `{sequenceNr, state, before}`: the [recovered
+    // states](#recovered-states) after and before an event, or without `event` the present state.
+    router.get("/troupe/entity/recovered", Access.DATA, this::recovered);
+    // Takes `?type=T&id=I`. Answers `{mends[{at, to}]}`: each has taken back the events after `to`,
+    // up to `at`. `to` is `null` if that is not known.
+    router.get("/troupe/entity/mends", Access.DATA, this::mends);
+  }
+
+  private CompletionStage<HttpResponse> recovered(Call call) {
+    PayloadViews payloads = reads.payloadsFor(call);
+    String id = persistenceId(call);
+    if (call.parameter("event").isEmpty()) {
+      return read(
+          call,
+          reader -> recovered.present(id),
+          it -> Json.ok(new RecoveredView(it.number(), payloads.state(it), null)));
+    }
+    long event = call.number("event", 1, Long.MAX_VALUE, 1);
+    return read(
+        call,
+        reader -> Stages.all(Stream.of(recovered.after(id, event), recovered.before(id, event))),
+        both ->
+            Json.ok(
+                new RecoveredView(
+                    event, payloads.state(both.get(0)), payloads.state(both.get(1)))));
+  }
+
+  private CompletionStage<HttpResponse> mends(Call call) {
+    return read(
+        call,
+        EntityReader::mends,
+        all ->
+            Json.ok(
+                new MendsView(
+                    all.stream()
+                        .map(
+                            it ->
+                                new ListedMendView(
+                                    it.at(), it.to().isPresent() ? it.to().getAsLong() : null))
+                        .toList())));
   }
 
   private CompletionStage<HttpResponse> place(Call call) {
@@ -99,24 +150,27 @@ public final class EntityRoutes {
   }
 
   private CompletionStage<HttpResponse> events(Call call) {
+    PayloadViews payloads = reads.payloadsFor(call);
     long from = call.number("from", 0, Long.MAX_VALUE, 1);
     int limit = (int) call.number("limit", 1, MAX_LIMIT, 100);
     return read(
         call,
         reader -> reader.events(from, limit),
-        page -> Json.ok(new EventsView(entries(page), next(page))));
+        page -> Json.ok(new EventsView(entries(page, payloads), next(page))));
   }
 
   private CompletionStage<HttpResponse> snapshots(Call call) {
+    PayloadViews payloads = reads.payloadsFor(call);
     long from = call.number("from", 0, Long.MAX_VALUE, Long.MAX_VALUE);
     int limit = (int) call.number("limit", 1, MAX_LIMIT, 10);
     return read(
         call,
         reader -> reader.snapshots(from, limit),
-        page -> Json.ok(new SnapshotsView(entries(page), next(page))));
+        page -> Json.ok(new SnapshotsView(entries(page, payloads), next(page))));
   }
 
   private CompletionStage<HttpResponse> state(Call call) {
+    PayloadViews payloads = reads.payloadsFor(call);
     Problem none =
         new Problem(404, "No durable state", persistenceId(call) + " has no durable state.");
     return read(
@@ -127,7 +181,7 @@ public final class EntityRoutes {
                 .map(
                     it ->
                         Json.ok(
-                            new StateView(it.number(), time(it), it.tags(), PayloadView.of(it))))
+                            new StateView(it.number(), time(it), it.tags(), payloads.state(it))))
                 .orElseGet(none::toResponse));
   }
 
@@ -160,6 +214,7 @@ public final class EntityRoutes {
   }
 
   private CompletionStage<HttpResponse> deliveries(Call call) {
+    PayloadViews payloads = reads.payloadsFor(call);
     Optional<String> from = call.parameter("from");
     int limit = (int) call.number("limit", 1, MAX_LIMIT, 100);
     return read(
@@ -172,7 +227,9 @@ public final class EntityRoutes {
           }
         },
         page ->
-            Json.ok(new DeliveriesView(DeliveryView.of(page.items()), page.next().orElse(null))));
+            Json.ok(
+                new DeliveriesView(
+                    DeliveryView.of(page.items(), payloads), page.next().orElse(null))));
   }
 
   private <T> CompletionStage<HttpResponse> read(
@@ -204,9 +261,9 @@ public final class EntityRoutes {
         .raised();
   }
 
-  private static List<EntryView> entries(StoredPage page) {
+  private static List<EntryView> entries(StoredPage page, PayloadViews payloads) {
     return page.items().stream()
-        .map(it -> new EntryView(it.number(), time(it), it.tags(), PayloadView.of(it)))
+        .map(it -> new EntryView(it.number(), time(it), it.tags(), payloads.item(it)))
         .toList();
   }
 

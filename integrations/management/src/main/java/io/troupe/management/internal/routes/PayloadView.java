@@ -1,13 +1,13 @@
 package io.troupe.management.internal.routes;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import io.troupe.sharding.spi.EntityReader.Stored;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.Optional;
@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param text its {@code toString}; its fields as JSON if the class has none of its own
  * @param truncated whether the text is only the beginning
  * @param problem why there is no text
+ * @param json in a text, so that no reader rounds its numbers
+ * @param jsonProblem why the JSON is left out
  */
 record PayloadView(
     int serializerId,
@@ -29,7 +31,9 @@ record PayloadView(
     @Nullable String type,
     @Nullable String text,
     boolean truncated,
-    @Nullable String problem) {
+    @Nullable String problem,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String json,
+    @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String jsonProblem) {
   static final int MAX_CHARACTERS = 16 << 10;
 
   private static final ObjectMapper FIELDS =
@@ -44,10 +48,6 @@ record PayloadView(
                   .addSerializer(Optional.class, ToStringSerializer.instance));
 
   /** Runs the application's code. Whatever that throws is shown, and spoils no other value. */
-  static PayloadView of(Stored stored) {
-    return of(stored.serializerId(), stored.manifest(), stored.bytes(), stored.value());
-  }
-
   static PayloadView of(int serializerId, String manifest, int bytes, Supplier<Object> source) {
     String type = null;
     String text = null;
@@ -66,13 +66,26 @@ record PayloadView(
         type,
         text == null ? null : shortened(text),
         text != null && text.length() > MAX_CHARACTERS,
-        problem);
+        problem,
+        null,
+        null);
+  }
+
+  static PayloadView missing(String why) {
+    return new PayloadView(0, "", 0, null, null, false, why, null, null);
+  }
+
+  PayloadView withJson(@Nullable String json, @Nullable String jsonProblem) {
+    return new PayloadView(
+        serializerId, manifest, bytes, type, text, truncated, problem, json, jsonProblem);
+  }
+
+  static boolean lacksToString(Object value) throws NoSuchMethodException {
+    return value.getClass().getMethod("toString").getDeclaringClass() == Object.class;
   }
 
   private static String textOf(Object value) throws JsonProcessingException, NoSuchMethodException {
-    return value.getClass().getMethod("toString").getDeclaringClass() == Object.class
-        ? FIELDS.writeValueAsString(value)
-        : value.toString();
+    return lacksToString(value) ? FIELDS.writeValueAsString(value) : value.toString();
   }
 
   private static String shortened(String text) {

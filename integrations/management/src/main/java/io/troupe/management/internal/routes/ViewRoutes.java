@@ -83,7 +83,8 @@ public final class ViewRoutes {
     // Takes `{view, type, id}`. Answers `{view, persistenceId}`, once the view no longer waits for
     // that entity; 409 if it did not wait for it.
     router.post("/troupe/views/leave-out", this::leaveOut);
-    // Takes `?type=T&limit=100&after=C`. Answers `{ids[], next}`: the entities of a type, in order.
+    // Takes `?type=T&prefix=P&limit=100&after=C`. Answers `{ids[], next}`: the entities of a type
+    // whose ids begin with the prefix, in order.
     router.get("/troupe/entities", Access.DATA, this::entities);
     // Takes `?type=T&limit=100&after=C`. Answers `{entities[{id, mend}], next}`: the entities of a
     // type that were mended, in order, each with the `mend` of its [place](#entities).
@@ -153,6 +154,7 @@ public final class ViewRoutes {
   }
 
   private CompletionStage<HttpResponse> rows(Call call) {
+    PayloadViews payloads = reads.payloadsFor(call);
     String view = required(call, "view");
     int limit = (int) call.number("limit", 1, MAX_ROWS, 20);
     String order = call.parameter("order").orElse("ascending");
@@ -174,7 +176,7 @@ public final class ViewRoutes {
                     page ->
                         Json.ok(
                             new Rows(
-                                page.rows().stream().map(ViewRoutes::row).toList(),
+                                page.rows().stream().map(it -> row(it, payloads)).toList(),
                                 page.next().orElse(null))))
                 .orElseGet(
                     () ->
@@ -185,11 +187,11 @@ public final class ViewRoutes {
                             .toResponse()));
   }
 
-  private static Row row(StoredViews.Row row) {
+  private static Row row(StoredViews.Row row, PayloadViews payloads) {
     return new Row(
         row.key().stream().map(String::valueOf).toList(),
         row.persistenceId(),
-        PayloadView.of(row.value()));
+        payloads.item(row.value()));
   }
 
   private CompletionStage<HttpResponse> entities(Call call) {
@@ -197,7 +199,9 @@ public final class ViewRoutes {
     int limit = (int) call.number("limit", 1, MAX_IDS, 100);
     return read(
         "The entities",
-        views -> views.entities(type, limit, call.parameter("after")),
+        views ->
+            views.entities(
+                type, call.parameter("prefix").orElse(""), limit, call.parameter("after")),
         page -> Json.ok(new Ids(page.ids(), page.next().orElse(null))));
   }
 

@@ -20,6 +20,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * needs no store, and does not touch the one of its node. Thread-safe.
  */
 public final class SavedRecoveries implements Extension {
+  /** Says why an entity has no recovered state. */
+  public static final String NO_BEHAVIOR =
+      "this node has started no typed entities of its type: ask a node that has. Classic actors,"
+          + " and entities with another persistence id than TYPE|ID, have no recovered state";
+
   private static final ExtensionId<SavedRecoveries> ID =
       new ExtensionId<>() {
         @Override
@@ -29,7 +34,8 @@ public final class SavedRecoveries implements Extension {
       };
 
   /** An entity, and the actor that recovers it. */
-  record Running(SavedEntity entity, CompletableFuture<ActorRef> actor) {}
+  record Running(
+      SavedEntity entity, CompletableFuture<ActorRef> actor, CompletableFuture<Boolean> ended) {}
 
   private final ActorSystem<?> system;
   private final TrialRecovery.Stores stores;
@@ -45,9 +51,8 @@ public final class SavedRecoveries implements Extension {
   }
 
   /**
-   * Begins a recovery, as {@link TrialRecovery#run} does.
-   *
-   * @throws IllegalStateException if that id is being recovered from a backup already
+   * Begins a recovery, as {@link TrialRecovery#run} does. The plugins find an entity by its id, so
+   * a recovery waits for another one of the same id. Callers bound their open recoveries.
    */
   public CompletableFuture<Recovered> recover(SavedEntity entity, Supplier<Behavior<?>> behavior) {
     return recover(entity, behavior, TrialRecovery.UNWATCHED);
@@ -57,9 +62,10 @@ public final class SavedRecoveries implements Extension {
   @SuppressWarnings("unchecked") // the behavior gets no command
   public CompletableFuture<Recovered> recover(
       SavedEntity entity, Supplier<Behavior<?>> behavior, TrialRecovery.EventWatch watch) {
-    Running recovery = new Running(entity, new CompletableFuture<>());
-    if (running.putIfAbsent(entity.id(), recovery) != null) {
-      throw new IllegalStateException("it is being recovered from a backup already: try again");
+    Running recovery = new Running(entity, new CompletableFuture<>(), new CompletableFuture<>());
+    Running other = running.putIfAbsent(entity.id(), recovery);
+    if (other != null) {
+      return other.ended().thenCompose(ended -> recover(entity, behavior, watch));
     }
     Behavior<Object> noted =
         Behaviors.setup(
@@ -69,11 +75,16 @@ public final class SavedRecoveries implements Extension {
             });
     try {
       return TrialRecovery.run(system, entity.id(), () -> noted, stores, watch)
-          .whenComplete((recovered, failure) -> running.remove(entity.id()));
+          .whenComplete((recovered, failure) -> end(recovery));
     } catch (RuntimeException e) {
-      running.remove(entity.id());
+      end(recovery);
       throw e;
     }
+  }
+
+  private void end(Running recovery) {
+    running.remove(recovery.entity().id());
+    recovery.ended().complete(true);
   }
 
   Running of(String id) {

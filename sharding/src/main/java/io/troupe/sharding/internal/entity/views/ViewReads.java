@@ -131,19 +131,27 @@ public final class ViewReads {
    * @throws IllegalArgumentException if the type, the limit or the cursor is invalid
    */
   public CompletionStage<EntityPage> entities(String type, int limit, Optional<String> after) {
-    return entities(type, /* onlyMended= */ false, limit, after);
+    return entities(type, "", /* onlyMended= */ false, limit, after);
   }
 
-  /** Does the same, if need be only for the entities that were mended, which needs level 5. */
+  /**
+   * Does the same for the ids with a prefix, and if need be only for mended entities, which needs
+   * level 5.
+   */
   public CompletionStage<EntityPage> entities(
-      String type, boolean onlyMended, int limit, Optional<String> after) {
+      String type, String prefix, boolean onlyMended, int limit, Optional<String> after) {
     Cursors cursors = Cursors.ofEntities(Names.require("entity type", type));
-    PageRequest request = new PageRequest(ALL, false, limit, after.map(cursors::decode));
+    ByteString start = ByteString.copyFromUtf8(Names.require("prefix", prefix));
+    PageRequest request =
+        new PageRequest(
+            new ViewKeys.Range(start, ALL.until()), false, limit, after.map(cursors::decode));
     return shards()
         .thenCompose(
             shards ->
                 MergedPage.read(
-                    shards.stream().map(shard -> entitiesOf(shard, type, onlyMended)).toList(),
+                    shards.stream()
+                        .map(shard -> entitiesOf(shard, type, start, onlyMended))
+                        .toList(),
                     request,
                     steps))
         .thenApply(
@@ -153,7 +161,8 @@ public final class ViewReads {
                     page.next().map(cursors::encode)));
   }
 
-  private static MergedPage.Part entitiesOf(Shard shard, String type, boolean onlyMended) {
+  private static MergedPage.Part entitiesOf(
+      Shard shard, String type, ByteString prefix, boolean onlyMended) {
     return (range, limit) ->
         shard
             .readRows(
@@ -164,7 +173,16 @@ public final class ViewReads {
                             .setType(type)
                             .setFrom(range.from())
                             .setLimit(limit)))
-            .thenApply(Reply::getListing);
+            .thenApply(reply -> within(prefix, reply.getListing()));
+  }
+
+  /** A shard lists from an id on, and knows no end. */
+  private static Listing within(ByteString prefix, Listing all) {
+    Listing.Builder part = all.toBuilder().clearRows();
+    all.getRowsList().stream()
+        .filter(row -> row.getKey().startsWith(prefix))
+        .forEach(part::addRows);
+    return (all.getCompleteTo().startsWith(prefix) ? part : part.clearCompleteTo()).build();
   }
 
   /** Returns the views that each shard keeps. */

@@ -84,6 +84,9 @@ public final class Copies {
 
   /** Adds the records of an exported file to the store. */
   public Copied importFrom(Path file, Job job) throws IOException {
+    if (Files.isDirectory(file)) {
+      throw new IOException("it is a directory; " + ExportReader.NO_TABLES);
+    }
     StoreRows storeRows = new StoreRows(store.run(), reader.shards());
     StoreDestination destination =
         new StoreDestination(

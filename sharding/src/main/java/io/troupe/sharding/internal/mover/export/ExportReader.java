@@ -24,6 +24,9 @@ import java.util.stream.Stream;
 
 /** Reads what {@link ExportWriter} has written, or somebody has edited, and checks all of it. */
 public final class ExportReader {
+  public static final String NO_TABLES =
+      "tables are for reading, and cannot be imported: give the file of an export without --tables";
+
   private static final Pattern MEND = Pattern.compile("(?:to (\\d{1,18}) )?at (\\d{1,18})");
 
   /** Leaves room to count on. */
@@ -74,7 +77,9 @@ public final class ExportReader {
     long version;
     try {
       JsonFields fields = JsonFields.ofLine(line);
-      if (!fields.text("format").equals(ExportWriter.FORMAT)) {
+      if (TableLines.isLineOfTable(fields)) {
+        throw new BadLineException(lines.number(), NO_TABLES);
+      } else if (!fields.text("format").equals(ExportWriter.FORMAT)) {
         throw JsonFields.wrong("format", "names another one");
       }
       version = fields.number("version", 1, Integer.MAX_VALUE);

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.export;
 
+import io.troupe.sharding.internal.common.json.JsonText;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.Base64;
 import java.util.stream.Stream;
@@ -17,9 +18,9 @@ final class Payloads {
     ByteString bytes = object.getPayload();
     if (bytes.isValidUtf8()) {
       String text = bytes.toStringUtf8();
-      if (text.chars().noneMatch(JsonLine::isControl) && JsonScanner.isStructure(text)) {
+      if (text.chars().noneMatch(JsonText::isControl) && JsonScanner.isStructure(text)) {
         return json.verbatim("json", text).toString();
-      } else if (text.chars().noneMatch(it -> JsonLine.isControl(it) && "\n\r\t".indexOf(it) < 0)) {
+      } else if (text.chars().noneMatch(it -> JsonText.isControl(it) && "\n\r\t".indexOf(it) < 0)) {
         return json.text("text", text).toString();
       }
     }

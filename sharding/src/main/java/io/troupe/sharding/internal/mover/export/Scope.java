@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.mover.export;
 
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import java.io.IOException;
 import java.util.Optional;
 
 /** The part of the store that is exported: all of it, an entity type, or one entity of a type. */
@@ -19,6 +20,16 @@ public record Scope(Optional<String> type, Optional<String> entityId) {
   /** Returns the persistence id, if this is one entity. */
   Optional<String> persistenceId() {
     return entityId.map(id -> type.filter(it -> !it.isEmpty()).map(it -> it + "|" + id).orElse(id));
+  }
+
+  /** Call it if nothing was found: only the whole store may be empty. */
+  void refuseIfNamed() throws IOException {
+    if (type.isPresent()) {
+      throw new IOException(
+          "nothing is stored for "
+              + JsonLine.shown(persistenceId().orElse(type.get()))
+              + ": check the spelling");
+    }
   }
 
   boolean contains(BackupRecord record) {

@@ -44,8 +44,8 @@ public final class StoreReader {
   private static final int MAX_CUTS = 3;
 
   /** Work that calls {@link #read}, and can begin again if that fails. */
-  public interface Attempt {
-    Copied run() throws IOException;
+  public interface Attempt<T> {
+    T run() throws IOException;
   }
 
   private final ShardAccess access;
@@ -69,11 +69,8 @@ public final class StoreReader {
       ExportWriter writer = new ExportWriter(file.content());
       boolean hasSeeds = shards().all().get(0).supports(Feature.SEEDS_AND_GROUPS);
       read(scope, record -> add(hasSeeds ? withSeed(record) : record, scope, writer), job::report);
-      if (writer.isEmpty() && scope.type().isPresent()) {
-        throw new IOException(
-            "nothing is stored for "
-                + JsonLine.shown(scope.persistenceId().orElse(scope.type().get()))
-                + ": check the spelling");
+      if (writer.isEmpty()) {
+        scope.refuseIfNamed();
       }
       Copied counts = writer.end();
       file.complete(writer.firstLine());
@@ -119,7 +116,7 @@ public final class StoreReader {
   }
 
   /** Repeats work whose cut is lost, as by an erasure. */
-  public Copied onLatestCut(Attempt attempt) throws IOException {
+  public <T> T onLatestCut(Attempt<T> attempt) throws IOException {
     for (int cuts = 1; ; cuts++) {
       try {
         return attempt.run();

@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.mend;
+package io.troupe.sharding.internal.common;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
@@ -8,8 +8,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /** Shows states to an operator. */
-final class StateText {
-  static final int MAX_CHARACTERS = 1_000;
+public final class StateText {
+  public static final int MAX_CHARACTERS = 1_000;
   private static final int BEFORE_DIFFERENCE = 200;
   private static final int MAX_DEPTH = 3;
   private static final int MAX_ITEMS = 100;
@@ -17,12 +17,17 @@ final class StateText {
   private StateText() {}
 
   /** Returns a state's {@code toString}, or its fields if its class has none. Runs users' code. */
-  static String of(@Nullable Object state) {
+  public static String of(@Nullable Object state) {
     try {
-      return of(state, MAX_DEPTH);
+      return orThrow(state);
     } catch (Exception | LinkageError | StackOverflowError e) {
       return "a state that cannot be shown: " + e;
     }
+  }
+
+  /** Does the same, and throws what users' code throws. */
+  public static String orThrow(@Nullable Object state) throws ReflectiveOperationException {
+    return of(state, MAX_DEPTH);
   }
 
   private static String of(@Nullable Object value, int depth) throws ReflectiveOperationException {
@@ -51,7 +56,7 @@ final class StateText {
   }
 
   /** Cuts a long text down to the part in which it first differs from another. */
-  static String shortened(String text, String other) {
+  public static String shortened(String text, String other) {
     if (text.length() <= MAX_CHARACTERS) {
       return text;
     }

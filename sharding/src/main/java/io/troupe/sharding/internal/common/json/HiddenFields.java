@@ -1,0 +1,149 @@
+package io.troupe.sharding.internal.common.json;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.net.URI;
+import java.time.ZoneId;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Currency;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.jspecify.annotations.Nullable;
+import scala.Product;
+import scala.concurrent.duration.FiniteDuration;
+import scala.jdk.javaapi.CollectionConverters;
+
+/**
+ * Finds out whether a {@code toString} leaves out or masks a field, at any depth. In doubt, it
+ * does. Runs users' code.
+ */
+public final class HiddenFields {
+  private static final int MAX_DEPTH = 50;
+  private static final int MAX_OBJECTS = 20_000;
+
+  /** The classes of Java, Scala and Pekko with these types are their text. */
+  private static final List<Class<?>> VALUES =
+      List.of(
+          String.class,
+          Number.class,
+          Boolean.class,
+          Character.class,
+          UUID.class,
+          URI.class,
+          Currency.class,
+          Locale.class,
+          ZoneId.class,
+          TemporalAccessor.class,
+          TemporalAmount.class,
+          OptionalInt.class,
+          OptionalLong.class,
+          FiniteDuration.class,
+          ActorRef.class);
+
+  private int objects;
+
+  private HiddenFields() {}
+
+  public static boolean areIn(Object value) {
+    try {
+      return !new HiddenFields().isShown(value, 0);
+    } catch (ReflectiveOperationException
+        | RuntimeException
+        | LinkageError
+        | StackOverflowError unknown) {
+      return true;
+    }
+  }
+
+  private boolean isShown(@Nullable Object value, int depth) throws ReflectiveOperationException {
+    if (depth > MAX_DEPTH || ++objects > MAX_OBJECTS) {
+      return false;
+    } else if (value == null) {
+      return true;
+    } else if (value instanceof Enum<?> constant) {
+      return constant.toString().equalsIgnoreCase(constant.name());
+    } else if (ProtobufJson.isMessage(value.getClass())) {
+      return !value.toString().contains("[REDACTED]");
+    } else if (value.getClass().getMethod("toString").getDeclaringClass() == Object.class) {
+      return false;
+    }
+    boolean isStandard =
+        Stream.of("java.", "scala.", "org.apache.pekko.actor.")
+            .anyMatch(value.getClass().getName()::startsWith);
+    Optional<Iterator<?>> parts = isStandard ? itemsOf(value) : fieldsInText(value);
+    while (parts.isPresent() && parts.get().hasNext()) {
+      if (!isShown(parts.get().next(), depth + 1)) {
+        return false;
+      }
+    }
+    return parts.isPresent();
+  }
+
+  /**
+   * Returns the objects whose texts make the text of a standard class; empty for an unknown class.
+   */
+  private static Optional<Iterator<?>> itemsOf(Object value) {
+    if (VALUES.stream().anyMatch(it -> it.isInstance(value))) {
+      return Optional.of(Collections.emptyIterator());
+    } else if (value instanceof Collection<?> items) {
+      return Optional.of(items.iterator());
+    } else if (value instanceof Map<?, ?> map) {
+      return Optional.of(Stream.concat(map.keySet().stream(), map.values().stream()).iterator());
+    } else if (value instanceof Optional<?> optional) {
+      return Optional.of(optional.stream().iterator());
+    } else if (value instanceof scala.collection.Iterable<?> items
+        && !items.toString().contains("<not computed>")) {
+      return Optional.of(CollectionConverters.asJava(items.iterator()));
+    }
+    return value instanceof Product product
+        ? Optional.of(CollectionConverters.asJava(product.productIterator()))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the values of all fields if the text has them: each as {@code name=value}, or all in
+   * order as in a case class.
+   */
+  private static Optional<Iterator<?>> fieldsInText(Object value) throws IllegalAccessException {
+    String text = value.toString();
+    List<@Nullable Object> values = new ArrayList<>();
+    boolean areNamed = true;
+    for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+      for (Field field : type.getDeclaredFields()) {
+        if (!Modifier.isStatic(field.getModifiers())) {
+          field.setAccessible(true);
+          Object part = field.get(value);
+          values.add(part);
+          areNamed &=
+              Pattern.compile(
+                      "\\b"
+                          + Pattern.quote(field.getName())
+                          + "=('?)"
+                          + Pattern.quote(String.valueOf(part))
+                          + "\\1[,\\])}]")
+                  .matcher(text)
+                  .find();
+        }
+      }
+    }
+    String inOrder =
+        values.stream().map(String::valueOf).collect(Collectors.joining(",", "(", ")"));
+    return areNamed || text.equals(value.getClass().getSimpleName() + inOrder)
+        ? Optional.of(values.iterator())
+        : Optional.empty();
+  }
+}
