@@ -100,4 +100,20 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- The dashboard shows the manual's steps for each finding. -->
+        <directory>../../docs/operate</directory>
+        <targetPath>io/troupe/management/internal/dashboard</targetPath>
+        <includes>
+          <include>findings.md</include>
+        </includes>
+      </resource>
+    </resources>
+  </build>
 </project>

@@ -18,6 +18,9 @@ import java.util.Optional;
 
 /** A headless Chromium, driven by WebDriver over HTTP. */
 final class Browser implements AutoCloseable {
+  private static final String TAB = "\uE004";
+  private static final String ENTER = "\uE007";
+
   private final Program driver;
   private final URI session;
 
@@ -72,6 +75,30 @@ final class Browser implements AutoCloseable {
 
   void open(URI page) {
     post("/url", Map.of("url", page.toString()));
+  }
+
+  /** Presses the browser's button. */
+  void back() {
+    post("/back", Map.of());
+  }
+
+  /** Presses Tab until an element has the focus, and then Enter. */
+  void enter(String selector) {
+    for (int tabs = 0;
+        !eval("document.activeElement.matches(arguments[0])", selector).asBoolean();
+        tabs++) {
+      assertThat(tabs).as("presses of Tab up to %s", selector).isLessThan(100);
+      press(TAB);
+    }
+    press(ENTER);
+  }
+
+  private void press(String key) {
+    List<?> strokes =
+        List.of(Map.of("type", "keyDown", "value", key), Map.of("type", "keyUp", "value", key));
+    post(
+        "/actions",
+        Map.of("actions", List.of(Map.of("type", "key", "id", "keys", "actions", strokes))));
   }
 
   /** Sets the size of the screen, and whether the user prefers "light" or "dark". */
@@ -150,10 +177,16 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * Checks that the page fits a phone and a desktop, and follows the user's color scheme. Leaves a
-   * picture of each in {@code target/screenshots}, and ends on the light desktop.
+   * Checks that the page fits a phone and a desktop, follows the user's color scheme, and has asked
+   * no other host. Leaves a picture of each in {@code target/screenshots}, and ends on the light
+   * desktop.
    */
   void checkLayouts(String name) throws IOException {
+    assertThat(
+            eval(
+                "performance.getEntriesByType('resource').map(it => it.name).filter(it =>"
+                    + " !it.startsWith(location.origin))"))
+        .isEmpty();
     Path pictures = Files.createDirectories(Path.of("target/screenshots"));
     for (int width : List.of(360, 1280)) {
       for (String scheme : List.of("dark", "light")) {

@@ -15,6 +15,7 @@ import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
+import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.ProjectionSlot;
 import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.testkit.multijvm.Waiting;
@@ -25,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -112,22 +114,20 @@ class DashboardEntityTest {
       throws IOException {
     browser.emulate(1280, 900, "dark");
     browser.open(page);
+    goTo("entities");
     browser.await("#types", Pattern.quote(MARKUP));
     browser.await("#role", "need a token");
     browser.type("#token", "not-" + TOKEN);
     browser.await("#role", "does not accept this token");
     enterToken();
-    browser.type("#entity-type", MARKUP);
-    browser.type("#entity-id", MARKUP);
-    browser.click("#look button");
-    browser.await("#found", "Present state, after event 12.*Event 12.*Event 3.*Older events");
-    browser.click("#found button");
-    browser.await("#found", "Event 3.*Event 2.*Event 1");
+    openEntity(MARKUP);
+    browser.await("#state", "Present state.*at number 12");
+    browser.await("#timeline", "Event 12.*Event 1 ");
 
-    assertThat(browser.text(".place strong")).isEqualTo(MARKUP + "|" + MARKUP);
-    assertThat(browser.text(".record .class").lines()).hasSize(13).containsOnly("java.lang.String");
+    assertThat(browser.text("#place h2")).isEqualTo(MARKUP + " " + MARKUP);
+    assertThat(browser.text(".class").lines()).hasSize(13).containsOnly("String");
     assertThat(browser.text(".record .tag").lines()).hasSize(12).containsOnly(MARKUP);
-    assertThat(browser.text(".record pre").lines()).hasSize(13).allMatch(it -> it.contains("<img"));
+    assertThat(browser.text("pre").lines()).hasSize(13).allMatch(it -> it.contains("<img"));
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("entity");
     assertThat(browser.errors()).isEmpty();
@@ -149,11 +149,11 @@ class DashboardEntityTest {
     browser.emulate(1280, 900, "light");
     browser.open(page);
     enterToken();
-    browser.type("#entity-type", MARKUP);
-    browser.type("#entity-id", MARKUP);
-    browser.click("#look button");
+    openEntity(MARKUP);
 
-    browser.await("#found", "Mendedto event 7Its state rests on the mend at event 12");
+    browser.await("#place", "Mended: to event 7. Its state rests on the mend at event 12");
+    browser.await("#timeline", "went back to event 7.*Event 12");
+    assertThat(browser.text(".event .bad").lines()).hasSize(5).containsOnly("taken back");
 
     browser.checkLayouts("mended");
     assertThat(browser.errors()).isEmpty();
@@ -178,23 +178,23 @@ class DashboardEntityTest {
     browser.emulate(1280, 900, "light");
     browser.open(page);
 
+    goTo("deliveries");
     browser.await("#deliveries", "12sends waiting1timers waiting1failing[1-9]\\d* soldest");
+    goTo("");
     browser.await("#problems", "has been due for over 1 s");
     enterToken();
-    browser.click("#stuck");
-    browser.await("#found", "Send to .*number \\d+ of Sender.*Failed \\d+ time.*is not started");
+    goTo("deliveries");
+    browser.await("#stuck", "Send to .*of Sender.*number \\d+.*Failed \\d+ time.*is not started");
 
     assertThat(browser.text(".delivery pre")).isEqualTo(MARKUP);
-    assertThat(browser.text(".delivery bdi").lines())
+    assertThat(browser.text(".delivery bdi:not(.class)").lines())
         .hasSize(3)
         .allMatch(it -> it.contains("<img"));
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("stuck");
-    browser.type("#entity-type", "Sender");
-    browser.type("#entity-id", MARKUP);
-    browser.click("#look button");
-    browser.await("#found", "Send to .*More sends or timers wait.*Event 12");
-    assertThat(browser.count(".delivery")).isEqualTo(10);
+    openEntity("Sender");
+    browser.await("#timeline", "Send to .*More sends or timers wait.*Event 12");
+    assertThat(browser.count("#timeline .delivery")).isEqualTo(10);
     assertThat(browser.errors()).isEmpty();
   }
 
@@ -215,8 +215,24 @@ class DashboardEntityTest {
     sharding.entityRefOnce(type, MARKUP).tell(system.ignoreRef());
     browser.emulate(1280, 900, "light");
     browser.open(page);
+    goTo("deliveries");
     browser.await("#calls", "charge11running");
     browser.await("#deliveries", "0timers waiting1failing");
+    enterToken("r-" + TOKEN, "rita may read data");
+    browser.await("#stuck", "Failed 1 time");
+    assertThat(buttons()).doesNotContain("Try again");
+    enterToken();
+    browser.await("#stuck", "Failed 1 time");
+    browser.enter("#stuck .retry");
+    browser.await("#stuck", "The call is due now");
+    Waiting.until(
+        "the call has failed again",
+        () -> {
+          browser.click("#refresh-stuck");
+          browser.await("#stuck", "Call charge|was found");
+          return browser.text("#stuck");
+        },
+        it -> it.contains("Failed 2 times"));
 
     ShardingAdmin admin = ShardingAdmin.get(system);
     admin.pauseCalls("charge").toCompletableFuture().join();
@@ -230,13 +246,16 @@ class DashboardEntityTest {
             .slot("mail", "0-1023")
             .fail(new AFailureOfAProjectionWhoseNameIsFarTooLongForTheColumnOfItsState()));
     browser.await("#calls", "charge11paused");
-    browser.await("#problems", "calls of charge are paused");
-    enterToken();
+    goTo("");
+    browser.await("#findings", "calls-paused .*calls of charge are paused.*Remedy: .*resume");
+    browser.checkLayouts("findings");
+    browser.enter("#findings [href$=calls-paused]");
+    browser.await("#manual", "findings.md#calls-paused.*Resume");
+    browser.checkLayouts("manual");
+    goTo("projections");
     browser.await("#workers", "failing: .*ColumnOfItsState");
-    browser.type("#entity-type", "Payer");
-    browser.type("#entity-id", MARKUP);
-    browser.click("#look button");
-    browser.await("#found", "Mended.*Call charge.*Failed 1 time.*IOException");
+    openEntity("Payer");
+    browser.await("#timeline", "Call charge.*Failed 2 times.*IOException.*Mend.*Event 12");
 
     browser.checkLayouts("calls");
     assertThat(browser.count("main img")).isZero();
@@ -267,17 +286,17 @@ class DashboardEntityTest {
     Views.get(system).whenReady(view, progress -> {}).toCompletableFuture().join();
     browser.emulate(1280, 900, "light");
     browser.open(page);
-    browser.await("#types", "Viewed");
 
     enterToken();
-    browser.click("#views");
-    browser.await("#found", "marked-up.*Viewed.*12 rows");
-    browser.click("#found button");
-    browser.await("#found", "More rows");
-    browser.click("#found button");
-    browser.await("#found", ", 11");
+    goTo("views");
+    browser.await("#views", "marked-up.*Viewed.*12 rows");
+    browser.enter("#views a");
+    browser.await("#rows", "Next page");
+    assertThat(browser.text(".record pre").lines()).hasSize(10).containsOnly(MARKUP);
+    browser.enter("#rows .pager a");
+    browser.await("#rows", ", 11");
 
-    assertThat(browser.text(".record pre").lines()).hasSize(12).containsOnly(MARKUP);
+    assertThat(browser.text(".record pre").lines()).hasSize(2).containsOnly(MARKUP);
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("view");
     assertThat(browser.errors()).isEmpty();
@@ -342,12 +361,16 @@ class DashboardEntityTest {
     browser.await("#problems", "3 of type Broken");
     assertThat(browser.text("body")).doesNotContain("anna");
     enterToken();
+    goTo("entities");
     browser.click("#list-failing");
     browser.await("#failing-list", "3 cannot recover.*annaBrokenat event 1, on");
     browser.click("#list-busiest");
     browser.await("#busiest-list", "EntitieshatItem.*maskItem.*ShardsShard");
     browser.click("#failing-list .link");
-    browser.await("#found", "Broken.*Event 1.*java.lang.String");
+    browser.await("#timeline", "Event 1 String");
+    browser.await("#state .gap", "cannot recover");
+    browser.back();
+    browser.await("#failing-list", "anna");
 
     assertThat(browser.text("#failing-list .link").lines()).contains(MARKUP);
     assertThat(browser.text("#failing-list pre")).contains("IllegalStateException: " + MARKUP);
@@ -371,6 +394,7 @@ class DashboardEntityTest {
     slot.reset(4711L).toCompletableFuture().join();
     browser.emulate(1280, 900, "light");
     browser.open(page);
+    goTo("projections");
     browser.await("#projections-note", "1 worker, 0 failing");
     enterToken();
     browser.await("#workers", "mail.*" + Pattern.quote(MARKUP) + ".*stopped.*4711");
@@ -408,6 +432,7 @@ class DashboardEntityTest {
     browser.await("#problems", "1 ask timed out.*all served now");
     browser.await("#jobs", "take a backup on .*done");
     browser.await("#backup", "\\d s ago");
+    goTo("entities");
     browser.await("#types", "very-end-1 daemon2.*mail daemon2");
     assertThat(
             browser
@@ -427,6 +452,7 @@ class DashboardEntityTest {
     new StoredProjections(system).slot("mail", "all").reset(1L).toCompletableFuture().join();
     browser.emulate(1280, 900, "light");
     browser.open(page);
+    goTo("projections");
     browser.await("#projections-note", "1 worker");
     browser.await("#role", "need a token");
     assertThat(buttons()).isEmpty();
@@ -434,31 +460,124 @@ class DashboardEntityTest {
 
     enterToken("w-" + TOKEN, "wanda may watch");
     browser.await("#workers", "mail");
-    assertThat(buttons())
-        .contains("List the views")
-        .doesNotContain("Look", "stuck", "Pause", "Reset");
+    assertThat(buttons()).isEmpty();
+    goTo("entities");
+    browser.await("#needs-role", "role read");
+    assertThat(buttons()).isEmpty();
     browser.checkLayouts("role-watch");
 
+    goTo("projections");
     enterToken("c-" + TOKEN, "carl may read data and change");
     browser.await("#workers", "mail");
-    assertThat(buttons()).contains("List the views", "Look", "stuck", "Pause", "Reset");
+    assertThat(buttons()).contains("Pause", "Reset");
 
     enterToken("r-" + TOKEN, "rita may read data");
     browser.await("#workers", "mail");
-    assertThat(buttons())
-        .contains("List the views", "Look", "stuck")
-        .doesNotContain("Pause", "Reset");
-    browser.type("#entity-type", MARKUP);
-    browser.type("#entity-id", MARKUP);
-    browser.click("#look button");
-    browser.await("#found", "Event 12");
+    assertThat(buttons()).doesNotContain("Pause", "Reset");
+
+    openEntity(MARKUP);
+    browser.await("#timeline", "Event 12");
     browser.checkLayouts("role-read");
     assertThat(browser.errors()).isEmpty();
 
     Files.writeString(tokens, "");
     browser.await("#role", "does not accept this token");
     assertThat(buttons()).isEmpty();
-    assertThat(browser.count("#found .record, #workers tr")).isZero();
+    assertThat(browser.count(".record, #state *, #place *, #workers tr")).isZero();
+  }
+
+  record Sum(long total, Map<String, List<Integer>> parts, String filling) {}
+
+  /** Stores as many events as it is told. Its fifth state has 10 MB. */
+  private static final class Adder extends EventSourcedBehavior<Integer, Integer, Sum> {
+    private Adder(String id) {
+      super(PersistenceId.of("Adder", id));
+    }
+
+    @Override
+    public Sum emptyState() {
+      return new Sum(Long.MAX_VALUE, Map.of(MARKUP, Collections.nCopies(70, 0)), "");
+    }
+
+    @Override
+    public CommandHandler<Integer, Integer, Sum> commandHandler() {
+      return (state, count) -> Effect().persist(Collections.nCopies(count, 1));
+    }
+
+    @Override
+    public EventHandler<Sum, Integer> eventHandler() {
+      return (sum, event) ->
+          new Sum(
+              sum.total() - event,
+              sum.parts(),
+              sum.total() == Long.MAX_VALUE - 4 ? "x".repeat(10 << 20) : "");
+    }
+  }
+
+  @Test
+  void the_keyboard_leads_through_pages_of_ids_and_of_a_million_events_to_an_earlier_state()
+      throws IOException {
+    EntityTypeKey<Integer> type = EntityTypeKey.create(Integer.class, "Adder");
+    String id = "z/../%2F+\n\u202e&id=x#";
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    sharding.init(Entity.of(type, it -> new Adder(it.getEntityId())));
+    IntStream.range(100, 155).forEach(i -> sharding.entityRefFor(type, "a" + i).tell(1));
+    EntityReader reader = EntityReader.of(system, "Adder|" + id).orElseThrow();
+    for (int part = 1; part <= 100; part++) {
+      long wanted = part * 10_000L;
+      sharding.entityRefFor(type, id).tell(10_000);
+      Waiting.until(
+          "the events are stored",
+          () -> Waiting.get(reader.lastSequenceNr()),
+          last -> last == wanted);
+    }
+    browser.emulate(1280, 900, "light");
+    browser.open(page);
+    enterToken();
+
+    goTo("entities");
+    browser.await("#types", "Adder");
+    browser.enter("#types [href$=Adder]");
+    browser.await("#ids", "^a100.*a149Next page$");
+    browser.enter("#ids .pager a");
+    browser.await("#ids", "^a150.*First page$");
+    browser.checkLayouts("ids");
+    browser.type("#entity-id", "z/");
+    browser.enter("#entity-id");
+    browser.await("#ids", "^z/../%2F\\+.u000a.u202e&id=x#$");
+    browser.enter("#ids a");
+    browser.await("#state .gap", "more than 100000 events");
+    browser.await("#timeline", "^Event 1,000,000.*Event 999,981");
+    browser.enter("#timeline .pager a");
+    browser.await("#timeline", "^Event 999,980");
+    browser.type("#event-number", "5");
+    browser.enter("#event-number");
+    browser.await("#state .gap", "only the beginning");
+    browser.await("#timeline [aria-current]", "Event 5");
+    browser.checkLayouts("gap");
+    browser.enter("[data-event='2'] a");
+
+    browser.await(".diff", "^total 9223372036854775806 → 9223372036854775805$");
+    assertThat(browser.text(":focus")).startsWith("Event 2");
+    browser.enter("#state details details summary");
+    browser.enter("#state button");
+    browser.await("#state", Pattern.quote(MARKUP) + " 70 items.*69 0");
+    browser.back();
+    browser.await("#state", "State after event 5");
+    assertThat(browser.count("main img")).isZero();
+    assertThat(browser.errors()).isEmpty();
+  }
+
+  private void goTo(String name) {
+    browser.enter("nav [href='#/" + name + "']");
+    browser.await("[data-page='" + name + "']", ".");
+  }
+
+  private void openEntity(String type) {
+    goTo("entities");
+    browser.type("#entity-type", type);
+    browser.type("#entity-id", MARKUP);
+    browser.click("#open-entity");
   }
 
   /** Returns the texts of the buttons that can be seen. */

@@ -89,16 +89,20 @@ class MonitoringTest {
     browser.await("#nodes", "rack a.*node-1.*rack b.*node-2.*rack c.*node-3.*node-4.*leads [1-9]");
     browser.await("#rate .values", "[1-9]\\d*events");
     browser.await("#persist .values", "\\d m?smedian");
-    browser.await("#types", "account[1-9]");
+
     browser.await("#ring-center", "31shards3 replicas each");
     browser.await("#problems", "all served");
     browser.await("#where", "figures of 4 nodes");
     browser.await("#asks .values", "[1-9]\\d*answered");
     browser.await("#answer .values", "\\d m?smedian");
     browser.await("#ring:not(:has(.unled))", "30");
+    browser.click("nav [href='#/entities']");
+    browser.await("#types", "account[1-9]");
     browser.type("#entity-id", "account-50");
-    browser.click("#look button");
-    browser.await("#found", "account\\|account-50shard \\d+ on node");
+    browser.click("#open-entity");
+    browser.await("#place", "account account-50shard \\d+ on node");
+    browser.click("nav [href='#/']");
+    browser.await("#problems", "all served");
 
     assertThat(browser.count("#ring .shard")).isEqualTo(31);
     assertThat(browser.count("#nodes button")).isZero();

@@ -24,22 +24,37 @@ final class DashboardFiles {
           "main.js",
           "charts.js",
           "cluster.js",
+          "deliveries.js",
           "dom.js",
+          "entities.js",
           "entity.js",
           "health.js",
           "jobs.js",
+          "json.js",
+          "manual.js",
+          "pages.js",
           "projections.js",
           "reports.js",
           "requests.js",
           "ring.js",
-          "stream.js");
+          "stream.js",
+          "timeline.js",
+          "values.js",
+          "views.js",
+          "findings.md");
 
   private static final Map<String, String> TYPES =
       Map.of(
-          "html", "text/html; charset=utf-8",
-          "css", "text/css; charset=utf-8",
-          "js", "text/javascript; charset=utf-8",
-          "svg", "image/svg+xml");
+          "html",
+          "text/html; charset=utf-8",
+          "css",
+          "text/css; charset=utf-8",
+          "js",
+          "text/javascript; charset=utf-8",
+          "md",
+          "text/plain; charset=utf-8",
+          "svg",
+          "image/svg+xml");
 
   /** With trusted types and no policy for them, no script can turn a text into markup. */
   private static final String POLICY =

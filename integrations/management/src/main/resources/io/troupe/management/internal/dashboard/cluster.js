@@ -1,7 +1,9 @@
 // Shows the nodes, what has changed, the entity types, and the counts of sends, timers and calls.
 
 import {age, byId, bytes, clock, colorOf, count, dayAndClock, el, setChildren} from './dom.js';
+import {link} from './pages.js';
 import {pointAt} from './ring.js';
+import {userText} from './values.js';
 
 const rows = new Map();
 let layout = '';
@@ -75,15 +77,24 @@ const KINDS = [['sharded-daemon-process-', 'daemon'], ['troupe-singleton-', 'sin
 /** The type of a daemon process or a singleton has its own name after a long prefix. */
 function nameOf(type) {
   const [prefix, kind] = KINDS.find(([prefix]) => type.startsWith(prefix)) ?? [''];
-  return Object.assign(el('th', '', type.slice(prefix.length), ...(kind ? [' ', el('span', 'tag', kind)] : [])), {title: type});
+  const name = userText(type.slice(prefix.length));
+  return Object.assign(el('th', '', kind || type === '(other)' ? name : link('entities', {type}, name), ...(kind ? [' ', el('span', 'tag', kind)] : [])), {title: type});
 }
 
 export function showTypes(now, own) {
   const types = now.types.filter(type => type.name !== '(other)' || Object.values(type).some(value => value > 0));
-  byId('types').replaceChildren(...types.map(type => el('tr', '', nameOf(type.name),
-    cell('Active', type.entities), cell('Messages/s', type.messages), cell('Events/s', type.events),
-    cell('Held', type.held, true), cell('Dropped', type.dropped, true), cell('Refused', type.refused, true),
-    cell('Timed out', type.timedOut, true))));
+  const table = byId('types');
+  // A type keeps its row, so that its link keeps the focus.
+  if (types.length !== table.rows.length || types.some((type, index) => table.rows[index].firstChild.title !== type.name)) {
+    table.replaceChildren(...types.map(type => el('tr', '', nameOf(type.name))));
+  }
+  types.forEach((type, index) => {
+    table.rows[index].querySelectorAll('td').forEach(old => old.remove());
+    table.rows[index].append(
+      cell('Active', type.entities), cell('Messages/s', type.messages), cell('Events/s', type.events),
+      cell('Held', type.held, true), cell('Dropped', type.dropped, true), cell('Refused', type.refused, true),
+      cell('Timed out', type.timedOut, true));
+  });
   byId('disk').textContent = own.dataBytes === null ? '' : `this node has ${bytes(own.dataBytes)} on disk, and ${bytes(own.freeBytes)} free`;
 
   const names = now.types.map(type => type.name).filter(name => name !== '(other)');
@@ -99,6 +110,8 @@ export function showDeliveries(now) {
   byId('deliveries').replaceChildren(
     figure('sends waiting', count(now.sends)), figure('timers waiting', count(now.timers)),
     figure('failing', count(now.failing), now.failing > 0), figure('oldest due', age(now.oldestDueMillis)));
+  byId('failing-count').hidden = now.failing === 0;
+  byId('failing-count').textContent = `${count(now.failing)} failing`;
   const calls = now.calls ?? [];
   byId('call-kinds').hidden = calls.length === 0;
   byId('calls').replaceChildren(...calls.map(({kind, waiting, failing, paused}) => el('tr', '',

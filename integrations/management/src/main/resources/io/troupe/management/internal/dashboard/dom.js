@@ -26,6 +26,9 @@ export function setChildren(element, ...children) {
   if (element.textContent !== children.map(child => child.textContent).join('')) element.replaceChildren(...children);
 }
 
+/** A message names commands between backticks. */
+export const words = text => text.split('`').map((part, index) => index % 2 === 0 ? part : el('code', '', part));
+
 const COLORS = 8;
 const colors = new Map();
 

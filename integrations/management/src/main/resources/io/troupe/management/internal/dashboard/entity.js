@@ -1,164 +1,72 @@
-// Looks up one entity: where it is, its present or durable state, its newest events and snapshot, and its sends
-// and timers. Also lists the stuck sends and timers of all entities, and the views with their rows.
+// The page of one entity: its place, its timeline, and its state now or after a chosen event.
 
 import {byId, count, el, plural} from './dom.js';
-import {ask, failed, onRole} from './requests.js';
+import {addressOf, fill, go, link, onPage, present} from './pages.js';
+import {ask} from './requests.js';
+import {timeline} from './timeline.js';
+import {changedValue, classOf, userText, value} from './values.js';
 
-const PAGE_EVENTS = 10;
-const PAGE_ROWS = 10;
-const MAX_DELIVERIES = 10;
+let which = {};
+let query = {};
+/** The address of the timeline that is shown. The choice of one of its events keeps it, with the focus. */
+let listed = null;
 
-const found = byId('found');
-let lastLook = 0;
+const title = (text, payload, ...more) => el('h2', '', el('span', '', text, ' ', classOf(payload)), ...more);
 
-const localTime = time => new Date(time).toLocaleString('sv');
-
-function record(title, timestamp, payload, tags = []) {
-  const text = payload.text === null ? payload.problem : payload.text + (payload.truncated ? ' …' : '');
-  return el('li', 'record',
-    el('p', '', el('strong', '', title), ...tags.map(tag => el('span', 'tag', tag)),
-      el('span', 'note', timestamp ? localTime(timestamp) : '')),
-    el('p', 'note facts-of class', payload.type ?? payload.manifest ?? ''),
-    el('pre', payload.text === null ? 'bad' : '', text));
+/** Without a recovered state, the stored state or the running entity may still tell. */
+async function presentState(entity) {
+  const {sequenceNr, state} = await ask('entity/recovered', {...entity, json: true});
+  if (state.type !== null || state.text !== null) {
+    return [title('Present state', state, el('span', 'note', `sequence number ${count(sequenceNr)}`)), ...value(state)];
+  }
+  const stored = await ask('entity/state', {...entity, json: true}, {mayLack: true});
+  const running = stored || !entity.type ? null : await ask('entity/present', entity).catch(() => null);
+  return [title('Present state', state), ...value(state),
+    ...(stored ? [el('h3', '', `As stored, at revision ${count(stored.revision)}`), ...value(stored.payload)] : []),
+    ...(running ? [el('h3', '', `In the running entity, after event ${count(running.sequenceNr)}`), ...value(running)] : [])];
 }
 
-function delivery(it, namesEntity) {
-  const item = record(it.call ? 'Call' : it.timer === null ? 'Send to' : 'Timer', it.due, it.payload);
-  item.classList.add('delivery');
-  item.querySelector('.note').prepend('due ');
-  item.querySelector('strong').append(' ', el('bdi', '', it.call ?? it.timer ?? it.receiver));
-  item.append(el('p', 'note facts-of', `number ${it.number}`, ...(namesEntity ? [' of ', el('bdi', '', it.persistenceId)] : [])));
-  if (it.key) {
-    item.append(el('p', 'note facts-of', 'key ', el('bdi', '', it.key)));
-  }
-  if (it.failures > 0) {
-    item.append(el('p', 'bad facts-of', `Failed ${plural(it.failures, 'time')}; next attempt at ${localTime(it.nextAttempt)}. Last failure: `,
-      el('bdi', '', it.lastFailure)));
-  }
-  return item;
+async function stateAfter(entity, {event, to}) {
+  const {sequenceNr, state, before} = await ask('entity/recovered', {...entity, event, json: true});
+  return [title(`State after event ${count(sequenceNr)}`, state, link('entity', {...entity, to}, 'Show the present')), ...changedValue(before, state)];
 }
 
-async function listStuck() {
-  const {deliveries, more, silentShards} = await ask('deliveries', {limit: MAX_DELIVERIES});
+function heading({type, id}, {persistenceId, shard, nodes, leader, lastSequenceNr, mend}) {
   return [
-    deliveries.length > 0
-      ? el('ol', 'records', ...deliveries.map(it => delivery(it, true)))
-      : el('p', 'note', 'No send, timer or call was found that fails or is overdue.'),
-    ...(more ? [el('p', 'note', 'These are the oldest: ', el('code', '', 'troupe deliveries'), ' lists more.')] : []),
-    ...(silentShards.length > 0 ? [el('p', 'bad', `${plural(silentShards.length, 'shard')} did not answer.`)] : [])];
+    el('h2', '', ...(type ? [link('entities', {type}, userText(type)), ' ', userText(id)] : [userText(persistenceId)])),
+    el('p', 'note', `shard ${shard} on ${nodes.join(', ')}; ${leader === null ? 'no leader known' : `led by ${leader}`}`,
+      lastSequenceNr === null ? '' : `; ${plural(lastSequenceNr, 'event')}`),
+    mend ? el('p', 'mended', `Mended: ${mend.request ?? 'in another store'}.`,
+      mend.sequenceNr > 0 ? ` Its state rests on the mend at event ${count(mend.sequenceNr)}.` : '') : ''];
 }
 
-/** Adds the events up to a sequence number, the newest first, and a button for those before. */
-async function addEvents(list, which, last) {
-  const from = Math.max(1, last - PAGE_EVENTS + 1);
-  const events = [];
-  for (let next = from; next !== null && next <= last;) {
-    const page = await ask('entity/events', {...which, from: next, limit: last - next + 1});
-    events.push(...page.events.filter(event => event.sequenceNr <= last));
-    next = page.next;
+const events = () => [...byId('timeline').querySelectorAll('.event')];
+
+const markChosen = () => events().forEach(it => { it.ariaCurrent = it.dataset.event === query.event ? 'true' : null; });
+
+function show(wanted) {
+  query = wanted;
+  const entity = which = present({type: query.type, id: query.id, 'persistence-id': query['persistence-id']});
+  const address = addressOf('entity', {...entity, to: query.to});
+  if (address !== listed || !events().some(it => it.dataset.event === query.event)) {
+    listed = address;
+    const place = ask('entity', entity);
+    fill(byId('place'), place.then(it => heading(entity, it)));
+    fill(byId('timeline'), place.then(it => timeline(entity, wanted, it))).then(markChosen);
   }
-  list.append(...events.reverse().map(event => record(`Event ${count(event.sequenceNr)}`, event.timestamp, event.payload, event.tags)));
-  if (from > 1 && events.at(-1)?.sequenceNr === from) {
-    const older = el('button', 'quiet', 'Older events');
-    const item = el('li', '', older);
-    older.addEventListener('click', () => {
-      item.remove();
-      addEvents(list, which, from - 1).catch(failure => list.append(el('li', '', failed(failure))));
-    });
-    list.append(item);
-  }
+  markChosen();
+  fill(byId('state'), query.event ? stateAfter(entity, query) : presentState(entity)).then(() => {
+    // On a phone, the state stands above the timeline.
+    if (query.event && getComputedStyle(byId('state')).position !== 'sticky') byId('state').scrollIntoView();
+  });
 }
 
-/** Never fails, so that the events of a busy entity are still shown. */
-function presentState(which, place) {
-  return ask('entity/present', which, {mayLack: true}).then(
-    state => state !== null ? [record(`Present state, after event ${count(state.sequenceNr)}`, null, state)]
-      : place.lastSequenceNr > 0 ? [el('li', 'note', 'No present state: it does not run now, or is no EventSourcedBehavior. Looking does not start it.')] : [],
-    failure => [el('li', 'bad', failure.message)]);
-}
-
-function mark({request, sequenceNr}) {
-  return el('li', 'record mend',
-    el('p', '', el('strong', '', 'Mended'), el('span', 'tag', request ?? 'in another store')),
-    ...(sequenceNr > 0 ? [el('p', 'note facts-of', `Its state rests on the mend at event ${count(sequenceNr)}.`)] : []));
-}
-
-async function describe(which) {
-  const place = await ask('entity', which);
-  const [present, {snapshots}, state, waiting] = await Promise.all([which.type ? presentState(which, place) : [],
-    ask('entity/snapshots', {...which, limit: 1}), ask('entity/state', which, {mayLack: true}), ask('entity/deliveries', {...which, limit: MAX_DELIVERIES})]);
-  const list = el('ol', 'records',
-    ...(place.mend ? [mark(place.mend)] : []),
-    ...present,
-    ...waiting.deliveries.map(it => delivery(it, false)),
-    ...(waiting.next === null ? [] : [el('li', 'note', 'More sends or timers wait: ', el('code', '', 'troupe entity'), ' lists them.')]),
-    ...(state ? [record(`State, revision ${count(state.revision)}`, null, state.payload)] : []),
-    ...snapshots.map(it => record(`Snapshot at ${count(it.sequenceNr)}`, it.timestamp, it.payload)));
-  await addEvents(list, which, place.lastSequenceNr);
-  const leader = place.leader === null ? 'no leader known' : `led by ${place.leader}`;
-  return [
-    el('p', 'place', el('strong', '', place.persistenceId),
-      el('span', 'note', `shard ${place.shard} on ${place.nodes.join(', ')}; ${leader}; ${plural(place.lastSequenceNr, 'event')}`)),
-    list.children.length > 0 ? list : el('p', 'note', 'Nothing is stored under this id.')];
-}
-
-/** Adds a page of a view's rows, and a button for the next. */
-async function addRows(list, view, after) {
-  const {rows, next} = await ask('views/rows', {view, limit: PAGE_ROWS, ...(after ? {after} : {})});
-  list.append(...rows.map(row => record(el('bdi', '', row.key.join(', ')), null, row.payload, [row.persistenceId])));
-  if (next !== null) {
-    const more = el('button', 'quiet', 'More rows');
-    const item = el('li', '', more);
-    more.addEventListener('click', () => {
-      item.remove();
-      addRows(list, view, next).catch(failure => list.append(el('li', '', failed(failure))));
-    });
-    list.append(item);
-  }
-}
-
-async function listRows(view) {
-  const list = el('ol', 'records');
-  await addRows(list, view, null);
-  return [el('p', 'place', el('strong', '', view)), list.children.length > 0 ? list : el('p', 'note', 'This view has no rows.')];
-}
-
-function summary(view) {
-  const open = el('button', 'quiet', 'Show the rows');
-  open.dataset.needs = 'read';
-  open.addEventListener('click', () => show(listRows(view.name)));
-  const progress = Object.assign(el('progress', ''), {max: Math.max(1, view.total), value: view.done});
-  return el('li', 'record view',
-    el('p', '', el('strong', '', view.name), ...view.types.map(type => el('span', 'tag', type)), el('span', 'note', plural(view.rows, 'row'))),
-    el('p', 'note facts-of', ...(view.ready ? [open] : [progress, ` Being built: ${count(view.done)} of ${count(view.total)} entities`])),
-    ...(view.failure === null ? [] : [el('p', 'bad facts-of', el('bdi', '', view.failure))]));
-}
-
-async function listViews() {
-  const {views} = await ask('views', {});
-  return [views.length > 0 ? el('ol', 'records', ...views.map(summary)) : el('p', 'note', 'The store has no view.')];
-}
-
-/** Shows the answer to the last question only. */
-async function show(answer) {
-  const look = ++lastLook;
-  found.replaceChildren(el('p', 'note', 'Asking …'));
-  const shown = await answer.catch(failure => [failed(failure)]);
-  if (look === lastLook) found.replaceChildren(...shown);
-}
-
-/** Shows an entity that another part of the page names. */
-export function lookInto(type, id, persistenceId) {
-  byId('entity-type').value = type;
-  byId('entity-id').value = id;
-  byId('entity').scrollIntoView();
-  show(describe(persistenceId && persistenceId !== `${type}|${id}` ? {'persistence-id': persistenceId} : {type, id}));
-}
-
-byId('look').addEventListener('submit', event => {
-  event.preventDefault();
-  show(describe({type: byId('entity-type').value, id: byId('entity-id').value}));
+onPage('entity', show);
+byId('refresh-entity').addEventListener('click', () => {
+  listed = null;
+  show(query);
 });
-byId('stuck').addEventListener('click', () => show(listStuck()));
-byId('views').addEventListener('click', () => show(listViews()));
-onRole(() => show(Promise.resolve([])));
+byId('jump').addEventListener('submit', submit => {
+  submit.preventDefault();
+  go('entity', {...which, event: byId('event-number').valueAsNumber});
+});

@@ -1,6 +1,7 @@
 // Says how the cluster is, and what its callers have felt: in a few words, and line by line.
 
-import {byId, dayAndClock, el, plural, setChildren, setText} from './dom.js';
+import {byId, dayAndClock, el, plural, setChildren, setText, words} from './dom.js';
+import {link} from './pages.js';
 
 export function showVerdict(kind, text, node) {
   byId('verdict').className = `pill ${kind}`;
@@ -8,10 +9,20 @@ export function showVerdict(kind, text, node) {
   document.title = `${text} · ${node ?? 'Troupe'}`;
 }
 
-/** A problem names commands between backticks. */
-const words = text => text.split('`').map((part, index) => index % 2 === 0 ? part : el('code', '', part));
+/** Keeps the item of a finding whose text changes, so that its link keeps the focus. */
+function showFindings(findings) {
+  const list = byId('findings');
+  const heads = findings.map(({code, severity}) => `${severity} ${code}`);
+  if (list.dataset.heads !== heads.join()) {
+    list.dataset.heads = heads.join();
+    list.replaceChildren(...findings.map(({code, severity}) => el('li', severity,
+      el('p', 'head', el('strong', '', code), ' ', el('span', 'tag', severity), ' ', link('manual', {finding: code}, 'Manual')), el('div', ''))));
+  }
+  findings.forEach(({summary, remedy}, index) => setChildren(list.children[index].lastChild,
+    el('p', '', ...words(summary)), el('p', 'note', ...(remedy ? ['Remedy: ', ...words(remedy)] : []))));
+}
 
-export function showHealth(cluster, {now, gone, problems}) {
+export function showHealth(cluster, {now, gone, problems, findings}) {
   const down = cluster.shards.filter(shard => !shard.served).length;
   const failed = now.failed.timedOut + now.failed.refused;
   const failedEver = now.types.reduce((sum, type) => sum + type.timedOut + type.refused, 0);
@@ -34,8 +45,9 @@ export function showHealth(cluster, {now, gone, problems}) {
   const isStoreFine = cluster.problems.length === 0 && cluster.notReady.length === 0;
   const served = `${plural(cluster.shards.length, 'shard')} on ${plural(cluster.nodes.length, 'node')}, all served`;
   const lines = (className, ...texts) => texts.filter(Boolean).map(text => el('li', className, ...words(text)));
-  setChildren(byId('problems'),
-    ...lines('problem', ...problems),
+  showFindings(findings);
+  setChildren(byId('remarks'),
+    ...lines('problem', ...problems.slice(findings.length)),
     ...lines('fine', isStoreFine && (troubles.length > 0 ? `${served} now.` : `No problems. ${served}.`)),
     ...lines('remark',
       failed === 0 && failedEver > 0 && `${plural(failedEver, 'ask')} failed since the nodes started, but none in the last 5 minutes.`,

@@ -2,15 +2,20 @@
 
 import {showCharts} from './charts.js';
 import {showChanges, showDeliveries, showGone, showNodes, showTypes} from './cluster.js';
+import './deliveries.js';
 import {byId, clock, colorOf, plural, setText} from './dom.js';
+import './entities.js';
 import './entity.js';
 import {showHealth, showVerdict} from './health.js';
 import {showJobs} from './jobs.js';
+import './manual.js';
+import {startPages} from './pages.js';
 import {refreshProjections} from './projections.js';
 import {refreshRole} from './requests.js';
 import './reports.js';
 import {showRing} from './ring.js';
 import {follow} from './stream.js';
+import './views.js';
 
 const KEPT_MILLIS = 300_000;
 const MAX_CHANGES = 50;
@@ -63,4 +68,5 @@ function onLost(reason) {
   showVerdict('bad', 'No connection', cluster?.node);
 }
 
+startPages();
 follow('dashboard/events', onMessage, onLost);

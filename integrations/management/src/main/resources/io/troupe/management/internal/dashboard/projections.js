@@ -1,6 +1,7 @@
 // Lists the workers of all projections, and pauses, resumes or resets one.
 
 import {age, byId, count, el, millis, plural, setText} from './dom.js';
+import {isShown} from './pages.js';
 import {ask, failed, may, onRole} from './requests.js';
 
 const INTERVAL_MILLIS = 3000;
@@ -68,7 +69,6 @@ async function look() {
 
 /** Without the token, the page knows only the number of workers. */
 function showCard() {
-  byId('projections').hidden = rows.size === 0 && counted.all === 0;
   byId('worker-table').hidden = rows.size === 0;
   byId('list-workers').hidden = rows.size > 0;
   setText(byId('projections-note'), rows.size === 0 ? `${plural(counted.all, 'worker')}, ${count(counted.failing)} failing`
@@ -95,7 +95,7 @@ onRole(() => {
 export async function refreshProjections(workers) {
   counted = workers;
   showCard();
-  if (byId('projections').hidden || !may('watch')) return;
+  if (!isShown('projections') || !may('watch')) return;
   if (isLooking || performance.now() < nextMillis) return;
   isLooking = true;
   await look();

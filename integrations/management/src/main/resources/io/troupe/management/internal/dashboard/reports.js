@@ -1,19 +1,14 @@
 // Lists the failing entities, and the busiest entities and shards. Each asks all nodes, so only a click does it.
 
 import {byId, clock, count, el} from './dom.js';
-import {lookInto} from './entity.js';
 import {ask, failed, onRole} from './requests.js';
+import {entityLink, userText} from './values.js';
 
 const MAX_FAILING = 20;
 const MAX_BUSY = 8;
 const STEPS = {event: 'at event', snapshot: 'at snapshot', state: 'at revision', completion: 'after event'};
 
-function named({type, id, persistenceId}) {
-  const open = el('button', 'link', el('bdi', '', id));
-  open.title = 'Look into this entity';
-  open.addEventListener('click', () => lookInto(type, id, persistenceId));
-  return [open, el('bdi', 'tag', type)];
-}
+const named = ({type, id, persistenceId}) => [entityLink(persistenceId || `${type}|${id}`, id), userText(type, 'tag')];
 
 const silence = nodes => nodes.length === 0 ? [] : [el('p', 'bad', `No answer came from ${nodes.join(', ')}, so the list may be incomplete.`)];
 

@@ -4,12 +4,15 @@ import {byId, el, setText} from './dom.js';
 
 const TIMEOUT_MILLIS = 15_000;
 const TYPING_MILLIS = 400;
+/** The page checks its token so often, and so forgets its data soon after the token is revoked. */
+const RECHECK_MILLIS = 5000;
 const ROLES = ['watch', 'read', 'change'];
 const ALLOWED = {watch: 'may watch', read: 'may read data', change: 'may read data and change'};
 
 let role = null;
 let isRoleKnown = false;
 let lastCheck = 0;
+let checkedMillis = 0;
 let typing = null;
 /** Follows its field when the typing pauses, so that no part of a token is sent. */
 let token = '';
@@ -46,6 +49,7 @@ export const onRole = listener => document.addEventListener('role', listener);
 async function checkRole() {
   const own = ++lastCheck;
   isRoleKnown = true;
+  checkedMillis = performance.now();
   const answer = await ask('role', {}).catch(failure => failure);
   if (own !== lastCheck) return;
   const hasFailed = answer instanceof Error;
@@ -60,9 +64,9 @@ async function checkRole() {
   if (role !== before) document.dispatchEvent(new Event('role'));
 }
 
-/** Asks for the role, unless the node has told it. Call it whenever the node has shown that it runs. */
+/** Asks for the role, unless the node has just told it. Call it whenever the node has shown that it runs. */
 export function refreshRole() {
-  if (!isRoleKnown) checkRole();
+  if (!isRoleKnown || (token !== '' && role !== null && performance.now() - checkedMillis > RECHECK_MILLIS)) checkRole();
 }
 
 byId('token').addEventListener('input', () => {

@@ -1,0 +1,73 @@
+// Shows the page that the address names. The address is the fragment, so ids reach no log of a proxy through it.
+
+import {byId, el} from './dom.js';
+import {failed, may, onRole} from './requests.js';
+
+const pages = new Map();
+const lastFills = new WeakMap();
+let shown = null;
+
+/** Leaves out the parameters without a value. */
+export const present = query => Object.fromEntries(Object.entries(query).filter(([, value]) => (value ?? '') !== ''));
+
+export const addressOf = (page, query = {}) => `#/${page}?${new URLSearchParams(present(query))}`.replace(/\?$/, '');
+
+export const link = (page, query, ...children) => Object.assign(el('a', 'link', ...children), {href: addressOf(page, query)});
+
+export const isShown = page => shown === page;
+
+/** Has show(query) called for each address of a page, if the caller has the role that the page needs. */
+export const onPage = (page, show) => pages.set(page, show);
+
+/** Goes to an address, or reads its page again. */
+export function go(page, query) {
+  if (location.hash === addressOf(page, query)) showPage();
+  else location.hash = addressOf(page, query);
+}
+
+/** Shows the elements of a promise, unless a later one was given for the same place. The focus stays in that place. */
+export async function fill(place, answer) {
+  if (place.contains(document.activeElement)) Object.assign(place, {tabIndex: -1}).focus();
+  lastFills.set(place, answer);
+  place.classList.add('filled');
+  place.replaceChildren(el('p', 'note', 'Asking …'));
+  const children = await answer.catch(failure => [failed(failure)]);
+  if (lastFills.get(place) === answer) place.replaceChildren(...children);
+}
+
+export function clear(place) {
+  lastFills.delete(place);
+  place.replaceChildren();
+}
+
+/** Returns the links below a page of a list, whose cursor is the parameter "after". */
+export const pager = (page, query, next) => el('p', 'pager',
+  query.after ? link(page, {...query, after: null}, 'First page') : '',
+  next ? link(page, {...query, after: next}, 'Next page') : '');
+
+function showPage() {
+  const [, path, query] = /^#?\/?([^?]*)\??(.*)$/s.exec(location.hash);
+  const all = [...document.querySelectorAll('[data-page]')];
+  const page = all.find(it => it.dataset.page === path) ?? byId('no-page');
+  const {role, tab = path} = page.dataset;
+  const isAllowed = !role || may(role);
+  all.forEach(it => { it.hidden = it !== page; });
+  document.querySelectorAll('nav a').forEach(it => { it.ariaCurrent = it.hash === `#/${tab}` ? 'page' : null; });
+  byId('needs-role').hidden = isAllowed;
+  byId('needs-role').textContent = `The data on this page needs a token with the role ${role}.`;
+  if (shown !== null && shown !== path) {
+    document.querySelector('main').focus({preventScroll: true});
+    scrollTo(0, 0);
+  }
+  shown = path;
+  if (isAllowed) pages.get(path)?.(Object.fromEntries(new URLSearchParams(query)));
+}
+
+export function startPages() {
+  addEventListener('hashchange', showPage);
+  onRole(() => {
+    document.querySelectorAll('.filled').forEach(clear);
+    showPage();
+  });
+  showPage();
+}
