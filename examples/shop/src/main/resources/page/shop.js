@@ -6,6 +6,7 @@ const pause = millis => new Promise(done => setTimeout(done, millis));
 
 let items = [];
 let cart = null;
+let dashboard = null; // of a node that is up
 let actions = Promise.resolve();
 let version = 0; // grows with each action, so that an older reading does not replace its result
 
@@ -20,6 +21,12 @@ const button = (text, className, action, more) =>
   el("button", { className, onclick: () => act(action), ...more }, text);
 const quiet = text => el("span", { className: "quiet" }, text);
 const row = (text, ...rest) => el("li", {}, el("span", {}, text), ...rest);
+
+/** An order has the id of its cart, and links to that entity's page in the dashboard. */
+function orderLink(id) {
+  const href = `${dashboard}#/entity?${new URLSearchParams({ type: "Cart", id })}`;
+  return el("a", { title: `Order ${id}`, ...(dashboard && { href, target: "_blank" }) }, `#${id.slice(0, 8)}`);
+}
 
 /** Keeps the elements that have not changed, so that they keep the focus and take clicks. */
 function show(id, children) {
@@ -124,7 +131,7 @@ async function refreshShop() {
   show("items", items.map(product));
   show("popular", popular.map(item => row(item.name, quiet(`${item.stock.sold} sold`))));
   show("carts", mine.carts.map(one => row(
-    new Date(one.created).toLocaleTimeString("en-GB") + " · " + STATUS[one.progress.status],
+    el("span", {}, orderLink(one.id), el("br", {}), new Date(one.created).toLocaleTimeString("en-GB") + " · " + STATUS[one.progress.status]),
     quiet(money(one.cents)),
     button("Show", "", async () => { cart = await get(`api/carts/${one.id}`); }, { value: one.id }))));
   showCart();
@@ -139,12 +146,13 @@ async function refreshSurroundings() {
     return el("li", { id: name }, name, el("span", { className: state }, "● " + state),
       el("button", { onclick }, verb));
   }));
-  const running = status.nodes.find(node => node.state === "up");
-  Object.assign($("dashboard"), { hidden: !running, href: running?.dashboard ?? "" });
+  dashboard = status.nodes.find(node => node.state === "up")?.dashboard;
+  Object.assign($("dashboard"), { hidden: !dashboard, href: dashboard ?? "" });
   showSystem("provider", status.provider, "payment");
-  show("charges", status.provider.latest.map(charge => row(charge.state, quiet(money(charge.cents)))));
+  show("charges", status.provider.latest.map(charge =>
+    row(charge.state, orderLink(charge.payment.split("/")[0]), quiet(money(charge.cents)))));
   showSystem("warehouse", status.warehouse, "order");
-  show("orders", status.warehouse.latest.map(order => row(order.customer, quiet(money(order.cents)))));
+  show("orders", status.warehouse.latest.map(order => row(order.customer, orderLink(order.id), quiet(money(order.cents)))));
 }
 
 function showSystem(id, { broken, count, requests }, noun) {

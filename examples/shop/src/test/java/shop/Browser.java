@@ -86,6 +86,11 @@ final class Browser implements AutoCloseable {
     post("url", Map.of("url", page.toString()));
   }
 
+  /** Presses the browser's button. */
+  void back() {
+    post("back", Map.of());
+  }
+
   /** Returns the value of an expression, which finds its arguments in {@code arguments}. */
   JsonNode eval(String expression, Object... arguments) {
     return post(
@@ -131,7 +136,7 @@ final class Browser implements AutoCloseable {
   }
 
   /** Leaves a picture in {@code target/screenshots}, and returns the width that the page takes. */
-  int photograph(int width, String scheme) throws IOException {
+  int photograph(String name, int width, String scheme) throws IOException {
     devTools(
         "Emulation.setEmulatedMedia",
         Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", scheme))));
@@ -139,7 +144,9 @@ final class Browser implements AutoCloseable {
     resize(width, eval("document.body.scrollHeight").asInt());
     String png = devTools("Page.captureScreenshot", Map.of()).get("data").asText();
     Path pictures = Files.createDirectories(Path.of("target", "screenshots"));
-    Files.write(pictures.resolve(width + "-" + scheme + ".png"), Base64.getDecoder().decode(png));
+    Files.write(
+        pictures.resolve(name + "-" + width + "-" + scheme + ".png"),
+        Base64.getDecoder().decode(png));
     return eval("document.documentElement.scrollWidth").asInt();
   }
 

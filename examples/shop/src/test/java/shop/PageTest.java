@@ -50,6 +50,10 @@ class PageTest {
       page.click("#pay");
       page.await("#cart-status", "paying");
       Client.await("the charge is repeated", shop.provider()::requests, all -> all > 3);
+      followTheFailingCharge(page);
+      page.open(shop.uri());
+      page.type("#customer", MARKUP);
+      page.await("#provider", "broken");
       page.click("#provider button");
       page.await("#carts", "ordered");
       page.await("#provider", "2 payments from");
@@ -66,8 +70,8 @@ class PageTest {
       page.await("#item-drum", "11 in stock, 1 reserved");
       page.click("#warehouse button");
       page.await("#warehouse", "broken");
-      assertEquals(360, page.photograph(360, "dark"));
-      assertEquals(1280, page.photograph(1280, "light"));
+      assertEquals(360, page.photograph("shop", 360, "dark"));
+      assertEquals(1280, page.photograph("shop", 1280, "light"));
 
       // Without a majority the page waits. The click counts once, and the reservation expires.
       page.click("#node-2 button");
@@ -81,13 +85,42 @@ class PageTest {
       assertEquals(70, new Client(shop.uri()).stock("lantern").available());
       assertEquals(List.of(), page.errors());
 
-      page.open(URI.create(page.eval("document.getElementById('dashboard').href").asText()));
-      page.await("#types", "Item");
-      page.await("#entity", "Look");
-      page.type("#entity-type", "Item");
-      page.type("#entity-id", "mask");
-      page.click("#look button");
-      page.await("#found", "shop.Item$");
+      String order = shop.warehouse().orders().get(0).get("id").asText();
+      page.await("#charges", "#" + order.substring(0, 8));
+      follow(page, "#orders a");
+      page.await("#place", order);
+      page.await("#state", "ORDERED");
     }
+  }
+
+  private static void follow(Browser page, String link) {
+    page.open(URI.create(page.eval("document.querySelector(arguments[0]).href", link).asText()));
+  }
+
+  /** Three clicks lead from the dashboard's first page to an earlier state of the charge's cart. */
+  private static void followTheFailingCharge(Browser page) throws IOException {
+    follow(page, "#dashboard");
+    page.await("nav", "1 failing");
+    page.await("#findings", "node-down");
+    photograph(page, "cluster");
+    page.click("nav [href='#/deliveries']");
+    page.await("#stuck", "Call charge");
+    photograph(page, "deliveries");
+    page.click("#stuck .owner a");
+    page.await("#state", "PAYING");
+    page.await("#timeline", "Call charge");
+    page.click("[data-event='3'] a");
+    page.await("#state .diff", "lines.mask.quantity 1 → 2");
+    photograph(page, "cart");
+
+    page.back();
+    page.await("#state", "PAYING");
+    page.back();
+    page.await("[data-page]:not([hidden])", "Failing or overdue");
+  }
+
+  private static void photograph(Browser page, String name) throws IOException {
+    assertEquals(360, page.photograph(name, 360, "dark"));
+    assertEquals(1280, page.photograph(name, 1280, "light"));
   }
 }

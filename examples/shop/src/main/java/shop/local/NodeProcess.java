@@ -70,6 +70,7 @@ public final class NodeProcess {
     int[] ports = freePorts(3 * NODES);
     List<String> common = new ArrayList<>(options);
     common.add("-Dtroupe.sharding.shards=7"); // few, as the nodes share one machine
+    common.add("-Dtroupe.management.locations.0=" + directory.toAbsolutePath()); // for exports
     for (int i = 0; i < NODES; i++) {
       common.add("-Dtroupe.sharding.founding-nodes." + i + "=node-" + (i + 1));
       common.add("-Dpekko.cluster.seed-nodes." + i + "=pekko://shop@127.0.0.1:" + ports[i]);
