@@ -1,0 +1,413 @@
+package io.troupe.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Pace;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.spi.ObjectJson;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.NoSerializationVerificationNeeded;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
+import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.RecoveryCompleted;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.Effect;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.apache.pekko.protobufv3.internal.ByteString;
+import org.apache.pekko.protobufv3.internal.BytesValue;
+import org.apache.pekko.protobufv3.internal.Field;
+import org.apache.pekko.protobufv3.internal.ListValue;
+import org.apache.pekko.protobufv3.internal.Option;
+import org.apache.pekko.protobufv3.internal.Struct;
+import org.apache.pekko.protobufv3.internal.Timestamp;
+import org.apache.pekko.protobufv3.internal.UInt64Value;
+import org.apache.pekko.protobufv3.internal.Value;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Users' objects as JSON: in earlier states, in the command {@code entity}, and in tables. */
+class BrowsingTest {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final HttpClient HTTP =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private static final String ODD = "../<b>\"a\"</b>\n\u0000";
+  private static final Set<String> STARTED = ConcurrentHashMap.newKeySet();
+  private static final AtomicInteger SIGNALS = new AtomicInteger();
+
+  @TempDir private static Path directory;
+  private static NotesApplication node;
+
+  interface Cbor {}
+
+  record Put(String text, @JsonProperty("big") long number) implements Cbor {}
+
+  record Card(String owner, int pin) implements Cbor {
+    @Override
+    public String toString() {
+      return "Card[owner=" + owner + ", pin=***]";
+    }
+  }
+
+  /** Is changed in place, as a state may be. */
+  record Content(List<Object> items) implements Cbor {}
+
+  record Store(List<Object> events, ActorRef<String> replyTo)
+      implements NoSerializationVerificationNeeded {}
+
+  private static final class Box extends EventSourcedBehavior<Store, Object, Content> {
+    Box(String type, String id) {
+      super(PersistenceId.of(type, id));
+    }
+
+    @Override
+    public Content emptyState() {
+      return new Content(new ArrayList<>());
+    }
+
+    @Override
+    public CommandHandler<Store, Object, Content> commandHandler() {
+      return (state, it) -> Effect().persist(it.events()).thenReply(it.replyTo(), stored -> "");
+    }
+
+    @Override
+    public EventHandler<Content, Object> eventHandler() {
+      return (state, event) -> {
+        state
+            .items()
+            .add(
+                event.equals("cycle")
+                    ? state
+                    : event.equals("huge") ? "x".repeat(10 << 20) : event);
+        return state;
+      };
+    }
+
+    @Override
+    public SignalHandler<Content> signalHandler() {
+      return newSignalHandlerBuilder()
+          .onSignal(
+              RecoveryCompleted.instance(),
+              state -> SIGNALS.addAndGet(persistenceId().id().equals("Box|past") ? 1 : 0))
+          .build();
+    }
+  }
+
+  @BeforeAll
+  static void start() throws IOException {
+    Path tokens =
+        Files.writeString(
+            directory.resolve("tokens"),
+            "rita read the-token-for-read\ncarl change the-token-for-change\n");
+    node =
+        NotesApplication.start(
+            directory.resolve("data"),
+            directory,
+            """
+            pekko.actor.serialization-bindings { "%s" = jackson-cbor }
+            troupe.management.named-tokens-file = "%s"
+            """
+                .formatted(Cbor.class.getName(), tokens));
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static void store(String type, String id, Object... events) {
+    EntityTypeKey<Store> key = EntityTypeKey.create(Store.class, type);
+    ReplicatedSharding sharding = ReplicatedSharding.get(node.system());
+    if (STARTED.add(type)) {
+      sharding.init(Entity.of(key, it -> new Box(type, it.getEntityId())));
+    }
+    Waiting.get(
+        sharding
+            .entityRefFor(key, id)
+            .<String>ask(replyTo -> new Store(List.of(events), replyTo), Waiting.PATIENCE));
+  }
+
+  private static JsonNode get(String role, String route) throws Exception {
+    HttpRequest request =
+        HttpRequest.newBuilder(
+                URI.create("http://" + node.address() + "/troupe/" + route + "&json=true"))
+            .header("Authorization", "Bearer the-token-for-" + role)
+            .build();
+    return JSON.readTree(HTTP.send(request, BodyHandlers.ofString()).body());
+  }
+
+  /** Returns the items of a box before and after an event. */
+  private static String change(String id, int event) throws Exception {
+    JsonNode both = get("read", "entity/recovered?type=Box&id=" + id + "&event=" + event);
+    return (both.at("/before/json").asText() + ">" + both.at("/state/json").asText())
+        .replaceAll("items|[^\\w>]", "");
+  }
+
+  private static String[] export(String name, String... more) {
+    return Stream.concat(
+            Stream.of("export", "--tables", directory.resolve(name).toString()), Stream.of(more))
+        .toArray(String[]::new);
+  }
+
+  private static List<JsonNode> lines(String file) throws IOException {
+    List<JsonNode> all = new ArrayList<>();
+    for (String line : Files.readAllLines(directory.resolve(file))) {
+      all.add(JSON.readTree(line));
+    }
+    return all;
+  }
+
+  @Test
+  void the_states_around_an_event_are_recovered_without_a_signal() throws Exception {
+    store("Box", "past", "a", "b", "c");
+
+    assertThat(List.of(change("past", 1), change("past", 3))).containsExactly(">a", "ab>abc");
+    assertThat(get("read", "entity/recovered?type=Box&id=past").at("/state/json").asText())
+        .isEqualTo("{\"items\":[\"a\",\"b\",\"c\"]}");
+    assertThat(SIGNALS).hasValue(1);
+    assertThat(get("read", "entity/recovered?type=Box&id=past&event=4").toString())
+        .contains("its last event is 3");
+    assertThat(get("read", "entity/recovered?type=Box&id=past&event=0").toString())
+        .contains("event=0 is invalid");
+    assertThat(get("read", "entity/recovered?type=Box&id=none").toString())
+        .contains("no event and no durable state");
+    assertThat(get("read", "entity/recovered?type=None&id=past").toString())
+        .contains("ask a node that has");
+  }
+
+  @Test
+  void states_and_tables_follow_the_mends() throws Exception {
+    store("Box", "mended", "a", "X", "Y");
+    node.run("mend", "Box", "mended", "--to-event", "1", "--yes", "--even-if-written").done();
+    store("Box", "mended", "b", "Z");
+    node.run("mend", "Box", "mended", "--to-event", "4", "--yes", "--even-if-written").done();
+    store("Box", "mended", "c");
+
+    assertThat(
+            List.of(
+                change("mended", 3), change("mended", 4), change("mended", 5), change("mended", 6)))
+        .containsExactly("aX>aXY", "a>ab", "ab>abZ", "ab>abc");
+    assertThat(get("read", "entity/mends?type=Box&id=mended").get("mends"))
+        .hasToString("[{\"at\":3,\"to\":1},{\"at\":5,\"to\":4}]");
+    node.run(export("mended", "--type", "Box", "--entity", "mended")).done();
+    assertThat(lines("mended/Box.events.jsonl"))
+        .filteredOn(it -> it.get("takenBack").asBoolean())
+        .map(it -> it.get("event").asText())
+        .containsExactly("X", "Y", "Z");
+    assertThat(lines("mended/Box.states.jsonl").get(0).at("/state/items"))
+        .hasToString("[\"a\",\"b\",\"c\"]");
+  }
+
+  @Test
+  void a_field_that_the_text_hides_needs_the_role_that_may_export() throws Exception {
+    store("Box", "secret", new Put("open", Long.MAX_VALUE), new Card("anna", 987_654_321));
+
+    for (String route :
+        List.of(
+            "entity/events?type=Box&id=secret", "entity/recovered?type=Box&id=secret&event=2")) {
+      assertThat(get("read", route).toString())
+          .contains("big", "pin=***", "needs the role change")
+          .doesNotContain("987654321");
+      assertThat(get("change", route).toString()).contains("987654321");
+    }
+    assertThat(
+            JSON.readTree(node.run("entity", "Box", "secret", "--json").done())
+                .at("/events/0/payload/json/big")
+                .longValue())
+        .isEqualTo(Long.MAX_VALUE);
+  }
+
+  @Test
+  void a_hidden_field_is_found_at_any_depth_and_also_if_its_value_stands_elsewhere() {
+    Card card = new Card("7", 7);
+    Put put = new Put("a", 1);
+    List<Function<Object, Object>> wrappers =
+        List.of(
+            it -> it,
+            Optional::of,
+            it -> Map.of(it, 1),
+            it -> Map.of(1, Set.of(it)),
+            it -> new Content(List.of(it, Instant.EPOCH)),
+            scala.Option::apply,
+            it -> scala.jdk.javaapi.CollectionConverters.asScala(Map.of(1, it)).toList(),
+            it -> new org.apache.pekko.japi.Pair<>(1, it));
+
+    assertThat(wrappers).map(it -> it.apply(card)).allMatch(ObjectJson::hidesFields);
+    assertThat(wrappers).map(it -> it.apply(put)).noneMatch(ObjectJson::hidesFields);
+    assertThat(ObjectJson.hidesFields(new Content(List.of(new byte[1])))).isTrue();
+  }
+
+  @Test
+  void messages_of_protobuf_have_its_form_and_other_serializers_have_none() throws IOException {
+    record Unbound(Instant at) {}
+    ObjectJson json = new ObjectJson(node.system());
+    Value list =
+        Value.newBuilder()
+            .setListValue(
+                ListValue.newBuilder()
+                    .addValues(Value.newBuilder().setBoolValue(false))
+                    .addValues(Value.newBuilder().setNullValueValue(0)))
+            .build();
+
+    assertThat(
+            json.of(
+                Field.newBuilder()
+                    .setKind(Field.Kind.TYPE_BOOL)
+                    .setOneofIndex(2)
+                    .addOptions(Option.newBuilder().setName("\n"))
+                    .build(),
+                99))
+        .hasValue("{\"kind\":\"TYPE_BOOL\",\"oneofIndex\":2,\"options\":[{\"name\":\"\\n\"}]}");
+    assertThat(json.of(Struct.newBuilder().putFields("a", list).build(), 99))
+        .hasValue("{\"a\":[false,null]}");
+    assertThat(json.of(UInt64Value.of(-1), 99)).hasValue("\"18446744073709551615\"");
+    assertThat(json.of(BytesValue.of(ByteString.copyFromUtf8("abc")), 99)).hasValue("\"YWJj\"");
+    assertThat(json.of(Timestamp.newBuilder().setSeconds(60).build(), 99))
+        .hasValue("\"1970-01-01T00:01:00Z\"");
+    assertThat(json.of(new Unbound(Instant.EPOCH), 99))
+        .hasValue("{\"at\":\"1970-01-01T00:00:00Z\"}");
+    assertThat(json.of("text", 99)).isEmpty();
+  }
+
+  @Test
+  void ids_are_listed_by_prefix_and_in_pages() throws Exception {
+    List.of("a", "b", "b/1", "bä", "c", "d").forEach(id -> store("Listed", id, "x"));
+
+    JsonNode first = get("read", "entities?type=Listed&prefix=b&limit=2");
+    assertThat(first.get("ids")).hasToString("[\"b\",\"b/1\"]");
+    assertThat(
+            get(
+                "read",
+                "entities?type=Listed&prefix=b&limit=2&after=" + first.get("next").asText()))
+        .hasToString("{\"ids\":[\"bä\"],\"next\":null}");
+    assertThat(get("read", "entities?type=Listed&prefix=bb").get("ids")).isEmpty();
+  }
+
+  @Test
+  void tables_are_of_one_moment_and_take_turns_and_cannot_be_imported() throws Exception {
+    store("Moment", "one", new Put("early", Long.MAX_VALUE));
+    Pace pace = ReplicaHost.get(node.system()).pace();
+    Map<String, Long> turns = new ConcurrentHashMap<>();
+
+    Waiting.get(
+        ShardingAdmin.get(node.system())
+            .exportTables(
+                directory.resolve("moment"),
+                "Moment",
+                now -> {
+                  store("Moment", "one", "late");
+                  turns.put(now.step(), pace.begun(BackgroundWork.BACKUPS));
+                }));
+
+    String put = "{\"text\":\"early\",\"big\":9223372036854775807}";
+    assertThat(
+            Files.readString(directory.resolve("moment/Moment.events.jsonl"))
+                .replaceFirst("20[-\\d]+T[:\\d]+\\.\\d{3}Z", "T"))
+        .isEqualTo(
+            "{'type':'Moment','id':'one','sequenceNr':1,'time':'T','tags':[],'takenBack':false,'class':'Put','event':%s,'gap':null}\n"
+                .replace('\'', '"'),
+            put);
+    assertThat(Files.readString(directory.resolve("moment/Moment.states.jsonl")))
+        .isEqualTo(
+            "{'type':'Moment','id':'one','sequenceNr':1,'class':'Content','state':{'items':[%s]},'gap':null}\n"
+                .replace('\'', '"'),
+            put);
+    assertThat(turns.get("writing tables")).isGreaterThan(turns.get("reading shards"));
+    for (String file :
+        List.of("moment", "moment/Moment.events.jsonl", "moment/Moment.states.jsonl")) {
+      assertThat(node.run("import", directory.resolve(file).toString()).failed(1))
+          .contains("without --tables");
+    }
+    assertThat(node.run(export("moment")).failed(1)).contains("name a new directory");
+    assertThat(node.run(export("none", "--type", "None")).failed(1)).contains("check the spelling");
+    assertThat(directory).isDirectoryNotContaining("glob:**{.partial,none}");
+  }
+
+  @Test
+  void bad_values_leave_gaps_and_odd_names_stay_text() throws Exception {
+    store("Bad", "cyclic", "cycle");
+    store("Bad", "huge", "huge");
+    store("Bad", "good", "a");
+    store("bad", "good", "a");
+    store(ODD, ODD, ODD);
+    node.storeUnreadableEvent("Bad|unreadable");
+    DurableStateUpdateStore<Object> states = durableStates();
+    Waiting.get(states.upsertObject("Sheet|kept", 1, new Put("a", 1), ""));
+    Waiting.get(states.upsertObject("Sheet|deleted", 1, "b", ""));
+    Waiting.get(states.deleteObject("Sheet|deleted", 2));
+
+    assertThat(node.run(export("all")).failed(1)).contains("gaps 4");
+
+    List<JsonNode> all = new ArrayList<>();
+    String[] files = directory.resolve("all").toFile().list();
+    for (String file : files) {
+      all.addAll(lines("all/" + file));
+    }
+    assertThat(List.of(files))
+        .map(it -> it.toLowerCase(Locale.ROOT))
+        .doesNotHaveDuplicates()
+        .allMatch(it -> it.matches("\\w[\\w.-]*"));
+    assertThat(all)
+        .filteredOn(it -> it.hasNonNull("gap"))
+        .map(it -> it.get("id").asText())
+        .containsExactlyInAnyOrder("cyclic", "huge", "unreadable", "unreadable");
+    assertThat(all)
+        .anyMatch(
+            it ->
+                Stream.of("type", "id", "event")
+                    .allMatch(field -> it.path(field).asText().equals(ODD)));
+    assertThat(lines("all/Sheet.states.jsonl"))
+        .map(it -> it.at("/state/text").asText())
+        .containsExactly("a");
+    String route = "entity/recovered?type=Bad&id=";
+    assertThat(get("change", route + "cyclic").at("/state/problem").asText())
+        .contains("StackOverflow");
+    assertThat(get("change", route + "huge").at("/state/jsonProblem").asText())
+        .contains("more than 1048576");
+    assertThat(get("change", route + "unreadable").at("/state/problem").asText())
+        .contains("event 1", "cannot be read");
+  }
+
+  @SuppressWarnings("unchecked")
+  private static DurableStateUpdateStore<Object> durableStates() {
+    return DurableStateStoreRegistry.get(node.system())
+        .getDurableStateStoreFor(DurableStateUpdateStore.class, "troupe.sharding.durable-state");
+  }
+
+  @Test
+  void the_manual_has_the_questions_that_the_shop_tests() throws IOException {
+    assertThat(Files.readString(Path.of("../../../docs/operate/browsing.md")))
+        .contains(Files.readString(Path.of("../../../examples/shop/questions.sql")));
+  }
+}
