@@ -13,7 +13,7 @@ import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.ListedMend;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
-import io.troupe.sharding.spi.ObjectJson;
+import io.troupe.sharding.internal.common.json.JsonForms;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,7 +38,7 @@ final class TableLines {
   private static final int MAX_WARNINGS = 10;
 
   private final TableFiles files;
-  private final ObjectJson json;
+  private final JsonForms json;
   private final PayloadCodec payloads;
   private final List<String> warnings = new ArrayList<>();
   private long events;
@@ -47,7 +47,7 @@ final class TableLines {
 
   TableLines(ActorSystem<?> system, TableFiles files) {
     this.files = files;
-    this.json = new ObjectJson(system);
+    this.json = new JsonForms(system);
     this.payloads = new PayloadCodec(system.classicSystem());
   }
 
