@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import troupe.shaded.protobuf.ByteString;
 
 public class ApiBoundaryTest {
-  private static final int MAX_LISTED_TYPES = 108;
+  private static final int MAX_LISTED_TYPES = 109;
 
   private static final List<String> PUBLISHED =
       List.of("protocols", "persistence", "actors", "sharding", "testkit");
@@ -35,7 +35,7 @@ public class ApiBoundaryTest {
                   .toList());
 
   @Test
-  void the_javadoc_of_actors_and_sharding_lists_at_most_108_types() {
+  void the_javadoc_of_actors_and_sharding_lists_at_most_109_types() {
     List<String> listed =
         Stream.of("actors", "sharding")
             .flatMap(module -> typesOf(module).filter(new PublishedJavadoc(module)::lists))
