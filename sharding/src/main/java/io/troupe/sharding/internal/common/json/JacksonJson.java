@@ -14,7 +14,7 @@ import org.apache.pekko.serialization.Serializer;
  * the application's modules and annotations apply. Troupe does not depend on Jackson, and calls its
  * public API by reflection. Thread-safe.
  */
-public final class JacksonJson {
+final class JacksonJson {
   private static final String PEKKO = "org.apache.pekko.serialization.jackson.";
   private static final String CORE = "com.fasterxml.jackson.core.";
 
@@ -46,7 +46,7 @@ public final class JacksonJson {
   }
 
   /** Returns the writer of a serializer; empty unless that is one of Pekko's for Jackson. */
-  public static Optional<JacksonJson> of(ActorSystem system, Serializer serializer) {
+  static Optional<JacksonJson> of(ActorSystem system, Serializer serializer) {
     return system
         .settings()
         .config()
@@ -61,7 +61,7 @@ public final class JacksonJson {
   }
 
   /** Does the same for a name in {@code pekko.actor.serializers}. */
-  public static Optional<JacksonJson> named(ActorSystem system, String binding) {
+  static Optional<JacksonJson> named(ActorSystem system, String binding) {
     Object className =
         system.settings().config().getObject("pekko.actor.serializers").unwrapped().get(binding);
     try {
@@ -74,7 +74,7 @@ public final class JacksonJson {
     }
   }
 
-  public void write(Object value, JsonText out) throws IOException, ReflectiveOperationException {
+  void write(Object value, JsonText out) throws IOException, ReflectiveOperationException {
     try (Closeable generator = (Closeable) createGenerator.invoke(factory, out)) {
       writeValue.invoke(mapper, generator, value);
     }

@@ -28,8 +28,6 @@ public final class JsonForms {
     this.system = system;
   }
 
-  
-
   /**
    * Returns one line of JSON: protobuf's form of a message, or the form that the application's
    * Jackson gives a class that is bound to it, or to no serializer. Empty for anything else, which

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * FieldMask} are written as plain messages. Reflection reaches any version of the application's
  * protobuf, also a shaded one, and needs no protobuf-java-util.
  */
-public final class ProtobufJson {
+final class ProtobufJson {
   private static final String WELL_KNOWN = "google.protobuf.";
 
   private static final ClassValue<Map<String, Method>> GETTERS =
@@ -31,11 +31,11 @@ public final class ProtobufJson {
 
   private final JsonText out;
 
-  public ProtobufJson(JsonText out) {
+  ProtobufJson(JsonText out) {
     this.out = out;
   }
 
-  public static boolean isMessage(Class<?> type) {
+  static boolean isMessage(Class<?> type) {
     return GETTERS.get(type).keySet().containsAll(List.of("getAllFields", "getDescriptorForType"));
   }
 
@@ -54,7 +54,7 @@ public final class ProtobufJson {
     return message.getClass().getMethod("getField", field.getClass()).invoke(message, field);
   }
 
-  public void write(Object message) throws IOException, ReflectiveOperationException {
+  void write(Object message) throws IOException, ReflectiveOperationException {
     String name = (String) get(get(message, "getDescriptorForType"), "getFullName");
     Map<?, ?> fields = (Map<?, ?>) get(message, "getAllFields");
     switch (name.startsWith(WELL_KNOWN) ? name.substring(WELL_KNOWN.length()) : "") {
