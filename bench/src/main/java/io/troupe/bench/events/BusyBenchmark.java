@@ -52,8 +52,9 @@ public final class BusyBenchmark extends NodesBenchmark {
   @Option(
       names = "--kinds",
       split = ",",
-      description = "Of work. There is also expiry, which first waits for 11 minutes.")
-  private List<Work> kinds = List.copyOf(EnumSet.complementOf(EnumSet.of(Work.EXPIRY)));
+      description = "Of work. There are also tables, and expiry, which first waits for 11 minutes.")
+  private List<Work> kinds =
+      List.copyOf(EnumSet.complementOf(EnumSet.of(Work.EXPIRY, Work.TABLES)));
 
   @Option(names = "--rate", description = "Asks a second; 0 times the work on an idle store.")
   private int rate = 200;
