@@ -117,7 +117,7 @@ class RollingUpgradeTest {
     Build today =
         Build.today()
             .withOptions(
-                "-Dpekko.remote.artery.ssl.ssl-engine-provider=io.troupe.actors.ReloadingSSLEngineProvider");
+                "-Dpekko.remote.artery.ssl.ssl-engine-provider=io.troupe.actors.spi.ReloadingSSLEngineProvider");
     NODES.forEach(node -> start(node, released));
     awaitRequests("all nodes run the release");
     start(FRONT_END, today);

@@ -218,6 +218,8 @@ class MetricsTest {
   @Test
   void the_age_of_the_last_backup_is_no_number_until_there_is_one(@TempDir Path target) {
     assertThat(node.get("/metrics").body()).containsPattern("troupe_backup_age_seconds.* NaN");
+    assertThat(node.get("/metrics").body())
+        .containsPattern("troupe_certificate_remaining_seconds.* NaN");
 
     ShardingAdmin.get(node.system())
         .backup(target.toUri(), true, progress -> {})

@@ -47,7 +47,7 @@ public final class TlsKeys {
     return """
     pekko.remote.artery {
       transport = tls-tcp
-      ssl.ssl-engine-provider = io.troupe.actors.ReloadingSSLEngineProvider
+      ssl.ssl-engine-provider = io.troupe.actors.spi.ReloadingSSLEngineProvider
       ssl.config-ssl-engine {
         key-store = "%1$s/node.p12", key-store-password = %2$s, key-password = %2$s
         trust-store = "%1$s/ca.p12", trust-store-password = %2$s

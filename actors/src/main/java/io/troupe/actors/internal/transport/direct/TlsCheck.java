@@ -26,7 +26,8 @@ public final class TlsCheck {
 
   private static final List<String> WITH_STORES =
       List.of(
-          ConfigSSLEngineProvider.class.getName(), "io.troupe.actors.ReloadingSSLEngineProvider");
+          ConfigSSLEngineProvider.class.getName(),
+          "io.troupe.actors.spi.ReloadingSSLEngineProvider");
 
   private TlsCheck() {}
 

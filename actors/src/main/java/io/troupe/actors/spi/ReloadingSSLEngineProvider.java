@@ -1,4 +1,4 @@
-package io.troupe.actors;
+package io.troupe.actors.spi;
 
 import io.troupe.actors.internal.transport.direct.ReloadedEngines;
 import javax.net.ssl.SSLEngine;
