@@ -23,7 +23,6 @@ import troupe.shaded.io.netty.channel.ChannelOption;
 import troupe.shaded.io.netty.channel.EventLoopGroup;
 import troupe.shaded.io.netty.channel.WriteBufferWaterMark;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
-import troupe.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
 
 /**
  * Makes single connections to other nodes. Each step has a bound: resolving the name, connecting,
@@ -200,7 +199,7 @@ final class Dialer {
                           then);
                 } else {
                   if (handshake.cause() instanceof SSLException failure
-                      && !(failure instanceof SslHandshakeTimeoutException)) {
+                      && Tls.isRejection(failure)) {
                     host.onHandshakeFailed(failure);
                   }
                   channel.close();

@@ -62,7 +62,9 @@ final class OutgoingEnd extends ByteToMessageDecoder {
   @Override
   public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
     LOG.debug("the connection to {} ends", context.channel().remoteAddress(), cause);
-    if (!isAnswered && cause.getCause() instanceof SSLException failure) {
+    if (!isAnswered
+        && cause.getCause() instanceof SSLException failure
+        && Tls.isRejection(failure)) {
       host.onHandshakeFailed(failure);
     }
     context.channel().close();

@@ -2,11 +2,13 @@ package io.troupe.actors.internal.transport.direct;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import java.io.IOException;
 import java.security.cert.CertificateExpiredException;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -15,7 +17,9 @@ import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import scala.jdk.javaapi.OptionConverters;
 import troupe.shaded.io.netty.handler.ssl.NotSslRecordException;
+import troupe.shaded.io.netty.handler.ssl.SslClosedEngineException;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
+import troupe.shaded.io.netty.handler.ssl.SslHandshakeTimeoutException;
 
 /** TLS as Artery has it: the same keys, the same checks. */
 final class Tls {
@@ -65,15 +69,26 @@ final class Tls {
     }
   }
 
+  /** Returns false for a handshake that was only cut short, as by a slow or a stopping node. */
+  static boolean isRejection(SSLException failure) {
+    Throwable last = lastCauseOf(failure);
+    return !(last instanceof SslHandshakeTimeoutException
+            || last instanceof SslClosedEngineException)
+        && (last instanceof SSLException || !(last instanceof IOException));
+  }
+
+  private static Throwable lastCauseOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+        .limit(MAX_CAUSES)
+        .reduce(failure, (outer, inner) -> inner);
+  }
+
   /** Returns the reason of a failed handshake. The last cause has the date or the name. */
   static String describe(Throwable failure) {
     if (failure instanceof NotSslRecordException) {
       return "the other side does not use TLS";
     }
-    Throwable last =
-        Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-            .limit(MAX_CAUSES)
-            .reduce(failure, (outer, inner) -> inner);
+    Throwable last = lastCauseOf(failure);
     String words = Objects.requireNonNullElse(last.getMessage(), last.toString());
     if (last instanceof CertificateExpiredException) {
       return "its certificate has expired (" + words + ")";
