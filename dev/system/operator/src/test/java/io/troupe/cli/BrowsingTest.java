@@ -1,6 +1,7 @@
 package io.troupe.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -298,6 +299,75 @@ class BrowsingTest {
     assertThat(json.of(new Unbound(Instant.EPOCH), 99))
         .hasValue("{\"at\":\"1970-01-01T00:00:00Z\"}");
     assertThat(json.of("text", 99)).isEmpty();
+  }
+
+  @Test
+  void an_event_with_a_reference_to_an_actor_has_json() throws Exception {
+    record Subscribed(ActorRef<String> typed, org.apache.pekko.actor.ActorRef classic)
+        implements Cbor {}
+    store(
+        "Topic",
+        "news",
+        new Subscribed(node.system().deadLetters(), node.system().classicSystem().deadLetters()));
+
+    node.run(export("topic", "--type", "Topic")).done();
+
+    assertThat(lines("topic/Topic.events.jsonl").get(0).at("/event/typed").asText())
+        .endsWith("/deadLetters");
+  }
+
+  @Test
+  void an_optional_state_has_the_json_of_its_content() throws IOException {
+    ObjectJson json = new ObjectJson(node.system());
+    Put put = new Put("a", 1);
+
+    assertThat(json.of(Optional.of(put), 99)).isEqualTo(json.of(put, 99));
+    assertThat(json.of(scala.Option.apply(put), 99)).isEqualTo(json.of(put, 99));
+    assertThat(json.of(Optional.empty(), 99)).hasValue("null");
+    assertThat(json.of(scala.Option.empty(), 99)).hasValue("null");
+  }
+
+  record Rating(int sum, int count, List<Object> remarks) {
+    public int getAverage() {
+      return sum / count;
+    }
+  }
+
+  static final class Loop {
+    final Loop next = this;
+  }
+
+  @Test
+  void a_state_without_a_serializer_does_not_turn_into_text_for_some_of_its_values()
+      throws IOException {
+    ObjectJson json = new ObjectJson(node.system());
+
+    assertThat(json.of(new Rating(4, 2, List.of()), 99)).isPresent();
+    for (Object bad :
+        List.of(
+            new Rating(0, 0, List.of()),
+            new Rating(1, 1, List.of("x".repeat(99_999))),
+            new Loop())) {
+      assertThatThrownBy(() -> json.of(bad, 99)).isInstanceOf(IOException.class);
+    }
+  }
+
+  record Encrypted(String cipher) {
+    public String getPlain() {
+      return "secret";
+    }
+  }
+
+  record Token(String name) {
+    @JsonProperty
+    String resolved() {
+      return "secret";
+    }
+  }
+
+  @Test
+  void a_property_that_only_a_getter_has_is_hidden() {
+    assertThat(List.of(new Encrypted("x"), new Token("x"))).allMatch(ObjectJson::hidesFields);
   }
 
   @Test

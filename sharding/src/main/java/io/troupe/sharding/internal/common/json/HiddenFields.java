@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.common.json;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.net.URI;
 import java.time.ZoneId;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Currency;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -53,6 +56,9 @@ public final class HiddenFields {
           OptionalLong.class,
           FiniteDuration.class,
           ActorRef.class);
+
+  private static final List<String> PROPERTY_MARKS =
+      List.of("JsonProperty", "JsonGetter", "JsonAnyGetter", "JsonValue");
 
   private int objects;
 
@@ -116,18 +122,27 @@ public final class HiddenFields {
 
   /**
    * Returns the values of all fields if the text has them: each as {@code name=value}, or all in
-   * order as in a case class.
+   * order as in a case class. A getter without a field may show anything, as by decrypting.
    */
   private static Optional<Iterator<?>> fieldsInText(Object value) throws IllegalAccessException {
     String text = value.toString();
     List<@Nullable Object> values = new ArrayList<>();
+    Set<String> properties = new HashSet<>();
+    Set<String> names = new HashSet<>(List.of("class", "tostring"));
+    Stream.of(value.getClass().getMethods())
+        .flatMap(HiddenFields::propertyOf)
+        .forEach(properties::add);
     boolean areNamed = true;
     for (Class<?> type = value.getClass(); type != null; type = type.getSuperclass()) {
+      Stream.of(type.getDeclaredMethods())
+          .flatMap(HiddenFields::propertyOf)
+          .forEach(properties::add);
       for (Field field : type.getDeclaredFields()) {
         if (!Modifier.isStatic(field.getModifiers())) {
           field.setAccessible(true);
           Object part = field.get(value);
           values.add(part);
+          names.add(plain(field.getName()));
           areNamed &=
               Pattern.compile(
                       "\\b"
@@ -142,8 +157,28 @@ public final class HiddenFields {
     }
     String inOrder =
         values.stream().map(String::valueOf).collect(Collectors.joining(",", "(", ")"));
-    return areNamed || text.equals(value.getClass().getSimpleName() + inOrder)
+    return names.containsAll(properties)
+            && (areNamed || text.equals(value.getClass().getSimpleName() + inOrder))
         ? Optional.of(values.iterator())
         : Optional.empty();
+  }
+
+  private static String plain(String name) {
+    return name.replaceFirst("^(get|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns the name of a getter's property in lower case, if Jackson would write it. */
+  private static Stream<String> propertyOf(Method method) {
+    if (method.getParameterCount() > 0 || Modifier.isStatic(method.getModifiers())) {
+      return Stream.empty();
+    }
+    List<String> marks =
+        Stream.of(method.getAnnotations()).map(it -> it.annotationType().getSimpleName()).toList();
+    boolean isGetter =
+        Modifier.isPublic(method.getModifiers()) && method.getName().matches("get.+|is\\p{Lu}.*");
+    return !marks.contains("JsonIgnore")
+            && (isGetter || marks.stream().anyMatch(PROPERTY_MARKS::contains))
+        ? Stream.of(plain(method.getName()))
+        : Stream.empty();
   }
 }

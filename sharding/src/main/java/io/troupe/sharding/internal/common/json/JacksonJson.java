@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.serialization.Serialization$;
 import org.apache.pekko.serialization.Serializer;
 
 /**
@@ -18,6 +19,7 @@ final class JacksonJson {
   private static final String PEKKO = "org.apache.pekko.serialization.jackson.";
   private static final String CORE = "com.fasterxml.jackson.core.";
 
+  private final ExtendedActorSystem system;
   private final Object mapper;
   private final Object factory;
   private final Method createGenerator;
@@ -25,6 +27,7 @@ final class JacksonJson {
 
   private JacksonJson(ExtendedActorSystem system, String binding)
       throws ReflectiveOperationException {
+    this.system = system;
     ClassLoader loader = system.dynamicAccess().classLoader();
     Class<?> provider = loader.loadClass(PEKKO + "JacksonObjectMapperProvider");
     Class<?> factories = loader.loadClass(CORE + "JsonFactory");
@@ -74,9 +77,29 @@ final class JacksonJson {
     }
   }
 
+  /** Returns whether a failure says that Jackson can write no object of some class. */
+  static boolean isUnfitClass(Throwable failure) {
+    return failure.getClass().getSimpleName().equals("InvalidDefinitionException")
+        && !String.valueOf(failure.getMessage()).startsWith("Direct self-reference");
+  }
+
   void write(Object value, JsonText out) throws IOException, ReflectiveOperationException {
     try (Closeable generator = (Closeable) createGenerator.invoke(factory, out)) {
+      // Pekko's modules find the system there, as for an ActorRef.
+      Optional<ReflectiveOperationException> failure =
+          Serialization$.MODULE$.withTransportInformation(system, () -> tryWrite(value, generator));
+      if (failure.isPresent()) {
+        throw failure.get();
+      }
+    }
+  }
+
+  private Optional<ReflectiveOperationException> tryWrite(Object value, Object generator) {
+    try {
       writeValue.invoke(mapper, generator, value);
+      return Optional.empty();
+    } catch (ReflectiveOperationException e) {
+      return Optional.of(e);
     }
   }
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.SerializationExtension;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Shows users' objects as JSON: for the dashboard, {@code troupe entity} and exported tables. The
@@ -38,6 +39,10 @@ public final class JsonForms {
   public Optional<String> of(Object value, int maxCharacters) throws IOException {
     if (value instanceof Long || value instanceof Integer || value instanceof Boolean) {
       return Optional.of(value.toString());
+    } else if (value instanceof Optional<?> optional) {
+      return optional.isPresent() ? of(optional.get(), maxCharacters) : Optional.of("null");
+    } else if (value instanceof scala.Option<?> option) {
+      return of(OptionConverters.toJava(option), maxCharacters);
     }
     JsonText out = new JsonText(maxCharacters);
     Form form = forms.computeIfAbsent(value.getClass(), type -> formOf(value));
@@ -51,10 +56,11 @@ public final class JsonForms {
       }
       return Optional.of(out.toString());
     } catch (ReflectiveOperationException | StackOverflowError e) {
-      if (!form.isBound()) {
+      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      // A query would silently pass over a text among the objects of its class.
+      if (!form.isBound() && JacksonJson.isUnfitClass(cause)) {
         return Optional.empty();
       }
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
       throw cause instanceof IOException own ? own : new IOException(cause);
     }
   }
