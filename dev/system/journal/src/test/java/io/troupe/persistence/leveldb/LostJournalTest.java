@@ -1,5 +1,6 @@
 package io.troupe.persistence.leveldb;
 
+import io.troupe.persistence.commit.StoreDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.Directories;
@@ -82,7 +83,35 @@ class LostJournalTest {
     assertThat(writeNext()).singleElement().isInstanceOf(JournalException.Damaged.class);
   }
 
-  /** The write after the first failure opens the journal again. */
+  @Test
+void a_log_that_was_rotated_is_written_again() throws IOException {
+ Path log = onlyLog();
+ Files.delete(log);
+ Files.createFile(log);
+
+ eventually(() -> assertThat(writeNext()).isNotEmpty());
+ eventually(() -> assertThat(writeNext()).isEmpty());
+ assertThat(journal.replay("anna").numbers()).containsExactly(1L, 2L, 3L);
+}
+
+@Test
+void a_log_that_was_emptied_counts_as_missing_also_after_further_writes() throws IOException {
+ assertThat(StoreDirectory.missingLog(files)).isEmpty();
+
+ Path log = Files.write(onlyLog(), new byte[0]);
+
+ assertThat(StoreDirectory.missingLog(files)).contains(log);
+ writeNext();
+ assertThat(StoreDirectory.missingLog(files)).contains(log);
+}
+
+private Path onlyLog() throws IOException {
+ try (Stream<Path> logs = Files.list(files.resolve("log"))) {
+  return logs.findAny().orElseThrow();
+ }
+}
+
+/** The write after the first failure opens the journal again. */
   private void assertRefuses(String why) {
     eventually(() -> assertThat(writeNext()).isNotEmpty());
     assertThat(writeNext())
