@@ -272,7 +272,7 @@ final class Mover {
 
   /** Deletes the files whose entries are all in tables, or keeps them to be written over. */
   void dropUnneeded() throws IOException {
-    long oldestLog = Manifest.logsIn(database.path()).firstKey();
+    long oldestLog = database.oldestNeededLog(Manifest.logsIn(database.path()).firstKey());
     List<LogPart> files = new ArrayList<>();
     while (!moved.isEmpty() && moved.element().databaseLog() < oldestLog) {
       files.add(moved.remove().file());

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -41,19 +42,29 @@ final class NeededLogs implements AutoCloseable {
 
   synchronized Optional<String> whyLost() {
     return files.keySet().stream()
-        .filter(Files::notExists)
+        .filter(this::isLost)
         .findFirst()
         .map(file -> file + " was deleted or moved");
+  }
+
+  /** Log rotation leaves an empty file in the place of the one that it takes. */
+  private boolean isLost(Path file) {
+    try {
+      return Files.notExists(file)
+          || (Objects.requireNonNull(files.get(file)).size() > 0 && Files.size(file) == 0);
+    } catch (IOException unknown) {
+      return false;
+    }
   }
 
   /** Writes the missing files again. Nothing may write to the log any more. */
   synchronized void putBack(Path directory) throws IOException {
     for (Map.Entry<Path, FileChannel> each : files.entrySet()) {
       Path file = each.getKey();
-      if (Files.notExists(file) && Files.isDirectory(directory)) {
+      if (isLost(file) && Files.isDirectory(directory)) {
         try (FileChannel copy =
             FileAccess.inheritedBy(file)
-                .open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                .open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
           Channels.newInputStream(each.getValue()).transferTo(Channels.newOutputStream(copy));
           copy.force(true);
         }

@@ -13,6 +13,7 @@ import io.troupe.persistence.database.JournalDamage;
 import io.troupe.persistence.database.Puts;
 import io.troupe.persistence.database.Scrub;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -145,13 +147,32 @@ public final class StoreDirectory implements AutoCloseable {
     }
   }
 
-  /** Returns the oldest file of the log that a start needs, if it is missing. Takes no lock. */
+  /**
+   * Returns the oldest file of the log that a start needs, if it is missing or emptied. Takes no
+   * lock.
+   */
   public static Optional<Path> missingLog(Path journal) throws IOException {
     Path log = journal.resolve(CommitLog.DIRECTORY);
-    long first = HighWater.read(journal.resolve(HighWater.FILE)).first();
-    return CommitLog.filesIn(log).headMap(first + 1).isEmpty()
-        ? Optional.of(CommitLog.fileOf(log, first))
-        : Optional.empty();
+    HighWater.Mark mark = HighWater.read(journal.resolve(HighWater.FILE));
+    SortedMap<Long, Path> files = CommitLog.filesIn(log);
+    if (files.headMap(mark.first() + 1).isEmpty()) {
+      return Optional.of(CommitLog.fileOf(log, mark.first()));
+    }
+    for (Map.Entry<Long, Path> file : files.tailMap(mark.first()).entrySet()) {
+      if (file.getKey() <= mark.last() && isEmptied(file.getValue())) {
+        return Optional.of(file.getValue());
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** A write to a truncated file leaves zeros before it. No record begins with so many. */
+  private static boolean isEmptied(Path file) throws IOException {
+    byte[] head = new byte[Long.BYTES];
+    try (InputStream in = Files.newInputStream(file)) {
+      in.readNBytes(head, 0, head.length);
+    }
+    return Arrays.equals(head, new byte[head.length]);
   }
 
   public Path databasePath() {

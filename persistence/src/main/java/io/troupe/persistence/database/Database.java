@@ -373,6 +373,16 @@ public final class Database implements AutoCloseable {
     return manifest.levels().debtBytes();
   }
 
+  /**
+   * Returns a number such that all earlier logs are in tables. LevelDB deletes a log when its table
+   * is synced, but a clean-up job may delete it sooner.
+   *
+   * @param oldestFile the number of the oldest log in the directory
+   */
+  public long oldestNeededLog(long oldestFile) {
+    return Math.min(oldestFile, manifest.oldestLog().orElse(oldestFile));
+  }
+
   /** Returns the tables by their numbers. */
   Map<Long, Manifest.Table> tables() throws IOException {
     return manifest.tables();

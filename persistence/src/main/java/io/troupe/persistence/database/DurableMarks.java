@@ -109,7 +109,8 @@ final class DurableMarks {
     }
     marksByLog.put(logs.lastKey(), lastMark);
     listedMark = lastMark;
-    while (marksByLog.firstKey() < logs.firstKey()) {
+    while (marksByLog.firstKey() < logs.firstKey()
+        && marksByLog.firstKey() < database.oldestNeededLog(logs.firstKey())) {
       flushedMark = marksByLog.pollFirstEntry().getValue();
       awaitedSinceNanos = OptionalLong.empty();
     }

@@ -4,6 +4,7 @@ import io.troupe.persistence.JournalException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,16 @@ final class LiveManifest {
     } catch (IOException | JournalException e) { // LevelDB may be writing the file
       LOG.debug("The manifest of {} could not be read", database, e);
       return LevelSizes.UNKNOWN;
+    }
+  }
+
+  /** Returns the number of the oldest log that is in no table yet, if the manifest can be read. */
+  synchronized OptionalLong oldestLog() {
+    try {
+      return OptionalLong.of(now().logNumber());
+    } catch (IOException | JournalException e) { // LevelDB may be writing the file
+      LOG.debug("The manifest of {} could not be read", database, e);
+      return OptionalLong.empty();
     }
   }
 

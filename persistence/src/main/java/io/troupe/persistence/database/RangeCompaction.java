@@ -58,8 +58,9 @@ final class RangeCompaction {
     }
   }
 
+  /** Returns 0 if another program has deleted the log. */
   private long newestLog() throws IOException {
-    return Manifest.logsIn(database.path()).lastKey();
+    return Manifest.logsIn(database.path()).keySet().stream().reduce(0L, Math::max);
   }
 
   private NavigableSet<byte[]> tableStarts(Predicate<byte[]> mayBeginStep) throws IOException {

@@ -1,10 +1,10 @@
 package io.troupe.persistence.database;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -71,27 +71,28 @@ class GrowingDatabaseTest {
   }
 
   @ParameterizedTest
-@ValueSource(booleans = {true, false})
-void a_log_that_another_program_has_deleted_makes_nothing_durable(boolean useNative) throws IOException {
- AtomicLong clock = new AtomicLong();
- try (Database database = create(useNative)) {
-  DurableMarks marks = new DurableMarks(database, clock::get);
-  write(database, 1);
-  long mark = marks.mark();
-  long log = Manifest.logsIn(database.path()).lastKey();
-  Files.delete(Manifest.logFile(database.path(), log));
-  // LevelDB begins the next log before it writes the table.
-  Path next = Files.createFile(Manifest.logFile(database.path(), log + 1));
+  @ValueSource(booleans = {true, false})
+  void a_log_that_another_program_has_deleted_makes_nothing_durable(boolean useNative)
+      throws IOException {
+    AtomicLong clock = new AtomicLong();
+    try (Database database = create(useNative)) {
+      DurableMarks marks = new DurableMarks(database, clock::get);
+      write(database, 1);
+      long mark = marks.mark();
+      long log = Manifest.logsIn(database.path()).lastKey();
+      Files.delete(Manifest.logFile(database.path(), log));
+      // LevelDB begins the next log before it writes the table.
+      Path next = Files.createFile(Manifest.logFile(database.path(), log + 1));
 
-  assertThat(marks.isDurable(mark)).isFalse();
+      assertThat(marks.isDurable(mark)).isFalse();
 
-  Files.delete(next);
-  new RangeCompaction(database).flush();
-  awaitDurable(marks, mark, clock);
- }
-}
+      Files.delete(next);
+      new RangeCompaction(database).flush();
+      awaitDurable(marks, mark, clock);
+    }
+  }
 
-/** An engine may delete its log just after it has made the table. No time passes meanwhile. */
+  /** An engine may delete its log just after it has made the table. No time passes meanwhile. */
   private static void awaitDurable(DurableMarks marks, long mark, AtomicLong clock)
       throws IOException {
     long began = System.nanoTime();

@@ -1,8 +1,8 @@
 package io.troupe.simulator.actors;
 
-import com.typesafe.config.ConfigFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.sharding.AdminResult;
@@ -396,34 +396,43 @@ class HealthTest {
   }
 
   @ParameterizedTest
-@ValueSource(strings = {"replicas = 1", "founding-nodes = [n1]"})
-void an_empty_node_does_not_begin_the_groups_again_that_it_once_held_alone(String founding) {
-run(3, "troupe.sharding { shards = 3, replace-lost-disk-after = 5s, " + founding + " }", world -> {
- admin(world, 0).setReplicas(3, progress -> {});
- world.pass(Duration.ofSeconds(25));
- world.all().get(0).configure(ConfigFactory.parseString("troupe.sharding.may-found = off"));
+  @ValueSource(strings = {"replicas = 1", "founding-nodes = [n1]"})
+  void an_empty_node_does_not_begin_the_groups_again_that_it_once_held_alone(String founding) {
+    run(
+        3,
+        "troupe.sharding { shards = 3, replace-lost-disk-after = 5s, " + founding + " }",
+        world -> {
+          admin(world, 0).setReplicas(3, progress -> {});
+          world.pass(Duration.ofSeconds(25));
+          world
+              .all()
+              .get(0)
+              .configure(ConfigFactory.parseString("troupe.sharding.may-found = off"));
 
- loseDisk(world, 0);
+          loseDisk(world, 0);
 
- world.pass(A_WHILE);
- assertThat(store(world, 0).ring().placement()).isPresent();
- StoreSteps.awaitHolders(world, 3);
- StoreSteps.requireWrites(world);
-});
-}
+          world.pass(A_WHILE);
+          assertThat(store(world, 0).ring().placement()).isPresent();
+          StoreSteps.awaitHolders(world, 3);
+          StoreSteps.requireWrites(world);
+        });
+  }
 
-@Test
-void the_loss_of_the_only_replica_of_a_shard_stays_in_health() {
-run(3, "troupe.sharding { shards = 3, replace-lost-disk-after = 5s, replicas = 1 }", world -> {
- loseDisk(world, 0);
- world.pass(Duration.ofSeconds(20));
+  @Test
+  void the_loss_of_the_only_replica_of_a_shard_stays_in_health() {
+    run(
+        3,
+        "troupe.sharding { shards = 3, replace-lost-disk-after = 5s, replicas = 1 }",
+        world -> {
+          loseDisk(world, 0);
+          world.pass(Duration.ofSeconds(20));
 
- assertThat(codes(world, 1)).containsExactly("disk-not-replaced");
- assertThat(health(world, 1).problems().get(0)).contains("the only replica");
-});
-}
+          assertThat(codes(world, 1)).containsExactly("disk-not-replaced");
+          assertThat(health(world, 1).problems().get(0)).contains("the only replica");
+        });
+  }
 
-private static void loseDisk(StoreWorld world, int node) {
+  private static void loseDisk(StoreWorld world, int node) {
     crash(world, node);
     world.all().get(node).wipe();
     world.all().get(node).restart();

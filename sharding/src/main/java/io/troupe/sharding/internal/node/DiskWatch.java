@@ -105,7 +105,7 @@ final class DiskWatch {
                 database.isWaitingForRoom(),
                 now)
             != Level.ENOUGH;
-    shortNodes.setLowHere(room.isLow());
+    shortNodes.setRoomHere(room.left());
     database.hinder(lost.or(room::whyFull), blocking);
     problems =
         Stream.concat(

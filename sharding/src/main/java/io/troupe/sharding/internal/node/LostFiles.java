@@ -81,7 +81,7 @@ final class LostFiles {
         .map(
             file ->
                 FindingCode.FILES_LOST.of(
-                    file + " was deleted, and this node needs it for its next start",
+                    file + " was deleted or emptied, and this node needs it for its next start",
                     "do not stop the node. Run `troupe backup create TARGET --full` now, and keep"
                         + " clean-up jobs away from the data directory"));
   }

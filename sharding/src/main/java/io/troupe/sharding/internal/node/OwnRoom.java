@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.node;
 import static io.troupe.persistence.DiskSpace.inMib;
 
 import io.troupe.persistence.DiskSpace;
+import io.troupe.sharding.internal.common.DiskRoom;
 import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
@@ -56,8 +57,11 @@ final class OwnRoom {
     return level;
   }
 
-  boolean isLow() {
-    return level != Level.ENOUGH || disk.freeBytes() < disk.lowBytes();
+  DiskRoom left() {
+    if (level != Level.ENOUGH) {
+      return DiskRoom.SHORT;
+    }
+    return disk.freeBytes() < disk.lowBytes() ? DiskRoom.LOW : DiskRoom.AMPLE;
   }
 
   /** Returns a time in which a fast writer cannot take the disk far into the next level. */

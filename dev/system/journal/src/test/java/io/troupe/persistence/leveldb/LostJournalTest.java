@@ -1,10 +1,10 @@
 package io.troupe.persistence.leveldb;
 
-import io.troupe.persistence.commit.StoreDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.persistence.Directories;
 import io.troupe.persistence.JournalException;
+import io.troupe.persistence.commit.StoreDirectory;
 import io.troupe.persistence.contract.JournalDriver;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,34 +84,34 @@ class LostJournalTest {
   }
 
   @Test
-void a_log_that_was_rotated_is_written_again() throws IOException {
- Path log = onlyLog();
- Files.delete(log);
- Files.createFile(log);
+  void a_log_that_was_rotated_is_written_again() throws IOException {
+    Path log = onlyLog();
+    Files.delete(log);
+    Files.createFile(log);
 
- eventually(() -> assertThat(writeNext()).isNotEmpty());
- eventually(() -> assertThat(writeNext()).isEmpty());
- assertThat(journal.replay("anna").numbers()).containsExactly(1L, 2L, 3L);
-}
+    eventually(() -> assertThat(writeNext()).isNotEmpty());
+    eventually(() -> assertThat(writeNext()).isEmpty());
+    assertThat(journal.replay("anna").numbers()).containsExactly(1L, 2L, 3L);
+  }
 
-@Test
-void a_log_that_was_emptied_counts_as_missing_also_after_further_writes() throws IOException {
- assertThat(StoreDirectory.missingLog(files)).isEmpty();
+  @Test
+  void a_log_that_was_emptied_counts_as_missing_also_after_further_writes() throws IOException {
+    assertThat(StoreDirectory.missingLog(files)).isEmpty();
 
- Path log = Files.write(onlyLog(), new byte[0]);
+    Path log = Files.write(onlyLog(), new byte[0]);
 
- assertThat(StoreDirectory.missingLog(files)).contains(log);
- writeNext();
- assertThat(StoreDirectory.missingLog(files)).contains(log);
-}
+    assertThat(StoreDirectory.missingLog(files)).contains(log);
+    writeNext();
+    assertThat(StoreDirectory.missingLog(files)).contains(log);
+  }
 
-private Path onlyLog() throws IOException {
- try (Stream<Path> logs = Files.list(files.resolve("log"))) {
-  return logs.findAny().orElseThrow();
- }
-}
+  private Path onlyLog() throws IOException {
+    try (Stream<Path> logs = Files.list(files.resolve("log"))) {
+      return logs.findAny().orElseThrow();
+    }
+  }
 
-/** The write after the first failure opens the journal again. */
+  /** The write after the first failure opens the journal again. */
   private void assertRefuses(String why) {
     eventually(() -> assertThat(writeNext()).isNotEmpty());
     assertThat(writeNext())

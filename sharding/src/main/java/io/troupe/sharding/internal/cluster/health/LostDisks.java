@@ -55,6 +55,9 @@ public record LostDisks(Survey now) {
       return Optional.of("a node was started on an old copy of its disk");
     } else if (now.reports().stream().anyMatch(it -> !it.survivors().isEmpty())) {
       return Optional.of("a recovery is under way");
+    } else if (now.placement().table().replicas().contains(List.of(node))) {
+      return Optional.of(
+          "it had the only replica of some shards, whose data is lost with that disk");
     } else if (!weak.isEmpty()) {
       return Optional.of(Trouble.some(weak) + " lack a leader or a majority without it");
     }

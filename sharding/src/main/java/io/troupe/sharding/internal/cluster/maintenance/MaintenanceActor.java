@@ -4,6 +4,7 @@ import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.DiskRoom;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.proto.store.Checkpoint;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -111,8 +112,9 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
       setup.largeItems().dropUnused();
     }
     setup.links().forEach(link -> link.cuts().age(INTERVAL));
-    isShortOfRoom = setup.shared().shortNodes().isLowHere();
-    setup.links().forEach(link -> link.setShortOfRoom(isShortOfRoom));
+    DiskRoom room = setup.shared().shortNodes().roomHere();
+    isShortOfRoom = room == DiskRoom.SHORT;
+    setup.links().forEach(link -> link.setRoom(room));
     setup.shards().forEach(this::compareDigests);
     for (Shard shard : setup.shards()) {
       ages.get(shard.number())

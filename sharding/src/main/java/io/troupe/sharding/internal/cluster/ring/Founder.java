@@ -121,7 +121,7 @@ final class Founder {
         LoneFounder.problem(self, state, hasLeader, ReplicaHost.get(system)::isReachable);
     ticksAlone = problem.isPresent() ? ticksAlone + 1 : 0;
     if (ticksAlone == QUIET_ATTEMPTS) {
-      LOG.warn("This node cannot serve: {}", problem.orElseThrow());
+      LOG.warn("This node cannot serve: {}", problem.orElseThrow().line());
     }
   }
 

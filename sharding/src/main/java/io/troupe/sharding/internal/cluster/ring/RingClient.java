@@ -46,6 +46,7 @@ public final class RingClient {
   private final LocalNode.Joined self;
   private final RingSettings settings;
   private final RingFile file;
+  private final boolean knewTable;
   private final Notes notes;
   private final SecondStore secondStore;
   private final Strangers strangers;
@@ -88,18 +89,26 @@ public final class RingClient {
     }
     List<NodeId> founders =
         known.hasFounding() ? RingRecords.nodes(known.getFounding()) : settings.nodes();
+    this.knewTable = known.hasTable();
+    // A sole founder would elect itself, and its own log would then keep it out of its store.
+    boolean mustJoin =
+        !known.hasFounding() && founders.size() == 1 && !now().isBefore(settings.mayFoundUntil());
     this.replica =
         LocalReplica.open(
             host,
             description(this::onState, host.compatibility()::level),
             GroupOptions.DEFAULT,
             known.hasTable() ? RingRecords.voters(known) : founders,
-            /* areFirstMembers= */ !known.hasTable(),
+            /* areFirstMembers= */ !knewTable && !mustJoin,
             /* hasState= */ false);
     if (!known.hasFounding()) {
       // The others may be waiting for this node.
       replica.group().offerLeadership(self.node());
     }
+  }
+
+  private Instant now() {
+    return Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
   }
 
   private void onState(RingState state) {
@@ -126,6 +135,7 @@ public final class RingClient {
                 new RingCoordinatorActor.Setup(
                     self,
                     replica.exists(),
+                    knewTable,
                     replica.group(),
                     host,
                     settings,
@@ -148,9 +158,8 @@ public final class RingClient {
 
   /** Returns the problems, for health, of a store that has a sole founder. */
   public List<Finding> problems() {
-    Instant now = Instant.ofEpochMilli(host.surroundings().currentTimeMillis());
     return Stream.of(
-            Founder.problems(self.node(), settings, newest, now).stream(),
+            Founder.problems(self.node(), settings, newest, now()).stream(),
             LoneFounder.problem(self.node(), newest, hasLeader, host::isReachable).stream(),
             SecondNode.problem(newest, host::isReachable).stream()
                 .filter(line -> host.compatibility().supports(Feature.SECOND_NODE_LEAVES)))

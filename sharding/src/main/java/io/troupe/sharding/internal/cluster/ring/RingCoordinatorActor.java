@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -83,12 +84,14 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
    * The dependencies of a coordinator.
    *
    * @param hasReplica whether this node started with a replica of the ring group
+   * @param knewTable whether this node had stored a table before it started
    * @param onState takes each state that has a table, and whether the ring group has answered since
    *     this node started; must return soon
    */
   record Setup(
       LocalNode.Joined self,
       boolean hasReplica,
+      boolean knewTable,
       HostedGroup<RingCommand, RingQuery, RingState> ring,
       ReplicaHost host,
       RingSettings settings,
@@ -276,8 +279,18 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     return Behaviors.ignore();
   }
 
+  /**
+   * A node that has lost its disk gets the ring group's log from its beginning. By an old table, it
+   * would begin a shard again that it once held alone, beside the nodes that have it now.
+   */
+  private boolean mustBeConfirmed() {
+    List<NodeId> alone = List.of(setup.self().node());
+    return !setup.knewTable()
+        && RingRecords.placement(state, false).table().replicas().contains(alone);
+  }
+
   private void publish() {
-    if (state.hasTable()) {
+    if (state.hasTable() && (isCurrent || !mustBeConfirmed())) {
       if (isCurrent) {
         founder.compareWith(state);
       }

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.client;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.common.DiskRoom;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.machine.records.CommandTraits;
 import io.troupe.sharding.internal.shard.machine.records.CommandTraits.Trait;
@@ -26,7 +27,7 @@ public final class ShortNodes {
   private final Map<NodeId, Long> untilNanos = new ConcurrentHashMap<>();
 
   private final SnapshotCredit snapshots = new SnapshotCredit();
-  private volatile boolean isLowHere;
+  private volatile DiskRoom roomHere = DiskRoom.AMPLE;
 
   public ShortNodes(LongSupplier clock, Predicate<NodeId> isReachable) {
     this.clock = clock;
@@ -45,13 +46,12 @@ public final class ShortNodes {
     }
   }
 
-  /** Takes note whether this node is short, or near enough for health to ask for room. */
-  public void setLowHere(boolean isLow) {
-    isLowHere = isLow;
+  public void setRoomHere(DiskRoom room) {
+    roomHere = room;
   }
 
-  public boolean isLowHere() {
-    return isLowHere;
+  public DiskRoom roomHere() {
+    return roomHere;
   }
 
   /** Returns the failure of a command that must not be sent to the shard on these nodes. */

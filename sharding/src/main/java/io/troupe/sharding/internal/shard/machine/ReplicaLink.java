@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine;
 
+import io.troupe.sharding.internal.common.DiskRoom;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.StoredCalls;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
@@ -72,7 +73,7 @@ public final class ReplicaLink {
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
   private volatile boolean hasAnnouncedViews;
-  private volatile boolean isShortOfRoom;
+  private volatile DiskRoom room = DiskRoom.AMPLE;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
   public ReplicaLink(LargeItems largeItems, OffsetClock offsetClock, LongSupplier nanos) {
@@ -103,13 +104,12 @@ public final class ReplicaLink {
     entityWatchers.remove(removed);
   }
 
-  /** Sets whether the disk is near its reserve, so that even little space is worth a compaction. */
-  public void setShortOfRoom(boolean isShort) {
-    isShortOfRoom = isShort;
+  public void setRoom(DiskRoom now) {
+    room = now;
   }
 
-  boolean isShortOfRoom() {
-    return isShortOfRoom;
+  DiskRoom room() {
+    return room;
   }
 
   public ErasedTraces erasedTraces() {

@@ -112,7 +112,7 @@ final class ShardParts {
             filters);
     this.remembered = new Remembered(keys, overlay, changes);
     this.uploads = new Uploads(keys, overlay);
-    this.space = new FreedSpace(keys, database, overlay, digest, link::isShortOfRoom);
+    this.space = new FreedSpace(keys, database, overlay, digest, link::room);
     this.purge = new DeletedEventsPurge(keys, database, overlay, events, offsetIndex, space);
     this.loading =
         new Loading(

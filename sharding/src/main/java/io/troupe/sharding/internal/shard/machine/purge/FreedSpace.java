@@ -1,11 +1,12 @@
 package io.troupe.sharding.internal.shard.machine.purge;
 
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.common.DiskRoom;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * Has the database give back the space of deleted data, once that is worth a compaction. The count
@@ -18,6 +19,8 @@ public final class FreedSpace {
   /** A compaction rewrites the shard, so it must free at least one part in so many. */
   private static final int SHARE_TO_COMPACT = 4;
 
+  private static final int SHARE_ON_LOW_DISK = 64;
+
   /** The count is stored again when it has grown by so much. */
   private static final long BYTES_TO_STORE = 16 << 10;
 
@@ -25,7 +28,7 @@ public final class FreedSpace {
   private final StateDatabase database;
   private final Overlay overlay;
   private final Digest digest;
-  private final BooleanSupplier isShortOfRoom;
+  private final Supplier<DiskRoom> room;
 
   /** These are values of {@link Overlay#freedBytes}; below 0 for what an earlier machine freed. */
   private long compactedBytes;
@@ -46,8 +49,8 @@ public final class FreedSpace {
       StateDatabase database,
       Overlay overlay,
       Digest digest,
-      BooleanSupplier isShortOfRoom) {
-    this.isShortOfRoom = isShortOfRoom;
+      Supplier<DiskRoom> room) {
+    this.room = room;
     this.keys = keys;
     this.database = database;
     this.overlay = overlay;
@@ -88,9 +91,9 @@ public final class FreedSpace {
         || overlay.freedBytes() - consideredBytes >= MIN_BYTES_TO_COMPACT;
   }
 
-  /** Near the disk's reserve, an operator must get back what was deleted, whatever that costs. */
+  /** At the disk's reserve, an operator must get back what was deleted, whatever that costs. */
   private boolean isUrgent() {
-    return isShortOfRoom.getAsBoolean() && overlay.freedBytes() - compactedBytes >= BYTES_TO_STORE;
+    return room.get() == DiskRoom.SHORT && overlay.freedBytes() - compactedBytes >= BYTES_TO_STORE;
   }
 
   /**
@@ -105,10 +108,11 @@ public final class FreedSpace {
     }
     byte[] end = new ShardKeys(keys.shard() + 1).all();
     long size = database.approximateBytes(keys.all(), end);
+    int share = room.get() == DiskRoom.AMPLE ? SHARE_TO_COMPACT : SHARE_ON_LOW_DISK;
     boolean isWorthwhile =
         isUrgent()
-            || (freed >= MIN_BYTES_TO_COMPACT && freed >= size / SHARE_TO_COMPACT)
-            || (mayBeCancelled && isShortOfRoom.getAsBoolean());
+            || (freed >= MIN_BYTES_TO_COMPACT && freed >= size / share)
+            || (mayBeCancelled && room.get() == DiskRoom.SHORT);
     boolean isRepeated =
         mayBeCancelled && size >= sizeAtRequest - Math.min(requestedBytes, sizeAtRequest) / 2;
     if (isWorthwhile || isRepeated) {

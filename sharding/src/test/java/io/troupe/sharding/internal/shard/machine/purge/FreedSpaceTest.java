@@ -5,6 +5,7 @@ import static io.troupe.sharding.internal.shard.machine.Commands.request;
 import static io.troupe.sharding.internal.shard.machine.Commands.saveSnapshot;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.internal.common.DiskRoom;
 import io.troupe.sharding.internal.shard.machine.OneShard;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -66,10 +67,11 @@ class FreedSpaceTest {
   void a_disk_at_its_reserve_gets_back_even_little_space_however_often_that_is_cancelled()
       throws IOException {
     try (OneShard shard = new OneShard(directory, 7)) {
+      shard.link().setRoom(DiskRoom.LOW);
       saveAndDelete(shard, 20 * KIB);
       assertThat(shard.compactions()).isZero();
 
-      shard.link().setShortOfRoom(true);
+      shard.link().setRoom(DiskRoom.SHORT);
       for (int start = 1; start <= 3; start++) {
         shard.machine().freeSpace();
         shard.freeSpace();
