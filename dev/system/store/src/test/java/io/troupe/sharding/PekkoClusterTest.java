@@ -6,6 +6,8 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Troupe;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -279,6 +281,17 @@ class PekkoClusterTest {
       untilAsserted(
           () -> assertThat(problems(node)).anyMatch(line -> line.contains("two Pekko Clusters")));
     }
+  }
+
+  @Test
+  void a_node_without_an_id_and_without_auto_start_joins_before_its_store_starts() {
+    cluster = Rig.of(2, directory).settings(NodeSettings.UNNAMED).start();
+    cluster.kill("node-2");
+
+    start("node-2");
+
+    awaitOneCluster();
+    assertThat(ReplicaHost.get(cluster.system("node-2")).self()).isEmpty();
   }
 
   private List<String> problems(String node) {

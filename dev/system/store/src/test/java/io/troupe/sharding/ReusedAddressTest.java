@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.Address;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
 import org.junit.jupiter.api.AutoClose;
@@ -28,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("network")
 class ReusedAddressTest {
+  private static final Duration SEVERAL_GREETINGS = Duration.ofSeconds(6);
+
   @AutoClose private final Rig first = deployment();
   @AutoClose private final Rig second = deployment();
 
@@ -112,6 +115,27 @@ class ReusedAddressTest {
     startWithClone();
 
     assertKeptApart(second, 200, first, 100, "node-3", "clone");
+  }
+
+  @Test
+  void a_front_end_does_not_go_over_to_a_clone_while_its_own_nodes_are_away() throws IOException {
+    startWithClone();
+    ActorSystem<?> front = first.start("front", NodeSettings.GUEST);
+    first.kill("node-3");
+    second.kill("node-3");
+    ActorSystem<?> moved = second.startUnready("node-3", at(first.address("node-3")));
+    HealthLines.await(front, moved.address() + " is turned away");
+    assertThat(Accounts.deposit(front, "anna", 1)).isEqualTo(101);
+
+    first.kill("node-1");
+    first.kill("node-2");
+    TestProbe.create(front).expectNoMessage(SEVERAL_GREETINGS);
+    assertThat(ReplicaHost.get(front).reachablePeers()).doesNotContainValue(moved.address().toString());
+
+    first.startUnready("node-1");
+    first.startUnready("node-2");
+    assertThat(Accounts.deposit(first.system(), "anna", 1)).isEqualTo(102);
+    assertThat(Accounts.deposit(front, "anna", 1)).isEqualTo(103);
   }
 
   /** A node of {@code other} starts at the address of node-3 of {@code owner}. */
