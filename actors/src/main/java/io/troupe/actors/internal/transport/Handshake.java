@@ -7,7 +7,9 @@ import io.troupe.actors.internal.wire.RunHistory;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.protocols.NodeId;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -19,6 +21,10 @@ final class Handshake {
 
   /** The number of addresses that are remembered as reported; further ones are not logged. */
   private static final int MAX_REPORTED = 1_000;
+
+  private static final int MAX_CLONES = 1_000;
+
+  private record Run(String address, long incarnation) {}
 
   private final GatewaySetup setup;
   private final Peers peers;
@@ -35,6 +41,9 @@ final class Handshake {
 
   /** The ids that were logged as used by two nodes. */
   private final Set<NodeId> duplicates = new HashSet<>();
+
+  /** The time at which the peers first showed a node to be of a clone; the latest heard last. */
+  private final Map<Run, Long> apartSinceNanos = new LinkedHashMap<>();
 
   Handshake(GatewaySetup setup, Peers peers, Greeter greeter) {
     this.setup = setup;
@@ -136,10 +145,25 @@ final class Handshake {
     }
     List<RunHistory> own = greeter.histories();
     return Clones.areApart(own, hello.histories())
-        || (own.size() <= 1
-            && peers.all().stream()
-                .filter(peer -> peer.answers() && !peer.node().equals(hello.node()))
-                .anyMatch(peer -> Clones.areApart(Clones.ofPeer(peer.hello()), hello.histories())));
+        || (own.size() <= 1 && isApartFromPeers(hello));
+  }
+
+  /** A silent peer may have restarted, so it counts only if it has run beside the sender. */
+  private boolean isApartFromPeers(Hello hello) {
+    Run run = new Run(hello.address(), hello.incarnation());
+    Long since = apartSinceNanos.remove(run);
+    boolean isApart =
+        peers.all().stream()
+            .filter(peer -> !peer.node().equals(hello.node()))
+            .filter(peer -> peer.answers() || (since != null && !peer.isSilentSince(since)))
+            .anyMatch(peer -> Clones.areApart(Clones.ofPeer(peer.hello()), hello.histories()));
+    if (isApart) {
+      apartSinceNanos.put(run, since == null ? setup.surroundings().nanoTime() : since);
+    }
+    if (apartSinceNanos.size() > MAX_CLONES) {
+      apartSinceNanos.remove(apartSinceNanos.keySet().iterator().next());
+    }
+    return isApart;
   }
 
   /**
