@@ -211,7 +211,7 @@ final class JoinActor extends AbstractActorWithTimers {
           meet(address);
         }
       } else if (isFound) {
-        Restores.markOfStrangers(getContext().getSystem())
+        Restores.markOfStrangers(getContext().getSystem(), startsLate())
             .ifPresentOrElse(
                 mark -> tell(address + mark, new Identify(question + FOR_MARK)),
                 () -> onMember(address, round, /* mayBeStranger= */ false));
@@ -223,6 +223,12 @@ final class JoinActor extends AbstractActorWithTimers {
         forming.onAnswer(address, round, false);
       }
     }
+  }
+
+  private boolean startsLate() {
+    return !EarlyJoin.startsTroupe(config)
+        || (config.getString("troupe.node-id").isEmpty()
+            && !StoreSettings.section(config).flag("auto-start"));
   }
 
   private void onMember(String address, long round, boolean mayBeStranger) {

@@ -22,7 +22,7 @@ import org.apache.pekko.actor.Props;
  * meets a peer or joins a Pekko Cluster. The first use reads the {@link RingFile}. Thread-safe.
  */
 public final class Restores implements Extension {
-  /** The actor by which earlier releases tell a node of a restored store. */
+  /** The name of an actor that only the nodes of a restored store have. */
   private static final String MARK = "troupe-restored";
 
   private static final AbstractExtensionId<Restores> ID =
@@ -81,11 +81,14 @@ public final class Restores implements Extension {
   /**
    * Returns the path of an actor that every member has which may be a stranger to this node; empty
    * if no member can be one.
+   *
+   * @param startsLate whether the application decides when this node's gateway starts. Only a restore then makes the join wait for the gateway
    */
-  public static Optional<String> markOfStrangers(ActorSystem system) {
+  public static Optional<String> markOfStrangers(ActorSystem system, boolean startsLate) {
     Strangers strangers = strangers(system);
+    String mark = startsLate && !strangers.isRestored() ? MARK : OtherStores.MARK;
     return strangers.isRestored() || strangers.hasStore()
-        ? Optional.of("/system/" + OtherStores.MARK)
+        ? Optional.of("/system/" + mark)
         : Optional.empty();
   }
 
