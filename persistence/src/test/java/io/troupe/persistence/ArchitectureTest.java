@@ -63,6 +63,7 @@ class ArchitectureTest {
               "Compactor",
               "Cursor",
               "Database",
+              "DatabaseFiles",
               "DatabaseOptions",
               "FileCheck",
               "FoundDatabase",

@@ -144,8 +144,7 @@ final class Handshake {
       return true;
     }
     List<RunHistory> own = greeter.histories();
-    return Clones.areApart(own, hello.histories())
-        || (own.size() <= 1 && isApartFromPeers(hello));
+    return Clones.areApart(own, hello.histories()) || (own.size() <= 1 && isApartFromPeers(hello));
   }
 
   /** A silent peer may have restarted, so it counts only if it has run beside the sender. */

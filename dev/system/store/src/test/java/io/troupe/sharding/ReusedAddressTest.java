@@ -130,7 +130,8 @@ class ReusedAddressTest {
     first.kill("node-1");
     first.kill("node-2");
     TestProbe.create(front).expectNoMessage(SEVERAL_GREETINGS);
-    assertThat(ReplicaHost.get(front).reachablePeers()).doesNotContainValue(moved.address().toString());
+    assertThat(ReplicaHost.get(front).reachablePeers())
+        .doesNotContainValue(moved.address().toString());
 
     first.startUnready("node-1");
     first.startUnready("node-2");

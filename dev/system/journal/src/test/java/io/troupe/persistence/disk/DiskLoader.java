@@ -31,12 +31,14 @@ public final class DiskLoader extends ClassLoader {
   private static final Set<String> HARMLESS_FILES =
       Set.of(
           "exists",
+          "notExists",
           "isDirectory",
           "isRegularFile",
           "isSymbolicLink",
           "list",
           "walk",
           "newDirectoryStream",
+          "newInputStream",
           "readString",
           "readAllBytes",
           "readAttributes",

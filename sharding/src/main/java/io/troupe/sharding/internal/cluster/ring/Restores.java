@@ -82,7 +82,8 @@ public final class Restores implements Extension {
    * Returns the path of an actor that every member has which may be a stranger to this node; empty
    * if no member can be one.
    *
-   * @param startsLate whether the application decides when this node's gateway starts. Only a restore then makes the join wait for the gateway
+   * @param startsLate whether the application decides when this node's gateway starts. Only a
+   *     restore then makes the join wait for the gateway
    */
   public static Optional<String> markOfStrangers(ActorSystem system, boolean startsLate) {
     Strangers strangers = strangers(system);
