@@ -156,7 +156,7 @@ final class Handshake {
             .filter(peer -> !peer.node().equals(hello.node()))
             .filter(peer -> peer.answers() || (since != null && !peer.isSilentSince(since)))
             .anyMatch(peer -> Clones.areApart(Clones.ofPeer(peer.hello()), hello.histories()));
-    if (isApart) {
+    if (isApart || since != null) { // a refusal has no histories, and so proves nothing
       apartSinceNanos.put(run, since == null ? setup.surroundings().nanoTime() : since);
     }
     if (apartSinceNanos.size() > MAX_CLONES) {

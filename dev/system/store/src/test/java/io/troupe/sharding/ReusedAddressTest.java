@@ -1,5 +1,7 @@
 package io.troupe.sharding;
 
+import io.troupe.testkit.multijvm.Waiting;
+import io.troupe.sharding.internal.cluster.ring.Restores;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -124,7 +126,7 @@ class ReusedAddressTest {
     first.kill("node-3");
     second.kill("node-3");
     ActorSystem<?> moved = second.startUnready("node-3", at(first.address("node-3")));
-    HealthLines.await(front, moved.address() + " is turned away");
+    Waiting.untilAsserted(() -> assertThat(Restores.strangers(front.classicSystem()).isAt(moved.address().toString())).isTrue());
     assertThat(Accounts.deposit(front, "anna", 1)).isEqualTo(101);
 
     first.kill("node-1");
