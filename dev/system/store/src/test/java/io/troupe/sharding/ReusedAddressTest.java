@@ -1,7 +1,5 @@
 package io.troupe.sharding;
 
-import io.troupe.testkit.multijvm.Waiting;
-import io.troupe.sharding.internal.cluster.ring.Restores;
 import static io.troupe.testkit.multijvm.Waiting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +7,8 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
+import io.troupe.sharding.internal.cluster.ring.Restores;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,7 +126,10 @@ class ReusedAddressTest {
     first.kill("node-3");
     second.kill("node-3");
     ActorSystem<?> moved = second.startUnready("node-3", at(first.address("node-3")));
-    Waiting.untilAsserted(() -> assertThat(Restores.strangers(front.classicSystem()).isAt(moved.address().toString())).isTrue());
+    Waiting.untilAsserted(
+        () ->
+            assertThat(Restores.strangers(front.classicSystem()).isAt(moved.address().toString()))
+                .isTrue());
     assertThat(Accounts.deposit(front, "anna", 1)).isEqualTo(101);
 
     first.kill("node-1");

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.common;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.FailingEntity;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ class FailingEntitiesBoundTest {
 
     assertThat(failing.all()).hasSize(10_001);
     assertThat(failing.problems(new NodeId("node-1")))
+        .map(Finding::line)
         .singleElement()
         .asString()
         .contains("node-1: at least 10000 of type Cart, 1 of type Item.");
