@@ -324,8 +324,8 @@ final class CallTurns {
   }
 
   /**
-   * Failing groups share half of the room, and three quarters if each has one attempt. A further
-   * eighth is for groups that have failed only once.
+   * Failing groups share half of the room, and seven eighths if each has one attempt. The last
+   * sixteenth of those is for groups that have failed only once.
    */
   private boolean takeRoom(Line line, Purpose purpose) {
     int all = limits.policy().get().atOnce();
@@ -338,7 +338,7 @@ final class CallTurns {
           case BUSY -> calling < (limits.asksEntities().getAsBoolean() ? most : all);
           case RETRYING_ONCE -> calling < all && underWayOfFailing < most;
           case FAILING_IDLE, RETRYING_IDLE ->
-              calling < all && underWayOfFailing < Math.max(1, all * 3 / 4);
+              calling < all && underWayOfFailing < Math.max(1, all * 13 / 16);
           case FAILING_BUSY, RETRYING_BUSY -> calling < all && underWayOfFailing < all / 2;
         };
     if (!hasRoom
