@@ -19,6 +19,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.dispatch.DispatcherPrerequisites;
 import org.apache.pekko.dispatch.ExecutorServiceConfigurator;
 import org.apache.pekko.dispatch.ExecutorServiceFactory;
@@ -73,7 +74,14 @@ class LateRingFileTest {
         MAY_READ.complete(null);
       }
 
-      until("node-1 is a member", () -> !Cluster.get(late).state().members().isEmpty());
+      // Pekko adds the members to this state one by one. In a second cluster, only node-1 is up.
+      until(
+          "a member is up",
+          () ->
+              Cluster.get(late)
+                  .state()
+                  .members()
+                  .exists(it -> it.status().equals(MemberStatus.up())));
       assertThat(Cluster.get(late).state().getMembers())
           .anyMatch(member -> member.address().equals(cluster.address("node-2")));
       cluster.running().forEach(cluster::kill);
