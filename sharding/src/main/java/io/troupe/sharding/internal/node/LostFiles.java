@@ -87,6 +87,10 @@ final class LostFiles {
   }
 
   private Optional<Path> firstMissing() throws IOException {
+    // The marker may be made and deleted between two looks. A journal that has an identity had it.
+    if (seen.contains("journal-identity") && seen.contains("journal/high-water")) {
+      seen.add(JOURNAL_MARKER);
+    }
     for (String name : LASTING) {
       if (Files.exists(directory.resolve(name))) {
         seen.add(name);
