@@ -8,6 +8,15 @@ import java.util.stream.Stream;
 /**
  * The limit of a heap, and the rule by which all budgets of memory follow it. Each budget has a
  * usual size, which suits a heap of 1 GiB. In a smaller heap it shrinks in proportion.
+ *
+ * <p>Fixed sizes would fill a small container's heap under light traffic, as each lone write leaves
+ * a frame and an entry of the journal's index. All budgets shrink by the same factor, which keeps
+ * their ratios. Buffers outside the heap shrink too, since the heap is the only size that a JVM is
+ * always told.
+ *
+ * <p>A shrunk queue of writes takes one more write of any legal size, so no size becomes illegal. A
+ * value counts as a default if it comes from a {@code reference.conf}, so the keys still read as
+ * sizes. Limits of stored data, such as those of registers, stay.
  */
 public record Heap(long bytes) {
   /** A heap in which all budgets have their usual sizes. */

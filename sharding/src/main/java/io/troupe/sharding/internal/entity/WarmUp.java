@@ -43,6 +43,9 @@ import org.slf4j.LoggerFactory;
  * Runs the code of a leader once before a cold JVM gets shards, so that no caller waits while its
  * classes are loaded. A region of Troupe's own starts, recovers, asks and stops entities in a
  * {@link WarmUpStore}, one ask at a time. No code of the application runs.
+ *
+ * <p>Entities in the real shards would leave ids and events behind. A second ActorSystem would take
+ * threads and memory, and log the founding of a store.
  */
 final class WarmUp {
   private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);

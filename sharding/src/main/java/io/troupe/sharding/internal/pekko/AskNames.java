@@ -12,6 +12,9 @@ import org.apache.pekko.actor.LocalActorRefProvider;
  * {@code replyTo} of an ask after a counter that begins at 0, and such a reference has no uid. But
  * a {@code replyTo} outlives its run in a send, a timer, a state, or an entity on another node. The
  * answer would then reach the ask that has the same name after a restart.
+ *
+ * <p>So this class moves Pekko's counter to a random place. A prefix of Troupe's own would miss the
+ * asks that Pekko makes, as to a region or a singleton.
  */
 public final class AskNames {
   private AskNames() {}

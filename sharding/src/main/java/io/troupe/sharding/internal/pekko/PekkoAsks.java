@@ -22,6 +22,10 @@ import scala.util.Try;
  * Follows the asks that Pekko makes to entities, as in {@code AskPattern}, until they end. Troupe
  * only ever interrupts such an ask, so any other exception of Troupe in its outcome is the entity's
  * reply. Thread-safe.
+ *
+ * <p>A local reply goes straight to the asker. So the asker's region follows such an ask if its
+ * {@code replyTo} is the sender, or is in the fields of the message, also in an option, up to three
+ * objects deep.
  */
 public final class PekkoAsks {
   /** Enough for an envelope, a command, and an object of the command that has the reference. */

@@ -34,6 +34,18 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * comes only from a write that takes an offset, or from an attempt. So the store is at rest if
  * nobody has work between two reads of all shards that find the same offsets, and no attempt has
  * begun.
+ *
+ * <p>Each duty of a shard's leader tells what it has under way, and when its index or its pauses
+ * have work again. A projection is at rest when nothing waits behind its stored offset, or a
+ * restart would repeat months of events whose keys have expired. Pauses after failures pass with
+ * the clock, so a receiver that is down for a minute costs no real time.
+ *
+ * <p>Some waits in real time change under a test's clock. A receipt needs no age by the monotonic
+ * clock, or no key would end. The price is that a keyed ask that is open while 10 minutes pass can
+ * count twice in a failover. A projection stores each offset, ends each group and restarts at once,
+ * or each stop would last as long as these waits. Delivered sends are deleted before the clock
+ * moves, or health would call them overdue. The backoff of a throwing command follows the test's
+ * clock, or a retry would be refused without reaching its entity.
  */
 public final class PassingTime {
   private static final long SHORTEST_PAUSE_NANOS = 500_000;

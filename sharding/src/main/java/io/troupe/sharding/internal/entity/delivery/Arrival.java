@@ -9,6 +9,10 @@ import java.util.Comparator;
  * arrivals stay in memory and have room for their attempts. The lowest rank comes first, and within
  * a rank the latest delivery. Waiting does not weaken a claim.
  *
+ * <p>A rank comes from the index and not from a clock, so it outlasts a stall and a change of
+ * leader. A shard sees only its own deliveries: if each send of a flood has a write and a receiver
+ * of its own there, only the time sets another send apart.
+ *
  * @param rank the doublings of the deliveries that wait for the receiver, or of the sends that were
  *     written together: 0 for one, 1 for two, 2 for up to four
  * @param place the delivery's

@@ -12,6 +12,9 @@ import java.util.Optional;
  * One scan of the index therefore counts the deliveries of all receivers, and changes keep the
  * counts current. Then the places of the stragglers are read again, the lowest {@link Arrival#rank}
  * first.
+ *
+ * <p>A receiver with up to four sends gets a queue at once. A timer does so only if it is its
+ * entity's only one in the count, so that it overtakes none.
  */
 final class Stragglers {
   private final DueKind kind;

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * or they waited beside a command of their class that did. The entity gets one suspect at a time,
  * behind all other messages, and gets no further message until that trial has ended. So a suspect
  * takes nothing with it when it throws. Guarded by the lock of its {@link Tickets}.
+ *
+ * <p>Untried suspects come first. Suspects that have thrown within {@link #LONGEST_REST_NANOS}
+ * share one retry, whose pause doubles; the attempts of the others hear their own last exception.
+ * So the sender's pauses still decide how late a retry can be. Suspects are only in memory: the
+ * next leader learns them anew.
  */
 final class Trials {
   /**

@@ -7,6 +7,15 @@ import java.util.function.Consumer;
  * Steps through JSON text, as strictly as RFC 8259 says. It builds no tree, so that a payload can
  * be taken as the very characters that stand in the text. A method that meets anything unexpected
  * throws {@link IllegalArgumentException}.
+ *
+ * <p>A shaded jackson-core would not do. A payload must keep each byte, and one strict check must
+ * decide whether a payload may stand in a line as it is. Version 2.22.4 copies {@code [1e400,-0.0]}
+ * as {@code [1E+400,0.0]}, and resolves escapes. It reads only the low byte of each digit of a
+ * Unicode escape, so it accepts text that is no JSON, and an import would change such an id in
+ * silence. By default it refuses a number of 1,001 digits, a name of 50,001 characters, and many
+ * names with one hash, which existing exports may hold. It writes escapes in capitals, and does not
+ * escape U+2028, at which some readers end a line. So {@link JsonLine}, {@link JsonFields} and a
+ * check of escapes would all stay, and a library of 600 KB would replace only a part of this class.
  */
 final class JsonScanner {
   private static final int MAX_DEPTH = 200;

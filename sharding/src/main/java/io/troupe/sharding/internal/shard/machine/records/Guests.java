@@ -9,6 +9,29 @@ import java.util.Optional;
 /**
  * The actors that have recovered a persistence id while an entity has it. They may only want to
  * read, so they take the id over with their first change, and not with their claim.
+ *
+ * <p><b>One writer.</b> A guest's first event or deletion completes its claim in the same command.
+ * That is a claim followed at once by a write, which any actor can make. The shard forgets all
+ * guests with each event and each mend, so a guest that takes the id over has missed neither.
+ *
+ * <p><b>Current answers.</b> An entity could be outdated only by a write of another actor. A guest
+ * that only reads makes none. An entity's old instance is no guest of the new instance: both name
+ * the same actor, so the new claim takes the id at once.
+ *
+ * <p><b>A claim shuts out all who have recovered earlier.</b> It removes the guests of other
+ * ActorSystems, and an entity that finds guests makes a claim of its own. The exception is the
+ * claim of an entity whose key is not the id. That entity may be the reader, so other entities stay
+ * guests.
+ *
+ * <p><b>A guest has successors too,</b> as when a renamed type keeps its persistence ids. The shard
+ * keeps one ActorSystem and one term for each guest, and refuses the earlier ones. A change names
+ * its actor, so that also holds in the owner's ActorSystem. All plain actors count as one guest.
+ *
+ * <p><b>A guest recovers a state that the entity has had.</b> It reads up to the newest event at
+ * its claim, or only a later snapshot. It fails if the owner has deleted events that it needs.
+ *
+ * <p><b>A guest's snapshot takes nothing over,</b> because Pekko saves one after a long replay. The
+ * snapshot is stored if the guest has missed no event.
  */
 public final class Guests {
   /** The actor of the entity whose key is the persistence id. */
