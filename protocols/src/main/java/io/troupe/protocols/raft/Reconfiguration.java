@@ -43,10 +43,10 @@ final class Reconfiguration {
         && !Set.copyOf(change.from()).equals(Set.copyOf(members.next()))) {
       String why = "the change starts from %s, but the members are %s; repeat it with those";
       return Optional.of(new NoSuchChange(why.formatted(change.from(), members)));
-    } else if (change.renewed().isPresent()
-        && hasOldLease
-        && members.stage() == Members.Stage.LEARNING) {
-      return Optional.of(new ChangeInProgress(members));
+    } else if (change.renewed().isPresent() && hasOldLease) {
+      // Settled members may follow a renewal at once. The shell tries again, and the lease ends.
+      boolean isSettled = members.stage() == Members.Stage.SETTLED;
+      return Optional.of(isSettled ? new Refusal.LeaderIsNew() : new ChangeInProgress(members));
     } else if (change.renewed().isPresent()) {
       return mayRenew(members, change.renewed().get())
           ? refusalToDoWithout(members, change.renewed().get(), nowNanos)

@@ -16,7 +16,10 @@ public sealed interface Refusal {
   /** The members change already, as {@code members} says. */
   record ChangeInProgress(Members members) implements Refusal {}
 
-  /** The leader cannot change the members yet: it has committed nothing, or needs fresh answers. */
+  /**
+   * The leader cannot change the members yet: it has committed nothing, needs fresh answers, or
+   * waits for an old lease to end.
+   */
   record LeaderIsNew() implements Refusal {}
 
   /** The members cannot be changed like this. */

@@ -7,11 +7,13 @@ import static io.troupe.protocols.raft.ReplicaFixture.at;
 import static io.troupe.protocols.raft.ReplicaFixture.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.protocols.Frame;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftMessage.AppendAccepted;
 import io.troupe.protocols.raft.RaftMessage.AppendEntries;
 import io.troupe.protocols.raft.RaftMessage.RequestVote;
 import io.troupe.protocols.raft.RaftMessage.VoteReply;
+import io.troupe.protocols.support.Beat;
 import io.troupe.protocols.support.Support;
 import io.troupe.protocols.support.SupportTable;
 import java.util.List;
@@ -112,6 +114,53 @@ class LeaseRulesTest {
     List<Output> second = leader.on(new RaftInput.ChangeMembers(3, List.of(), Optional.of(B)));
 
     assertThat(leader.only(Output.ProposalRefused.class, second)).hasSize(1);
+  }
+
+  /** The lease stands on a, b and c. Of the voters a, d and e, the last two would be a quorum. */
+  @Test
+  void a_second_renewal_also_waits_for_the_old_lease_if_the_first_voter_was_removed_meanwhile() {
+    NodeId d = new NodeId("d");
+    NodeId e = new NodeId("e");
+    Members five = Members.of(List.of(ReplicaFixture.A, B, C, d, e));
+    ReplicaFixture leader =
+        ReplicaFixture.withLeases(
+            here,
+            new LogEvent.TermStarted(1),
+            new LogEvent.FrameAppended(Frame.members(1, 1, five.encode())));
+    leader.pass(SUPPORT_MS);
+    leader.tick();
+    leader.receive(C, new RaftMessage.PreVoteReply(1, 2, true));
+    leader.winPreVote().receive(C, new VoteReply(2, true));
+    leader.winVote();
+    long now = leader.nowNanos();
+    for (NodeId node : List.of(B, C)) {
+      Support support = here.meet(node, now);
+      support.onBeat(new Beat(1, support.beat(now).count(), 7), now);
+      leader.receive(node, new AppendAccepted(2, 0, leader.last().index(), 7));
+    }
+    Runnable commit =
+        () -> {
+          leader.sync();
+          List.of(d, e).forEach(node -> leader.accept(node, leader.last().index()));
+        };
+    commit.run();
+    assertThat(leader.only(Output.ReadReady.class, leader.read(1)))
+        .singleElement()
+        .matches(ready -> ready.leaseUntilNanos() > now);
+    List<NodeId> four = List.of(ReplicaFixture.A, C, d, e);
+    leader.on(new RaftInput.ChangeMembers(2, List.of(), Optional.of(B)));
+    commit.run();
+    leader.on(new RaftInput.ChangeMembers(3, four, Optional.empty()));
+    commit.run();
+    RaftInput renewC = new RaftInput.ChangeMembers(4, List.of(), Optional.of(C));
+
+    leader.on(renewC);
+    assertThat(leader.replica.members().voters()).isEqualTo(four);
+
+    leader.pass(SUPPORT_MS);
+    commit.run();
+    leader.on(renewC);
+    assertThat(leader.replica.members().voters()).containsExactly(ReplicaFixture.A, d, e);
   }
 
   @Test
