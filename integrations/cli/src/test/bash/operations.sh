@@ -117,14 +117,14 @@ step "Replace a lost disk"
 stop KILL 3
 rm -r node-3
 start 3 -Dtroupe.raft.begin-groups=off
-await status_shows 'troupe replace node-3'
+await status_shows 'troupe nodes replace node-3'
 troupe status
 exits 1 can-stop node-2
-troupe replace node-3
+troupe nodes replace node-3
 await status_shows 'no problems'
 
 step "Restart a node"
-troupe can-stop node-2 --wait
+troupe nodes can-stop node-2 --wait
 stop TERM 2
 start 2
 
@@ -133,13 +133,13 @@ start 4
 start 5
 await status_shows 'node-4'
 await status_shows 'node-5'
-troupe admit node-5
+troupe nodes admit node-5
 troupe status
 
 step "Drain two"
 for n in 1 2; do
-  troupe drain "node-$n"
-  troupe can-stop "node-$n" --wait
+  troupe nodes drain "node-$n"
+  troupe nodes can-stop "node-$n" --wait
   stop TERM "$n"
   TROUPE_AT=$net.3,$net.4,$net.5
 done

@@ -7,6 +7,9 @@ import java.util.List;
  * java.util.ServiceLoader}.
  */
 public interface ExtraCommands {
+  /** Returns the heading of the commands in {@code ./troupe --help}. */
+  String heading();
+
   /** Returns the commands: classes with picocli's {@code @Command}. */
   List<Class<?>> commands();
 

@@ -72,7 +72,7 @@ final class KvStatusCommand extends StatusCommand {
           "no node answers. Start one with ./troupe node conf/node-1.conf, or give its --url.");
     }
     if (!isJson()) {
-      spec.commandLine().getErr().println("Shards and problems: ./troupe shards status");
+      spec.commandLine().getErr().println("Shards and problems: ./troupe status --check");
     }
     return ExitCode.OK;
   }

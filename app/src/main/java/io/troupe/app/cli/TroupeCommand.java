@@ -6,6 +6,7 @@ import io.troupe.cli.client.Program;
 import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandLines;
 import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.HelpSection;
 import io.troupe.cli.store.ShardsCommand;
 import io.troupe.cli.store.StatusCommand;
 import java.io.InputStream;
@@ -115,11 +116,23 @@ public final class TroupeCommand implements Program {
     further.remove(StatusCommand.class);
     UsageMessageSpec usage = command.getCommandSpec().usageMessage();
     List<String> examples = new ArrayList<>(List.of(usage.footer()));
+    List<HelpSection> sections = new ArrayList<>();
     for (ExtraCommands extra : ServiceLoader.load(ExtraCommands.class)) {
       further.addAll(extra.commands());
+      sections.add(new HelpSection(extra.heading(), extra.commands()));
       examples.addAll(0, extra.examples());
     }
     CommandLines.addNeeded(command, further, arguments);
+    sections.add(
+        HelpSection.of(
+            "Run a demo node, and use its key-value store",
+            StartNodeCommand.class,
+            PutCommand.class,
+            GetCommand.class,
+            DeleteCommand.class));
+    sections.addAll(OperatorCommand.SECTIONS);
+    sections.add(HelpSection.of("Work on files", JournalCommand.class));
+    HelpSection.show(command, sections);
     usage.footer(examples.toArray(String[]::new));
     return command;
   }
@@ -136,7 +149,10 @@ public final class TroupeCommand implements Program {
 
   int execute(PrintWriter out, PrintWriter err, String... arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
-    CommandLine command = commandLineFor(arguments).setExpandAtFiles(!WITH_IDS.contains(first));
+    boolean takesIds =
+        WITH_IDS.contains(first)
+            || (first.equals("views") && List.of(arguments).contains("leave-out"));
+    CommandLine command = commandLineFor(arguments).setExpandAtFiles(!takesIds);
     int exitCode = CommandLines.run(command, out, err, arguments);
     return exitCode == ExitCode.UNAVAILABLE && OF_DEMO_API.contains(first)
         ? ExitCode.FAILED

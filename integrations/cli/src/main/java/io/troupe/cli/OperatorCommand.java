@@ -2,36 +2,30 @@ package io.troupe.cli;
 
 import io.troupe.cli.client.Program;
 import io.troupe.cli.console.CommandLines;
+import io.troupe.cli.console.HelpSection;
 import io.troupe.cli.data.BackupCommand;
 import io.troupe.cli.data.CallsCommand;
 import io.troupe.cli.data.CopyCommand;
 import io.troupe.cli.data.DeliveriesCommand;
-import io.troupe.cli.data.DropDeliveryCommand;
-import io.troupe.cli.data.DropStuckCommand;
 import io.troupe.cli.data.EntitiesCommand;
 import io.troupe.cli.data.EntityCommand;
 import io.troupe.cli.data.EraseCommand;
 import io.troupe.cli.data.ExportCommand;
 import io.troupe.cli.data.ImportCommand;
 import io.troupe.cli.data.JobsCommand;
-import io.troupe.cli.data.LeaveOutCommand;
 import io.troupe.cli.data.MendCommand;
 import io.troupe.cli.data.ProjectionCommand;
-import io.troupe.cli.data.RestoreCommand;
 import io.troupe.cli.data.TopCommand;
 import io.troupe.cli.data.ViewsCommand;
 import io.troupe.cli.group.GroupCommand;
-import io.troupe.cli.store.AdmitCommand;
-import io.troupe.cli.store.CanStopCommand;
-import io.troupe.cli.store.DrainCommand;
+import io.troupe.cli.store.NodesCommand;
 import io.troupe.cli.store.RecoverCommand;
-import io.troupe.cli.store.RejectCopyCommand;
-import io.troupe.cli.store.ReplaceCommand;
 import io.troupe.cli.store.ReplicasCommand;
 import io.troupe.cli.store.StatusCommand;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -56,42 +50,40 @@ import picocli.CommandLine.Command;
     footer = {
       "  troupe status --at node-1:7626",
       "  export TROUPE_AT=node-1:7626,node-2:7626 TROUPE_TOKEN_FILE=/etc/bank/token",
-      "  troupe can-stop node-2 --wait",
-      "  troupe help drain"
+      "  troupe nodes can-stop node-2 --wait",
+      "  troupe help nodes drain"
     })
 public final class OperatorCommand implements Program {
   public static final String VERSION = "troupe 0.1.0-SNAPSHOT";
 
-  /** The commands, in the order of the help. */
-  public static final List<Class<?>> COMMANDS =
+  /** The commands that the help lists, by task. */
+  public static final List<HelpSection> SECTIONS =
       List.of(
-          StatusCommand.class,
-          CanStopCommand.class,
-          DrainCommand.class,
-          AdmitCommand.class,
-          ReplicasCommand.class,
-          ReplaceCommand.class,
-          RecoverCommand.class,
-          RejectCopyCommand.class,
-          EntityCommand.class,
-          EntitiesCommand.class,
-          TopCommand.class,
-          ViewsCommand.class,
-          LeaveOutCommand.class,
-          DeliveriesCommand.class,
-          DropDeliveryCommand.class,
-          DropStuckCommand.class,
-          CallsCommand.class,
-          ProjectionCommand.class,
-          GroupCommand.class,
-          BackupCommand.class,
-          RestoreCommand.class,
-          ExportCommand.class,
-          ImportCommand.class,
-          CopyCommand.class,
-          MendCommand.class,
-          EraseCommand.class,
-          JobsCommand.class);
+          HelpSection.of(
+              "Monitor the cluster", StatusCommand.class, TopCommand.class, JobsCommand.class),
+          HelpSection.of(
+              "Restart and scale", NodesCommand.class, ReplicasCommand.class, GroupCommand.class),
+          HelpSection.of(
+              "Browse data", EntityCommand.class, EntitiesCommand.class, ViewsCommand.class),
+          HelpSection.of(
+              "Manage the outbox, calls and projections",
+              DeliveriesCommand.class,
+              CallsCommand.class,
+              ProjectionCommand.class),
+          HelpSection.of(
+              "Back up and repair", BackupCommand.class, RecoverCommand.class, MendCommand.class),
+          HelpSection.of(
+              "Migrate and erase data",
+              CopyCommand.class,
+              ExportCommand.class,
+              ImportCommand.class,
+              EraseCommand.class));
+
+  /** All commands at the top level, in the order of the help, and then the unlisted ones. */
+  public static final List<Class<?>> COMMANDS =
+      Stream.concat(
+              SECTIONS.stream().flatMap(it -> it.commands().stream()), FormerSpellings.ALL.stream())
+          .toList();
 
   private final Map<String, String> environment;
 
@@ -112,6 +104,7 @@ public final class OperatorCommand implements Program {
   private CommandLine commandLineFor(String... arguments) {
     CommandLine root = new CommandLine(this);
     CommandLines.addNeeded(root, COMMANDS, arguments);
+    HelpSection.show(root, SECTIONS);
     // An id may begin with @, and must not be taken for a file of arguments.
     return root.setExpandAtFiles(false);
   }

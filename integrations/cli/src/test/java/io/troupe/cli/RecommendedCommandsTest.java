@@ -62,7 +62,7 @@ class RecommendedCommandsTest {
       }
     }
     assertThat(mistakes).isEmpty();
-    assertThat(found).anyMatch(command -> command.startsWith("replace "));
+    assertThat(found).anyMatch(command -> command.startsWith("nodes replace "));
   }
 
   /** A sentence may name a command without its arguments. */
@@ -90,7 +90,7 @@ class RecommendedCommandsTest {
       }
     }
     assertThat(mistakes).isEmpty();
-    assertThat(found).contains("drain node-3");
+    assertThat(found).contains("nodes drain node-3");
   }
 
   @Test
@@ -105,7 +105,12 @@ class RecommendedCommandsTest {
   }
 
   private void parse(String command) {
-    String[] words = command.strip().replaceFirst("^help\\b", "--help").split("\\s+");
+    String[] words =
+        command.strip().replaceFirst("^help\\b(.*)", "$1 --help").strip().split("\\s+");
+    CommandLine first = commandLine.getSubcommands().get(words[0]);
+    if (first != null && first.getCommandSpec().usageMessage().hidden()) {
+      throw new ParameterException(first, "a former spelling: put the verb under its noun");
+    }
     commandLine.parseArgs(words);
   }
 

@@ -6,6 +6,11 @@ import java.util.List;
 /** Adds the trials and the pictures of protocols to {@code ./troupe}. */
 public final class DemoCommands implements ExtraCommands {
   @Override
+  public String heading() {
+    return "See failures and protocols at work";
+  }
+
+  @Override
   public List<Class<?>> commands() {
     return List.of(
         DemoCommand.class,

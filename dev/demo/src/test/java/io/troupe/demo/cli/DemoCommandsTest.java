@@ -2,6 +2,7 @@ package io.troupe.demo.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.app.cli.TroupeCommand;
 import io.troupe.cli.console.ExitCode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,23 @@ class DemoCommandsTest {
     console.run("--help");
 
     assertThat(console.out()).contains("Start here:\n  ./troupe demo ", "\n  ./troupe node ");
+  }
+
+  @Test
+  void the_help_has_each_listed_command_once_under_a_heading() {
+    console.run("--help");
+
+    assertThat(console.out())
+        .contains("\nBack up and repair:\n  backup ")
+        .doesNotContain("Commands:");
+    new TroupeCommand()
+        .commandLine()
+        .getSubcommands()
+        .forEach(
+            (name, command) ->
+                assertThat(console.out().lines().filter(line -> line.startsWith("  " + name + " ")))
+                    .as(name)
+                    .hasSize(command.getCommandSpec().usageMessage().hidden() ? 0 : 1));
   }
 
   @Test

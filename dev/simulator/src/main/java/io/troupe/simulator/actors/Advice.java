@@ -11,8 +11,8 @@ enum Advice {
   RECOVER("the shards \\[(.*?)] have lost the disks of a majority"),
   RESTORE("no node has a whole state of the shards \\[(.*?)]"),
   START_TYPES("the nodes \\[([^]]*)] lack entity types that get messages"),
-  REPLACE_AGAIN("replaced within a day.*run `troupe replace (.*?)`"),
-  REPLACE("run `troupe replace (.*?)`");
+  REPLACE_AGAIN("replaced within a day.*run `troupe nodes replace (.*?)`"),
+  REPLACE("run `troupe nodes replace (.*?)`");
 
   private final Pattern words;
 

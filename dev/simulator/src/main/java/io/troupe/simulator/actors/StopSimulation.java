@@ -160,7 +160,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
 
   /**
    * A replacement takes a node's votes until the node has caught up. Health learns that only from
-   * its next survey, so the operator asks the groups, as {@code troupe replace} does.
+   * its next survey, so the operator asks the groups, as {@code troupe nodes replace} does.
    */
   private void awaitFilling() {
     for (int second = 0; !all().stream().allMatch(this::areMembersSettled); second++) {

@@ -160,7 +160,7 @@ class CallEndsTest {
           assertThat(Stores.get(payers.world, payers.admin().failCalls(payers.namesOfStuck())))
               .isInstanceOf(AdminResult.Refused.class)
               .asString()
-              .contains("Payer|anna", "Cannot cast java.lang.String", "drop-delivery");
+              .contains("Payer|anna", "Cannot cast java.lang.String", "deliveries drop");
         });
   }
 

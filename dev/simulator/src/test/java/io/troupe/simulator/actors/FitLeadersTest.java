@@ -149,7 +149,7 @@ class FitLeadersTest {
           world.pass(ofSeconds(5));
           assertAllReachAllSoon();
           assertThat(world.problemsAt(0))
-              .noneMatch(it -> it.matches(".*troupe (recover|replace).*"));
+              .noneMatch(it -> it.matches(".*troupe (recover|nodes replace).*"));
         });
   }
 

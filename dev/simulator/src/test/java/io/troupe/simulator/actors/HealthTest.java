@@ -50,8 +50,10 @@ class HealthTest {
           world.all().get(2).restart();
           world.pass(A_WHILE);
 
-          assertThat(health(world, 0).problems()).anyMatch(it -> it.contains("troupe replace n3"));
-          assertThat(canStop(world, N2).reasons()).anyMatch(it -> it.contains("troupe replace n3"));
+          assertThat(health(world, 0).problems())
+              .anyMatch(it -> it.contains("troupe nodes replace n3"));
+          assertThat(canStop(world, N2).reasons())
+              .anyMatch(it -> it.contains("troupe nodes replace n3"));
           assertThat(admin(world, 2).readiness().isYes()).isFalse();
           assertThat(admin(world, 2).liveness().isYes()).isTrue();
           assertThat(StorePresence.nodes(world.life(0).system()))
@@ -374,7 +376,7 @@ class HealthTest {
           world.pass(Duration.ofSeconds(75));
           assertThat(codes(world, 1)).containsExactly("disk-not-replaced");
           assertThat(health(world, 1).problems().get(0))
-              .contains("within a day", "troupe replace n3");
+              .contains("within a day", "troupe nodes replace n3");
         });
   }
 
@@ -391,7 +393,8 @@ class HealthTest {
         world -> {
           loseDisk(world, 2);
           world.pass(Duration.ofSeconds(75));
-          assertThat(health(world, 0).problems()).anyMatch(it -> it.contains("troupe replace n3"));
+          assertThat(health(world, 0).problems())
+              .anyMatch(it -> it.contains("troupe nodes replace n3"));
         });
   }
 

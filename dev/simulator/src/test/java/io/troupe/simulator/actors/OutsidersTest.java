@@ -251,7 +251,7 @@ class OutsidersTest {
           diaries.upgrade();
           assertThatThrownBy(diaries::rows)
               .hasCauseInstanceOf(ViewNotReadyException.class)
-              .hasMessageContainingAll("Diary|ben", "troupe leave-out");
+              .hasMessageContainingAll("Diary|ben", "troupe views leave-out");
 
           assertThat(leaveOut(world, diaries, "anna")).isInstanceOf(AdminResult.Refused.class);
           assertThat(leaveOut(world, diaries, "ben")).isInstanceOf(AdminResult.Done.class);

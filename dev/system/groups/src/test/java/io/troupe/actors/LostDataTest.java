@@ -53,7 +53,7 @@ class LostDataTest {
       cluster.stop("node-3");
       delete(cluster.directory("node-3"));
       LoggingTestKit.error("group ledger: this node has lost the log that it had")
-          .withMessageRegex("run `troupe replace node-3`")
+          .withMessageRegex("run `troupe nodes replace node-3`")
           .withCheckExcess(false)
           .expect(
               cluster.system("node-1"),

@@ -64,7 +64,8 @@ class OldCopiesTest {
 
     cluster.startUnready(C);
 
-    awaitProblem(A, "node node-3 was started on an old copy of its disk", "troupe replace node-3");
+    awaitProblem(
+        A, "node node-3 was started on an old copy of its disk", "troupe nodes replace node-3");
     assertThat(troupe(A, "admit", C, "--old-copy", "--yes").failed(1)).contains("no old copy");
     troupe(A, "replace", C).done();
     awaitNoProblems();
@@ -138,7 +139,7 @@ class OldCopiesTest {
     cluster.kill(A);
     Path aside = Files.move(cluster.directory(A), directory.resolve("aside"));
     cluster.startUnready(A, "troupe.raft.begin-groups = off");
-    awaitProblem(B, "troupe replace node-1");
+    awaitProblem(B, "troupe nodes replace node-1");
     troupe(B, "replace", A).done();
     awaitNoProblems();
     assertThat(Accounts.balance(cluster.system(A), "anna")).isEqualTo(1_100);

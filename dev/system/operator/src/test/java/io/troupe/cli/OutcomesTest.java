@@ -277,7 +277,7 @@ class OutcomesTest {
         "entity Account                       | give TYPE and ID",
         "entity Account anna --limit 0        | --limit",
         "drain                                | NODE",
-        "drian n3                             | Did you mean troupe drain?",
+        "drian n3                             | Did you mean troupe nodes drain?",
         "status --token-file /no/such/file    | --token-file cannot be read",
         "status --key pom.xml                 | add --cert",
         "status --ca pom.xml                  | no certificate",

@@ -81,7 +81,8 @@ class GrownStoreTest {
         allSeeds() + disk("new") + "troupe { raft.begin-groups = off, sharding.may-found = off }");
     untilAsserted(
         () ->
-            assertThat(problems("node-2")).anyMatch(it -> it.contains("`troupe replace node-1`")));
+            assertThat(problems("node-2"))
+                .anyMatch(it -> it.contains("`troupe nodes replace node-1`")));
     Jobs.done(ShardingAdmin.get(cluster.system("node-2")).replace(new NodeId("node-1")));
     assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(101);
     assertThat(problems("node-1")).noneMatch(it -> it.contains("outgrown"));

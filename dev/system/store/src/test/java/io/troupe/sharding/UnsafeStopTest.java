@@ -41,7 +41,7 @@ class UnsafeStopTest {
       Files.move(cluster.directory("node-3"), directory.resolve("lost"));
       cluster.startUnready("node-3");
       ShardingAdmin.get(cluster.system("node-3"));
-      String fix = "troupe replace " + ids.get(2);
+      String fix = "troupe nodes replace " + ids.get(2);
       until(
           "health names it",
           () -> admin.health().orElseThrow().problems().toString().contains(fix));

@@ -70,6 +70,16 @@ public final class ConnectionOptions {
       description = "Follow long work for so long without an answer. Default: ${DEFAULT-VALUE}.")
   private int retrySeconds;
 
+  /** Returns the options of a command, or of the noun under which it stands. */
+  public static ConnectionOptions of(CommandSpec command) {
+    for (CommandSpec mixin : command.mixins().values()) {
+      if (mixin.userObject() instanceof ConnectionOptions options) {
+        return options;
+      }
+    }
+    return of(command.parent());
+  }
+
   /** Returns whether an option or the environment names a node. */
   public boolean hasAddress() {
     return at != null || setting(null, "TROUPE_AT").isPresent();

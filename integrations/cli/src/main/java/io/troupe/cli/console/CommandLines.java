@@ -21,12 +21,13 @@ public final class CommandLines {
    */
   public static void addNeeded(CommandLine root, List<Class<?>> commands, String... arguments) {
     String first = arguments.length == 0 ? "" : arguments[0];
-    List<Class<?>> named =
-        commands.stream()
-            .filter(type -> type.getAnnotation(CommandLine.Command.class).name().equals(first))
-            .toList();
+    List<Class<?>> named = commands.stream().filter(type -> nameOf(type).equals(first)).toList();
     boolean isKnown = !named.isEmpty() || root.getSubcommands().containsKey(first);
     (isKnown ? named : commands).forEach(root::addSubcommand);
+  }
+
+  static String nameOf(Class<?> command) {
+    return command.getAnnotation(CommandLine.Command.class).name();
   }
 
   /** Runs a command line, and returns its exit code. {@code help X} means {@code X --help}. */
@@ -36,12 +37,19 @@ public final class CommandLines {
       words.remove(0);
       words.add("--help");
     }
+    OptionalVerbs.removeIfUnused(root, words);
     return root.setOut(out)
         .setErr(err)
         .setUsageHelpWidth(HELP_WIDTH)
+        .setExecutionStrategy(CommandLines::execute)
         .setParameterExceptionHandler((wrong, all) -> explainUsage(wrong))
         .setExecutionExceptionHandler((failure, command, parsed) -> explain(failure, command))
         .execute(words.toArray(String[]::new));
+  }
+
+  private static int execute(CommandLine.ParseResult parsed) {
+    OptionalVerbs.refuseIgnoredArguments(parsed);
+    return new CommandLine.RunLast().execute(parsed);
   }
 
   private static int explainUsage(ParameterException wrong) {
@@ -53,11 +61,32 @@ public final class CommandLines {
       return ExitCode.USAGE;
     }
     String advice = "See " + name + " --help";
-    if (wrong instanceof UnmatchedArgumentException unmatched
-        && !unmatched.getSuggestions().isEmpty()) {
-      advice = "Did you mean %s %s?".formatted(name, unmatched.getSuggestions().get(0));
+    if (wrong instanceof UnmatchedArgumentException unmatched) {
+      // Picocli suggests no hidden command, but a former spelling leads to the present one.
+      command
+          .getSubcommands()
+          .values()
+          .forEach(it -> it.getCommandSpec().usageMessage().hidden(false));
+      List<String> nearest = unmatched.getSuggestions();
+      if (!nearest.isEmpty()) {
+        advice = "Did you mean %s?".formatted(presentSpelling(command, nearest.get(0)));
+      }
     }
     return explain(CommandFailure.usage(message + ". " + advice), command);
+  }
+
+  private static String presentSpelling(CommandLine parent, String word) {
+    CommandLine named = parent.getSubcommands().get(word);
+    return parent.getSubcommands().values().stream()
+        .flatMap(noun -> noun.getSubcommands().values().stream())
+        .filter(
+            verb ->
+                named != null
+                    && verb.getCommand().getClass()
+                        == named.getCommand().getClass().getSuperclass())
+        .map(verb -> verb.getCommandSpec().qualifiedName())
+        .findFirst()
+        .orElse(parent.getCommandSpec().qualifiedName() + " " + word);
   }
 
   private static int explain(Exception failure, CommandLine command) {

@@ -22,13 +22,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe backup}. Only {@code create} asks a node. */
+/** {@code troupe backup}. Only {@code create} and {@code restore} ask a node. */
 @Command(
     name = "backup",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Create, list and verify backups.",
-    subcommands = {BackupCreateCommand.class, BackupKeyCommand.class})
+    description = "Create, list, verify and restore backups.",
+    subcommands = {BackupCreateCommand.class, RestoreCommand.class, BackupKeyCommand.class})
 public final class BackupCommand {
   private static final String HERE =
       "A directory on this machine, or a URI such as s3://BUCKET/PREFIX.";

@@ -19,13 +19,14 @@ import picocli.CommandLine.Spec;
 /** {@code troupe deliveries}. */
 @Command(
     name = "deliveries",
+    subcommands = {DropDeliveryCommand.class, DropStuckCommand.class},
     mixinStandardHelpOptions = true,
     description = {
-      "List the sends, timers and calls of all entities that fail or are overdue, the oldest"
-          + " first.",
+      "List or drop the sends, timers and calls that fail or are overdue.",
       "",
-      "Of the sends from one entity to another it lists only the first, which holds up the others."
-          + " Paused calls are listed too. Exits with 1 if a shard does not answer."
+      "The list has those of all entities, the oldest first. Of the sends from one entity to"
+          + " another it has only the first, which holds up the others. Paused calls are listed"
+          + " too. Exits with 1 if a shard does not answer."
     })
 public final class DeliveriesCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -14,9 +14,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe drop-delivery TYPE ID NUMBER}. */
+/** {@code troupe deliveries drop TYPE ID NUMBER}. */
 @Command(
-    name = "drop-delivery",
+    name = "drop",
     mixinStandardHelpOptions = true,
     description = {
       "Delete a send or a timer that waits, so that it is not tried again.",
@@ -24,9 +24,8 @@ import picocli.CommandLine.Spec;
       "A send that is already on its way, or in the receiver's stash, may still take effect. The"
           + " sends behind it go on. Exits with 1 if the entity has none with this number."
     })
-public final class DropDeliveryCommand implements Callable<Integer> {
+public class DropDeliveryCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private Confirmation confirmation = new Confirmation();
 
   @Parameters(
@@ -58,7 +57,7 @@ public final class DropDeliveryCommand implements Callable<Integer> {
             "number", number);
     String which = "send or timer %s of %s '%s'".formatted(number, type, id);
     confirmation.require("The %s is deleted for good, with its command.".formatted(which));
-    connection.client().send(Request.post("/deliveries/drop", body));
+    ConnectionOptions.of(spec).client().send(Request.post("/deliveries/drop", body));
     try (Printer out = new Printer(spec)) {
       out.done("dropped the " + which);
       out.line("A send that is already on its way, or in a stash, may still take effect.");

@@ -11,7 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe drop-stuck}. */
+/** {@code troupe deliveries drop-stuck}. */
 @Command(
     name = "drop-stuck",
     mixinStandardHelpOptions = true,
@@ -22,9 +22,8 @@ import picocli.CommandLine.Spec;
           + " at most 100,000. The sends behind a dropped send go on, and may get stuck in turn."
           + " Exits with 1, and drops nothing, if none fits or a shard does not answer."
     })
-public final class DropStuckCommand implements Callable<Integer> {
+public class DropStuckCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private DeliveryFilterOptions filter = new DeliveryFilterOptions();
   @Mixin private Confirmation confirmation = new Confirmation();
 
@@ -34,7 +33,8 @@ public final class DropStuckCommand implements Callable<Integer> {
       throw CommandFailure.usage(
           "say which to drop, with --type, --receiver, --sender, --kind, --call or --cause");
     }
-    ChosenDeliveries chosen = ChosenDeliveries.stuck(connection.client(), filter, "send or timer");
+    ChosenDeliveries chosen =
+        ChosenDeliveries.stuck(ConnectionOptions.of(spec).client(), filter, "send or timer");
     confirmation.require(
         "These are deleted for good, with their commands: %s.%s"
             .formatted(

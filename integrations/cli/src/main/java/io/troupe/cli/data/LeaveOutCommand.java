@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe leave-out VIEW TYPE ID}. */
+/** {@code troupe views leave-out VIEW TYPE ID}. */
 @Command(
     name = "leave-out",
     mixinStandardHelpOptions = true,
@@ -24,9 +24,8 @@ import picocli.CommandLine.Spec;
       "Pages lack the entity's rows until they can be made, which is tried each minute. Exits with"
           + " 1 if the view does not wait for this entity."
     })
-public final class LeaveOutCommand implements Callable<Integer> {
+public class LeaveOutCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private Confirmation confirmation = new Confirmation();
 
   @Parameters(index = "0", paramLabel = "VIEW", description = "As `troupe views` shows it.")
@@ -47,7 +46,7 @@ public final class LeaveOutCommand implements Callable<Integer> {
         Map.of("view", view, "type", Arguments.decoded(type), "id", Arguments.decoded(id));
     String which = "%s '%s'".formatted(type, id);
     confirmation.require("The view %s will be read without the rows of %s.".formatted(view, which));
-    connection.client().send(Request.post("/views/leave-out", body));
+    ConnectionOptions.of(spec).client().send(Request.post("/views/leave-out", body));
     try (Printer out = new Printer(spec)) {
       out.done("left %s out of the view %s".formatted(which, view));
     }

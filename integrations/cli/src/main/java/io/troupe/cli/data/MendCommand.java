@@ -29,9 +29,13 @@ import picocli.CommandLine.Spec;
     name = "mend",
     mixinStandardHelpOptions = true,
     description = {
-      "Correct entities after a bad release, while all others run.",
+      "Repair entities after a bad release, while all others run.",
       "",
-      "Shows both states first. Removes no event, can be undone, and is safe to repeat."
+      "Shows both states first. Removes no event, can be undone, and is safe to repeat.",
+      "",
+      "To take the whole store back to an earlier time, use `troupe backup restore SOURCE`. If one"
+          + " disk is lost, use `troupe nodes replace NODE`. If most disks are lost, use `troupe"
+          + " recover`."
     })
 public final class MendCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -9,16 +9,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code troupe restore SOURCE}. */
+/** {@code troupe backup restore SOURCE}. */
 @Command(
     name = "restore",
     mixinStandardHelpOptions = true,
     description = {
       "Load a backup into a new, empty cluster.",
       "",
-      "Without options, the newest whole one. A cluster that has data refuses."
+      "Without options, the newest whole one. A cluster that has data refuses.",
+      "",
+      "A restore loses all writes after the backup. If one disk is lost, use `troupe nodes replace"
+          + " NODE`. If most disks are lost but some survive, `troupe recover` usually loses less."
+          + " If only some entities are wrong, see `troupe help mend`."
     })
-public final class RestoreCommand extends JobCommand {
+public class RestoreCommand extends JobCommand {
   @Parameters(paramLabel = "SOURCE", description = Arguments.ON_NODE)
   private String source = "";
 

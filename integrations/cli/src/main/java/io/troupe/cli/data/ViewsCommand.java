@@ -21,9 +21,10 @@ import picocli.CommandLine.Spec;
 /** {@code troupe views}. */
 @Command(
     name = "views",
+    subcommands = LeaveOutCommand.class,
     mixinStandardHelpOptions = true,
     description =
-        "List the views with their rows and their progress, or show the rows of one view.")
+        "List the views with their progress, show the rows of one, or leave an entity out.")
 public final class ViewsCommand implements Callable<Integer> {
 
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe admit NODE}. */
+/** {@code troupe nodes admit NODE}. */
 @Command(
     name = "admit",
     mixinStandardHelpOptions = true,
@@ -28,12 +28,11 @@ import picocli.CommandLine.Spec;
       "",
       "If it runs, wait until no shard moves any more. That also follows a new node as it fills."
     })
-public final class AdmitCommand implements Callable<Integer> {
+public class AdmitCommand implements Callable<Integer> {
   /** Shards move a few at a time, and the next moves are planned after a pause. */
   private static final Duration QUIET = Duration.ofSeconds(3);
 
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Parameters(paramLabel = "NODE", description = "Its troupe.node-id.")
   private String node = "";
@@ -51,7 +50,7 @@ public final class AdmitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
-    NodeClient client = connection.client();
+    NodeClient client = ConnectionOptions.of(spec).client();
     try (Printer out = new Printer(spec)) {
       if (isOldCopy) {
         confirmation.require(

@@ -13,13 +13,12 @@ import io.troupe.cli.console.Printer;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe can-stop NODE}. */
+/** {@code troupe nodes can-stop NODE}. */
 @Command(
     name = "can-stop",
     mixinStandardHelpOptions = true,
@@ -29,11 +28,10 @@ import picocli.CommandLine.Spec;
       "Exits with 0 if so, and with 1 and the reasons if not. A yes reserves the stop: for some"
           + " 15 seconds, the node counts as stopped."
     })
-public final class CanStopCommand implements Callable<Integer> {
+public class CanStopCommand implements Callable<Integer> {
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Parameters(paramLabel = "NODE", description = "Its troupe.node-id.")
   private String node = "";
@@ -50,7 +48,7 @@ public final class CanStopCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandFailure {
-    NodeClient client = connection.client();
+    NodeClient client = ConnectionOptions.of(spec).client();
     long endNanos = System.nanoTime() + Duration.ofSeconds(waits ? timeoutSeconds : 0).toNanos();
     try (Printer out = new Printer(spec)) {
       while (true) {

@@ -6,12 +6,11 @@ import io.troupe.cli.console.ExitCode;
 import io.troupe.cli.console.Printer;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe drain NODE}. */
+/** {@code troupe nodes drain NODE}. */
 @Command(
     name = "drain",
     mixinStandardHelpOptions = true,
@@ -20,9 +19,8 @@ import picocli.CommandLine.Spec;
       "",
       "It takes none again until it is admitted. When it holds none, it can be stopped for good."
     })
-public final class DrainCommand implements Callable<Integer> {
+public class DrainCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Parameters(paramLabel = "NODE", description = "Its troupe.node-id.")
   private String node = "";
@@ -30,7 +28,7 @@ public final class DrainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandFailure {
     try (Printer out = new Printer(spec)) {
-      new Drain(connection.client(), node, out).run();
+      new Drain(ConnectionOptions.of(spec).client(), node, out).run();
     }
     return ExitCode.OK;
   }

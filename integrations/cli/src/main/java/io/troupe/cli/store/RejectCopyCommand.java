@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe reject-copy}. */
+/** {@code troupe nodes reject-copy}. */
 @Command(
     name = "reject-copy",
     mixinStandardHelpOptions = true,
@@ -22,9 +22,8 @@ import picocli.CommandLine.Spec;
       "Stop the nodes that have gone on from the copy, and name the node with `--at`. Gives up the"
           + " writes of the copy's side, and asks first. Then restart the node."
     })
-public final class RejectCopyCommand implements Callable<Integer> {
+public class RejectCopyCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
   @Mixin private Confirmation confirmation = new Confirmation();
 
   @Override
@@ -33,7 +32,7 @@ public final class RejectCopyCommand implements Callable<Integer> {
       confirmation.require(
           "The store goes on without the writes that were made on the copy's side. Do not go on if"
               + " you have admitted that copy.");
-      connection.client().send(Request.post("/reject-copy"));
+      ConnectionOptions.of(spec).client().send(Request.post("/reject-copy"));
       out.done("the copy is rejected. Now restart this node, and follow `troupe status`");
     }
     return ExitCode.OK;

@@ -14,12 +14,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code troupe replace NODE}. */
+/** {@code troupe nodes replace NODE}. */
 @Command(
     name = "replace",
     mixinStandardHelpOptions = true,
@@ -27,18 +26,21 @@ import picocli.CommandLine.Spec;
       "Fill a node again that has lost its disk.",
       "",
       "The store fills a single lost disk by itself. The node must run, with its old troupe.node-id"
-          + " and an empty data directory. Stop no other node until this is done."
+          + " and an empty data directory. Stop no other node until this is done.",
+      "",
+      "A replacement loses no write, but needs a majority of each shard. If most disks are lost,"
+          + " use `troupe recover`. If all disks are lost, use `troupe backup restore SOURCE`. If"
+          + " the disks are whole and entities are wrong, see `troupe help mend`."
     })
-public final class ReplaceCommand implements Callable<Integer> {
+public class ReplaceCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();
-  @Mixin private ConnectionOptions connection = new ConnectionOptions();
 
   @Parameters(paramLabel = "NODE", description = "Its troupe.node-id.")
   private String node = "";
 
   @Override
   public Integer call() throws CommandFailure {
-    NodeClient client = connection.client();
+    NodeClient client = ConnectionOptions.of(spec).client();
     try (Printer out = new Printer(spec)) {
       Request request = Request.post("/nodes/" + Request.encoded(node) + "/replace");
       int groups = Job.start(client, request).await(out).path("groups").size();

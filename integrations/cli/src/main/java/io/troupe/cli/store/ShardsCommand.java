@@ -11,12 +11,16 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code ./troupe shards}: the demo's names of {@code status}, {@code drain} and {@code admit}. */
+/**
+ * {@code ./troupe shards}: the demo's former names of {@code status}, {@code drain} and {@code
+ * admit}.
+ */
 @Command(
     name = "shards",
+    hidden = true,
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    description = "Other names of status --at, drain and admit.")
+    description = "Former names of status --at, nodes drain and nodes admit.")
 public final class ShardsCommand {
   @Spec private CommandSpec spec = CommandSpec.create();
   @Mixin private ConnectionOptions connection = new ConnectionOptions();

@@ -167,7 +167,7 @@ final class AutomaticReplacement {
     return FindingCode.DISK_NOT_REPLACED.of(
         List.of(node),
         "node " + node + " has lost its disk, and is not filled automatically, because " + why,
-        "check that the right volume is mounted, and then run `troupe replace "
+        "check that the right volume is mounted, and then run `troupe nodes replace "
             + node
             + "`; stop no other node");
   }

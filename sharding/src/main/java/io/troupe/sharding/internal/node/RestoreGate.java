@@ -70,7 +70,7 @@ public final class RestoreGate {
               FindingCode.RESTORE_AWAITED.of(
                   "this node serves nothing until backup %s is restored"
                       .formatted(status.getBackupId()),
-                  "if that was interrupted, run `troupe restore SOURCE` again"));
+                  "if that was interrupted, run `troupe backup restore SOURCE` again"));
       case IN_USE ->
           List.of(
               FindingCode.RESTORE_AWAITED.of(
@@ -82,7 +82,7 @@ public final class RestoreGate {
               FindingCode.RESTORE_AWAITED.of(
                   "this node serves nothing until a backup is restored, because %s is on"
                       .formatted(KEY),
-                  "run `troupe restore SOURCE`"));
+                  "run `troupe backup restore SOURCE`"));
     };
   }
 

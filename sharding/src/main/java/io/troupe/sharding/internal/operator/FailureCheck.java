@@ -62,7 +62,7 @@ record FailureCheck(ActorSystem<?> system, Shards shards) {
     if (why.isPresent()) {
       throw new Refusal(
           ("no call is failed, as %s could get no failure of its call %d: %s. Deploy a release that"
-                  + " takes this call, or delete it with `troupe drop-delivery TYPE ID NUMBER`")
+                  + " takes this call, or delete it with `troupe deliveries drop TYPE ID NUMBER`")
               .formatted(
                   Printable.of(call.getId().getPersistenceId()),
                   call.getId().getNumber(),

@@ -72,8 +72,8 @@ final class OperatorLog {
     LOG.error(
         "group {}: this node has lost the log that it had, with its votes and the entries that it"
             + " acknowledged, so it counts in no majority. Bring back its old data directory. If"
-            + " that is lost, run `troupe replace {}` for the groups of shards, and `troupe group"
-            + " replace {} --node {}` for a group of your own",
+            + " that is lost, run `troupe nodes replace {}` for the groups of shards, and `troupe"
+            + " group replace {} --node {}` for a group of your own",
         group,
         self,
         group,

@@ -36,7 +36,7 @@ record Disputes(List<Dispute> all) {
                   + " has voted on an old copy of its data directory before a node could tell. The"
                   + " nodes that can tell do not follow it",
               "read \"An old copy of a disk\" in docs/operate/recovery.md, and then run `troupe"
-                  + " admit "
+                  + " nodes admit "
                   + copy()
                   + " --old-copy`")
           : new OldCopies.Problem(

@@ -89,7 +89,7 @@ class KeyedAsksTest {
       nodes.lose("node-1");
       Directories.deleteAll(directory.resolve("node-1"));
       nodes.start(List.of("node-1"));
-      nodes.awaitProblem("troupe replace node-1");
+      nodes.awaitProblem("troupe nodes replace node-1");
       nodes.awaitHealthy();
       Duration took = Duration.ofNanos(System.nanoTime() - lostNanos);
       nodes.lose("node-2");

@@ -8,7 +8,7 @@ public enum JobKind {
   /** A lock in the ring group lets one backup run in the whole cluster. */
   BACKUP("", "`troupe backup list TARGET` shows whether the backup is complete"),
 
-  RESTORE("a restore", "Run `troupe restore SOURCE` again, on any node, to go on"),
+  RESTORE("a restore", "Run `troupe backup restore SOURCE` again, on any node, to go on"),
   EXPORT(JobKind.TRANSFER, "If the file exists, it is complete"),
 
   /** An application may run several at once, one for each of its journals. */

@@ -69,7 +69,7 @@ final class ArteryCheck {
                 "node %s reaches %s, but not through Artery, so Pekko Cluster does not work between them"
                     .formatted(host.self().orElseThrow(), without),
                 "open Artery's port. If it is open, or Pekko has logged a quarantine, restart one"
-                    + " end, such as this node after `troupe can-stop "
+                    + " end, such as this node after `troupe nodes can-stop "
                     + host.self().orElseThrow()
                     + "`"));
   }

@@ -42,8 +42,8 @@ public enum Trouble {
       Vote.LOST,
       Outlook.LASTS,
       "has empty replicas, which do not count",
-      "if its disk was lost and the store does not fill it by itself, run `troupe replace %1$s`;"
-          + " stop no other node"),
+      "if its disk was lost and the store does not fill it by itself, run `troupe nodes replace"
+          + " %1$s`; stop no other node"),
   /** {@link #EMPTY} as it is told while nothing says that a disk was lost. */
   NEW(
       Vote.LOST,
@@ -54,12 +54,12 @@ public enum Trouble {
       Vote.LOST,
       Outlook.LASTS,
       "has lost its disk, and does not count in majorities",
-      "unless the store fills it by itself, run `troupe replace %1$s`; stop no other node"),
+      "unless the store fills it by itself, run `troupe nodes replace %1$s`; stop no other node"),
   OLD_COPY(
       Vote.LOST,
       Outlook.LASTS,
       "was started on an old copy of its disk, and does not count in majorities",
-      "run `troupe replace %1$s`; stop no other node"),
+      "run `troupe nodes replace %1$s`; stop no other node"),
   LACKS_STATE(
       Vote.DELAYED,
       Outlook.MAY_PASS,

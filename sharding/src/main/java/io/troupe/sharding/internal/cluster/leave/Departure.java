@@ -221,7 +221,7 @@ public final class Departure {
       log.foundSafe();
       return LeaveState.RELEASED;
     } else if (step.action() == Action.STOP_UNSAFELY || isDowned()) {
-      log.foundUnsafe(step, "wait for `troupe can-stop " + self + " --wait`");
+      log.foundUnsafe(step, "wait for `troupe nodes can-stop " + self + " --wait`");
       return LeaveState.RELEASED;
     }
     log.foundUnsafe(step, "allow more time with troupe.sharding.leave-timeout");

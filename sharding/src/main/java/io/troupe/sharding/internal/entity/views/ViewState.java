@@ -80,8 +80,8 @@ public record ViewState(
                 why ->
                     ", but "
                         + why
-                        + ". Correct the view's function, or the entity. `troupe leave-out VIEW"
-                        + " TYPE ID` opens the view without the entity")
+                        + ". Correct the view's function, or the entity. `troupe views leave-out"
+                        + " VIEW TYPE ID` opens the view without the entity")
             .orElse(
                 (isListed ? "" : ", and more may follow")
                     + ": read again later, or wait with Views.whenReady. If this lasts, see that"

@@ -44,7 +44,7 @@ class HealthCheckTest {
     assertThat(health(WELL, reports).ofNodes())
         .singleElement()
         .asString()
-        .contains("`troupe replace c`");
+        .contains("`troupe nodes replace c`");
     assertThat(health(WELL, reports).degraded()).containsExactly(0, 1);
     assertThat(check(WELL, reports).nodes()).map(NodeHealth::notCounting).containsExactly(0, 0, 3);
   }
@@ -81,7 +81,8 @@ class HealthCheckTest {
           .anyMatch(it -> it.contains("empty"))
           .noneMatch(it -> it.contains("replace"));
     }
-    assertThat(health(started.survey(), started).ofNodes().get(0)).contains("`troupe replace c`");
+    assertThat(health(started.survey(), started).ofNodes().get(0))
+        .contains("`troupe nodes replace c`");
   }
 
   @Test

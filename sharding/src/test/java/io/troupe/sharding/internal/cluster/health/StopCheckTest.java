@@ -29,8 +29,8 @@ class StopCheckTest {
 
   static Stream<Arguments> doubts() {
     return Stream.of(
-        doubt("troupe replace c", c -> c.condition = Condition.LOST_LOG),
-        doubt("troupe replace c", c -> c.condition = Condition.EMPTY),
+        doubt("troupe nodes replace c", c -> c.condition = Condition.LOST_LOG),
+        doubt("troupe nodes replace c", c -> c.condition = Condition.EMPTY),
         doubt("to be filled", c -> c.condition = Condition.LACKS_STATE),
         doubt("does not vote yet", c -> c.condition = Condition.NO_VOTER),
         doubt("do not run", c -> c.hasReplicas = false),

@@ -77,7 +77,8 @@ public final class Loading {
         Refused.Reason.RESTORING,
         "backup "
             + status.getBackupId()
-            + " is being restored. If that was interrupted, run `troupe restore SOURCE` again");
+            + " is being restored. If that was interrupted, run `troupe backup restore SOURCE`"
+            + " again");
   }
 
   public Reply status() {
