@@ -97,6 +97,8 @@
 
     <!-- The files of one module that its Javadoc leaves out: patterns, separated by commas. -->
     <javadoc.internalSources></javadoc.internalSources>
+    <!-- The manual, as the site's Javadoc reaches it. A release links to its home page. -->
+    <javadoc.manual>{@docRoot}/../../docs/index.html</javadoc.manual>
     <!-- Extra Error Prone flags of one module, e.g. to exclude generated sources. -->
     <errorprone.extra></errorprone.extra>
     <!--
@@ -448,6 +450,7 @@
             <!-- Links to other modules would be made of the home page, which need not have them. -->
             <detectOfflineLinks>false</detectOfflineLinks>
             <sourceFileExcludes>${javadoc.internalSources}</sourceFileExcludes>
+            <top><![CDATA[<p style="margin: 6px"><a href="${javadoc.manual}">The Troupe manual</a></p>]]></top>
           </configuration>
         </plugin>
         <plugin>
@@ -786,6 +789,9 @@
     <!-- What is published: with sources, Javadoc, complete POMs and a bill of materials; see dev/release/stage. -->
     <profile>
       <id>release</id>
+      <properties>
+        <javadoc.manual>${release.url}</javadoc.manual>
+      </properties>
       <modules>
         <module>packaging/sbom</module>
       </modules>

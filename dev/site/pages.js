@@ -14,7 +14,14 @@ for (const file of files.filter((file) => file.endsWith('.md') || isImage(file))
 }
 fs.cpSync(javadoc, `${pages}/public/api`, { recursive: true })
 fs.cpSync(`${here}/node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js`, `${pages}/public/mermaid.js`)
-write(`${pages}/api/index.md`, ['# Javadoc', ...apiModules.flatMap(section)].join('\n\n'))
+
+const introduction = [
+  '# Javadoc',
+  'To run an application on Troupe, add `troupe-sharding`, and [end its `application.conf`](../docs/start/switch.md) with:',
+  read('README.md').match(/```hocon.*?```/s)[0],
+  'The [manual](../docs/README.md) explains the rest, and begins with a [tutorial](../docs/start/tutorial.md).'
+]
+write(`${pages}/api/index.md`, [...introduction, ...apiModules.flatMap(section)].join('\n\n'))
 
 /** Lists the types of a module, so that the site's search finds them. */
 function section(module) {
