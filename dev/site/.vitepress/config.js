@@ -54,7 +54,10 @@ export default defineConfig({
     search: {
       provider: 'local',
       options: {
-        miniSearch: { searchOptions: { combineWith: 'AND' } },
+        miniSearch: {
+          // Most readers are users, so their pages come before the internals.
+          searchOptions: { combineWith: 'AND', boostDocument: (id) => (id.includes('/internals/') ? 0.5 : 1) }
+        },
         _render: (text, env, md) => (hasMoved(env.relativePath) ? '' : md.render(text, env))
       }
     }

@@ -214,11 +214,12 @@ class DocumentationTest {
   }
 
   @Test
-void the_first_page_of_the_javadoc_has_the_configuration_of_the_readme() {
-assertThat(read(ROOT.resolve("sharding/src/main/javadoc/overview.html"))).contains(blocks("hocon", ROOT.resolve("README.md")).get(0).group(1));
-}
+  void the_first_page_of_the_javadoc_has_the_configuration_of_the_readme() {
+    assertThat(read(ROOT.resolve("sharding/src/main/javadoc/overview.html")))
+        .contains(blocks("hocon", ROOT.resolve("README.md")).get(0).group(1));
+  }
 
-/** A reader of "What the log has" must first find out what the thing is. */
+  /** A reader of "What the log has" must first find out what the thing is. */
   @Test
   void no_javadoc_begins_with_a_question() throws IOException {
     for (String module : MODULES) {
