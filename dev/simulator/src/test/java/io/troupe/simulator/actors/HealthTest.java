@@ -380,6 +380,25 @@ class HealthTest {
         });
   }
 
+  @Test
+  void a_lost_disk_is_filled_although_some_reports_of_each_minute_are_missed() {
+    run(
+        3,
+        "troupe.sharding.shards = 2",
+        world -> {
+          loseDisk(world, 0);
+          for (int gap = 0; gap < 2; gap++) {
+            world.pass(Duration.ofSeconds(20));
+            world.lose(HealthTest::isAboutHealth);
+            world.pass(Duration.ofSeconds(6));
+            world.lose(parcel -> false);
+          }
+          world.pass(Duration.ofSeconds(30));
+
+          assertThat(codes(world, 1)).isEmpty();
+        });
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -20,7 +20,9 @@ import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.Requester;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -49,8 +51,8 @@ final class AutomaticReplacement {
   private final MemberJobs jobs;
   private final Duration delay;
 
-  /** Used by one survey at a time. */
-  private List<NodeId> lost = List.of();
+  /** The nodes that last reported a loss, with their runs. Used by one survey at a time. */
+  private Map<NodeId, Long> lost = Map.of();
 
   private volatile long sinceNanos;
   private volatile boolean isBusy;
@@ -81,15 +83,11 @@ final class AutomaticReplacement {
 
   private void onSurvey(Survey now) {
     LostDisks disks = new LostDisks(now);
-    List<NodeId> before = lost;
-    lost = disks.nodes();
-    if (!lost.equals(before)) {
-      sinceNanos = steps.nowNanos();
-    }
+    noteLosses(disks);
     boolean decides =
         store.ring().client().replica().leads()
             && host.compatibility().supports(Feature.AUTOMATIC_REPLACEMENT);
-    boolean isDue = !lost.isEmpty() && steps.nowNanos() - sinceNanos >= delay.toNanos();
+    boolean isDue = !disks.nodes().isEmpty() && steps.nowNanos() - sinceNanos >= delay.toNanos();
     if (!decides || !isDue) {
       problems = List.of();
     }
@@ -103,6 +101,18 @@ final class AutomaticReplacement {
         && !last.getIsDone()
         && disks.isFilled(new NodeId(last.getNode()))) {
       await(write(last.toBuilder().setIsDone(true).build()));
+    }
+  }
+
+  /** The delay begins again when a node restarts, but not when one of its reports is missed. */
+  private void noteLosses(LostDisks disks) {
+    Survey now = disks.now();
+    Map<NodeId, Long> before = lost;
+    lost = new HashMap<>(before);
+    lost.keySet().removeIf(node -> now.report(node).isPresent());
+    disks.nodes().forEach(node -> now.report(node).ifPresent(it -> lost.put(node, it.run())));
+    if (!lost.equals(before)) {
+      sinceNanos = steps.nowNanos();
     }
   }
 
