@@ -1,5 +1,6 @@
 package io.troupe.persistence.database;
 
+import java.util.Arrays;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,6 +40,7 @@ public final class LogFile {
   private static final int MIDDLE = 3;
   private static final int LAST = 4;
   private static final int NONE = -1;
+  private static final byte[] ZEROS = new byte[BLOCK_BYTES];
 
   /** Stands for the number of a file whose checksums do not cover any, as those of LevelDB. */
   public static final long UNNUMBERED = 0;
@@ -188,6 +190,9 @@ public final class LogFile {
   }
 
   private int nextFragment(ByteBuffer block, int from) {
+    if (isZero(block, from, block.limit())) {
+      return NONE; // an open manifest ends with up to 1 MiB of zeros, and is read often
+    }
     byte[] bytes = block.array();
     int typeAt = block.arrayOffset() + TYPE_AT;
     int last = block.limit() - HEADER_BYTES;
@@ -214,12 +219,8 @@ public final class LogFile {
   }
 
   private static boolean isZero(ByteBuffer block, int from, int to) {
-    for (int i = from; i < to; i++) {
-      if (block.get(i) != 0) {
-        return false;
-      }
-    }
-    return true;
+    int offset = block.arrayOffset();
+    return from >= to || Arrays.equals(block.array(), offset + from, offset + to, ZEROS, 0, to - from);
   }
 
   /** Returns the checksum of a fragment, given its type and data. */
