@@ -200,7 +200,7 @@ public final class BusyBenchmark extends NodesBenchmark {
         return schedule(
             cluster,
             work,
-            Duration.ofMillis((System.currentTimeMillis() - began) * 3 / 2).plusSeconds(1));
+            Duration.ofMillis((System.currentTimeMillis() - began) * 3).plusSeconds(1));
       }
       case EXPIRY -> {
         return schedule(cluster, work, ExpiringKeys.LIFE);
