@@ -1,6 +1,5 @@
 package io.troupe.persistence.database;
 
-import java.util.Arrays;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -8,6 +7,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.zip.CRC32C;
 
 /**
@@ -220,7 +220,8 @@ public final class LogFile {
 
   private static boolean isZero(ByteBuffer block, int from, int to) {
     int offset = block.arrayOffset();
-    return from >= to || Arrays.equals(block.array(), offset + from, offset + to, ZEROS, 0, to - from);
+    return from >= to
+        || Arrays.equals(block.array(), offset + from, offset + to, ZEROS, 0, to - from);
   }
 
   /** Returns the checksum of a fragment, given its type and data. */
