@@ -8,7 +8,9 @@ import java.util.List;
  */
 public interface ExtraCommands {
   /** Returns the heading of the commands in {@code ./troupe --help}. */
-  String heading();
+  default String heading() {
+    return "Further commands";
+  }
 
   /** Returns the commands: classes with picocli's {@code @Command}. */
   List<Class<?>> commands();
