@@ -95,8 +95,15 @@ final class Turns {
     private int underWay;
     private boolean hasHandledLast;
 
+    /** The time of its next delivery, while it waits in a line. */
+    private long dueMillis;
+
     private Receiver(ReceiverQueue.Name name) {
       this.name = name;
+    }
+
+    private ReceiverQueue.Item next() {
+      return ready.keySet().iterator().next().next().orElseThrow();
     }
 
     /** The first retry of a delivery counts as a timer. */
@@ -199,6 +206,7 @@ final class Turns {
     receiver.waitsFor = wanted;
     noteArrival(receiver);
     if (wanted != null) {
+      receiver.dueMillis = receiver.next().place().time();
       wanted.line.add(receiver);
     } else if (receiver.underWay == 0) {
       receivers.remove(receiver.name);
@@ -223,7 +231,7 @@ final class Turns {
   }
 
   private Window windowOf(Receiver receiver) {
-    ReceiverQueue.Item next = receiver.ready.keySet().iterator().next().next().orElseThrow();
+    ReceiverQueue.Item next = receiver.next();
     if (next.delivery.getFailures() > 1 && !receiver.hasHandledLast) {
       return next.isStashed ? stashingForLong : failing;
     } else if (next.isStashed) {
@@ -231,11 +239,23 @@ final class Turns {
     } else if (receiver.underWay > 0) {
       return busy;
     }
-    boolean isOverdue =
-        receiver.isTimed()
-            && (promptTimers >= PROMPT_TIMERS
-                || next.place().time() < timeOfDay.getAsLong() - OVERDUE_MILLIS);
-    return isOverdue ? overdue : idle;
+    boolean isPaced = receiver.isTimed() && (isOverdue(next.place().time()) || isInFlood(receiver));
+    return isPaced ? overdue : idle;
+  }
+
+  /**
+   * Timers may keep coming faster than the pace allows. So a timer that is on time joins no line
+   * that is overdue already, and that line drains.
+   */
+  private boolean isInFlood(Receiver receiver) {
+    return promptTimers >= PROMPT_TIMERS
+        && (receiver.name.kind() != DueKind.TIMERS
+            || overdue.line.isEmpty()
+            || !isOverdue(overdue.line.iterator().next().dueMillis));
+  }
+
+  private boolean isOverdue(long dueMillis) {
+    return dueMillis < timeOfDay.getAsLong() - OVERDUE_MILLIS;
   }
 
   /** Begins all attempts for which there is room. */

@@ -56,6 +56,9 @@ class BacklogsTest {
   /** While set, no attempt ends. */
   private boolean isStalled;
 
+  /** The time between two turns of the pace. With 1, the turns have no limit. */
+  private int turnMillis = 1;
+
   BacklogsTest() {
     long seed = Long.getLong("seed", System.nanoTime());
     System.out.println("BacklogsTest: -Dseed=" + seed);
@@ -177,6 +180,31 @@ class BacklogsTest {
     }
 
     assertThat(old.stream().map(DuePlace::of).filter(index::containsKey).count()).isZero();
+  }
+
+  @Test
+  void timers_that_keep_coming_faster_than_the_pace_do_not_fall_ever_further_behind() {
+    begin(DueKind.TIMERS);
+    turnMillis = 60; // beside callers, if a batch takes 20 ms
+
+    for (int second = 0; second < 20; second++) {
+      IntStream.range(0, 400).forEach(i -> single("entity" + numbers));
+      pass(1_000);
+    }
+
+    assertThat(index.size()).as("timers that wait").isLessThan(800);
+    assertThat(index.values()).allMatch(timer -> now - timer.getDue() <= 4_000);
+  }
+
+  @Test
+  void one_flood_of_timers_keeps_to_the_pace_however_late_it_is() {
+    begin(DueKind.TIMERS);
+    turnMillis = 60;
+
+    IntStream.range(0, 1_000).forEach(i -> single("entity" + i));
+    pass(3_000);
+
+    assertThat(index.size()).isBetween(400, 500);
   }
 
   /** A node may lead 127 shards, and each has four kinds of deliveries. */
@@ -354,8 +382,11 @@ class BacklogsTest {
         underWay.remove().run();
       }
       turns.begin();
-      while (!background.isEmpty()) {
+      while (now % turnMillis == 0 && !background.isEmpty()) {
         background.remove().accept(() -> {});
+        if (turnMillis > 1) {
+          break;
+        }
       }
       mostQueues = Math.max(mostQueues, inMemory.size());
       underWayAtMost = Math.max(underWayAtMost, underWay.size());
