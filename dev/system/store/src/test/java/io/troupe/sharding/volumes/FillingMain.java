@@ -140,10 +140,12 @@ final class FillingMain {
     while (!filling.isDone()) {
       logs.write(BRIEFLY);
     }
-    until("all wait", () -> {
-  volumes.forEach(volume -> volume.leave(28)); // an engine may still delete files
-  return cluster.nodes().stream().allMatch(node -> says(node, WAITING));
-});
+    until(
+        "all wait",
+        () -> {
+          volumes.forEach(volume -> volume.leave(28)); // an engine may still delete files
+          return cluster.nodes().stream().allMatch(node -> says(node, WAITING));
+        });
     assertThat(logs.write(BRIEFLY)).hasSameSizeAs(logs.ids);
     volumes.forEach(volume -> volume.leave(0));
     for (int round = 0; round < 3; round++) {
