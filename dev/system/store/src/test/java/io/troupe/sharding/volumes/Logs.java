@@ -2,6 +2,7 @@ package io.troupe.sharding.volumes;
 
 import static io.troupe.testkit.multijvm.Waiting.PATIENCE;
 import static io.troupe.testkit.multijvm.Waiting.get;
+import static io.troupe.testkit.multijvm.Waiting.untilPresent;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.rig.samples.EventLog;
@@ -11,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
@@ -87,11 +89,19 @@ final class Logs {
     acknowledged.remove(id);
   }
 
-  /** Returns the number of events that an entity has. */
+  /**
+   * Returns the number of events that an entity has. A plain ask is lost if its node falls under
+   * the floor just then, as in a merge of tables, so the ask is repeated.
+   */
   int read(String id) {
-    return get(
-        sharding
-            .entityRefFor(TYPE, id)
-            .<Integer>ask(reply -> new EventLog.Append(List.of(), reply), PATIENCE));
+    EntityRef<EventLog.Append> entity = sharding.entityRefFor(TYPE, id);
+    return untilPresent(
+        id + " answers",
+        () ->
+            get(
+                entity
+                    .<Integer>ask(
+                        reply -> new EventLog.Append(List.of(), reply), PATIENCE.dividedBy(4))
+                    .handle((count, failure) -> Optional.ofNullable(count))));
   }
 }
