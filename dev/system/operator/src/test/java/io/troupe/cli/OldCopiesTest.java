@@ -138,8 +138,7 @@ class OldCopiesTest {
     assertThat(troupe(A, "reject-copy", "--yes").failed(1)).contains("was admitted");
     cluster.kill(A);
     Path aside = Files.move(cluster.directory(A), directory.resolve("aside"));
-    // A first seed node that may found gives the others only the rig's one second to answer.
-    cluster.startUnready(A, "troupe { raft.begin-groups = off, sharding.may-found = off }");
+    cluster.startUnready(A, "troupe.raft.begin-groups = off");
     awaitProblem(B, "troupe nodes replace node-1");
     troupe(B, "replace", A).done();
     awaitNoProblems();

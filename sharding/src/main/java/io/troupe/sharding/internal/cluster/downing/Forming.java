@@ -17,6 +17,10 @@ import java.util.stream.Collectors;
  * <p>If all nodes answer that they are outside any cluster, the first node forms one. If some are
  * silent, the leader of the ring group does, after a wait. Raft elects one leader among the true
  * voters, whichever links fail, and however old the placement is that a node has stored.
+ *
+ * <p>The first node and the leader may be ready at the same moment. So a node first becomes a
+ * {@linkplain #isCandidate candidate}, and then asks the other nodes again. Of two candidates, at
+ * least one hears of the other, however slow they are. The first node then gives way.
  */
 final class Forming {
   /** The number of rounds for which an answer counts. */
@@ -46,7 +50,14 @@ final class Forming {
    */
   record Listed(Set<String> addresses, boolean isComplete) {}
 
-  private record Answer(boolean isMember, long asked, long received) {}
+  /** The place of another node. A node of an earlier release is never a candidate. */
+  enum Standing {
+    OUTSIDE,
+    CANDIDATE,
+    MEMBER
+  }
+
+  private record Answer(Standing standing, long asked, long received) {}
 
   private final long roundsToWait;
   private final Map<String, Answer> answers = new HashMap<>();
@@ -54,6 +65,7 @@ final class Forming {
   private long lastNewcomer;
   private long lastNotFirstOfAll;
   private long lastNotLeadingMajority;
+  private long lastNotReadyLeader;
 
   /**
    * @param roundsToWait for silent nodes
@@ -72,8 +84,8 @@ final class Forming {
   /**
    * @param asked the round of the question
    */
-  void onAnswer(String address, long asked, boolean isMember) {
-    if (answers.put(address, new Answer(isMember, asked, round)) == null) {
+  void onAnswer(String address, long asked, Standing standing) {
+    if (answers.put(address, new Answer(standing, asked, round)) == null) {
       lastNewcomer = round;
     }
   }
@@ -81,7 +93,7 @@ final class Forming {
   /** Returns the addresses that have just answered as members, sorted. */
   List<String> members() {
     return answers.entrySet().stream()
-        .filter(answer -> answer.getValue().isMember())
+        .filter(answer -> answer.getValue().standing() == Standing.MEMBER)
         .map(Map.Entry::getKey)
         .sorted()
         .toList();
@@ -95,7 +107,9 @@ final class Forming {
    */
   boolean decide(Nodes known, boolean isFirst, boolean leads) {
     boolean hasMembers = !members().isEmpty();
-    if (hasMembers || !isFirst || !areAllOutside(known)) {
+    boolean hasRival =
+        answers.values().stream().anyMatch(it -> it.standing() == Standing.CANDIDATE);
+    if (hasMembers || hasRival || !isFirst || !areAllOutside(known)) {
       lastNotFirstOfAll = round;
     }
     if (hasMembers || !leads || !isMajority(known, outsideAfter(0))) {
@@ -104,14 +118,21 @@ final class Forming {
     // Only later questions count, as another node may have been the first or the leader before.
     long firstFrom = lastNotFirstOfAll + FORMING_ROUNDS;
     long leaderFrom = lastNotLeadingMajority + roundsToWait;
-    Set<String> afterWait = outsideAfter(leaderFrom);
+
     // A newcomer may be the last node that the first node has waited for.
     boolean isSettled = round - lastNewcomer > ANSWER_ROUNDS;
+    if (round <= leaderFrom || !isSettled || !areEnough(known, outsideAfter(leaderFrom))) {
+      lastNotReadyLeader = round;
+    }
+    // The questions of a round are asked before its decision.
+    long candidateFrom = lastNotReadyLeader + 1;
     return (round > firstFrom && areAll(known, outsideAfter(firstFrom)))
-        || (round > leaderFrom
-            && isSettled
-            && isMajority(known, afterWait)
-            && afterWait.containsAll(known.peers().values()));
+        || (round > candidateFrom && !hasRival && areEnough(known, outsideAfter(candidateFrom)));
+  }
+
+  /** Returns whether other nodes must be told, before the next round, that this node may form. */
+  boolean isCandidate() {
+    return round > Math.min(lastNotFirstOfAll, lastNotReadyLeader);
   }
 
   /** Returns whether all nodes have just answered that they are no members. */
@@ -121,7 +142,10 @@ final class Forming {
 
   private Set<String> outsideAfter(long earlierRound) {
     return answers.entrySet().stream()
-        .filter(answer -> !answer.getValue().isMember() && answer.getValue().asked() > earlierRound)
+        .filter(
+            answer ->
+                answer.getValue().standing() != Standing.MEMBER
+                    && answer.getValue().asked() > earlierRound)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
@@ -131,6 +155,10 @@ final class Forming {
         && addresses.containsAll(known.listed().addresses())
         && addresses.containsAll(known.peers().values())
         && known.nodes().stream().allMatch(node -> isAmong(node, addresses, known));
+  }
+
+  private static boolean areEnough(Nodes known, Set<String> addresses) {
+    return isMajority(known, addresses) && addresses.containsAll(known.peers().values());
   }
 
   private static boolean isMajority(Nodes known, Set<String> addresses) {

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.downing.Forming.Standing;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
@@ -27,6 +28,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorIdentity;
+import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Identify;
@@ -48,6 +50,7 @@ import scala.jdk.javaapi.CollectionConverters;
 final class JoinActor extends AbstractActorWithTimers {
   private static final Logger LOG = LoggerFactory.getLogger(JoinActor.class);
   private static final Duration ROUND = Duration.ofMillis(250);
+  private static final String DISPATCHER = "troupe.io-dispatcher";
   private static final String MAY_FORM = "pekko.management.cluster.bootstrap.new-cluster-enabled";
 
   /** The number of times Pekko's {@code seed-node-timeout} that a silent node is waited for. */
@@ -55,6 +58,9 @@ final class JoinActor extends AbstractActorWithTimers {
 
   /** Ends a question that asks a member for the mark of a possible stranger. */
   private static final String FOR_MARK = " mark";
+
+  /** The child that a candidate has. It also ends the question for that child. */
+  private static final String CANDIDATE = "candidate";
 
   private record Round() {}
 
@@ -75,6 +81,7 @@ final class JoinActor extends AbstractActorWithTimers {
   private List<String> joining = List.of();
   private boolean hasStartedStore;
   private boolean hasHandedBack;
+  private boolean isCandidate;
 
   /** Members that may be strangers. They are not joined, and keep this node from forming. */
   private final Set<String> doubtful = new HashSet<>();
@@ -84,8 +91,7 @@ final class JoinActor extends AbstractActorWithTimers {
   }
 
   static Props props(LocalStore store) {
-    return Props.create(JoinActor.class, () -> new JoinActor(store))
-        .withDispatcher("troupe.io-dispatcher");
+    return Props.create(JoinActor.class, () -> new JoinActor(store)).withDispatcher(DISPATCHER);
   }
 
   /** Returns whether Pekko must not join the seed nodes by itself. Reads no file. */
@@ -172,10 +178,18 @@ final class JoinActor extends AbstractActorWithTimers {
   /** Answers may still be on their way, and would be dead letters if the actor stopped. */
   private void finish() {
     getTimers().cancelAll();
+    // The child stays while this node is a member: another node may be between its two questions.
+    ActorSystem system = getContext().getSystem();
+    getContext()
+        .findChild(CANDIDATE)
+        .ifPresent(child -> cluster.registerOnMemberRemoved((Runnable) () -> system.stop(child)));
     getContext().become(receiveBuilder().matchAny(late -> {}).build());
   }
 
   private void joinOrForm(Forming.Nodes known) {
+    if (!isCandidate && getContext().findChild(CANDIDATE).isPresent()) {
+      return; // until the child has stopped, this node could not show that it is a candidate
+    }
     long round = forming.nextRound();
     if (round == 1 && (isFirstSeed || store.holdsSeedNodes()) && !seedsForPekko().isEmpty()) {
       join(otherSeeds);
@@ -187,7 +201,9 @@ final class JoinActor extends AbstractActorWithTimers {
     boolean leads = leads(known);
     doubtful.retainAll(forming.members());
     List<String> members = forming.members().stream().filter(it -> !doubtful.contains(it)).toList();
-    if (forming.decide(known, seeds.isEmpty() ? leads : isFirstSeed, leads)) {
+    boolean forms = forming.decide(known, seeds.isEmpty() ? leads : isFirstSeed, leads);
+    setCandidate(forming.isCandidate());
+    if (forms) {
       LOG.info("No node that answers is in a Pekko Cluster: node {} forms it", known.self());
       cluster.join(cluster.selfAddress());
       finish();
@@ -199,13 +215,24 @@ final class JoinActor extends AbstractActorWithTimers {
     }
   }
 
+  private void setCandidate(boolean isNow) {
+    if (isNow && !isCandidate) {
+      getContext().actorOf(Props.empty().withDispatcher(DISPATCHER), CANDIDATE);
+    } else if (!isNow) {
+      getContext().findChild(CANDIDATE).ifPresent(getContext()::stop);
+    }
+    isCandidate = isNow;
+  }
+
   private void onAnswer(ActorIdentity identity) {
     if (identity.correlationId() instanceof String question) {
       String[] words = question.split(" ", -1);
       long round = Long.parseLong(words[0]);
       String address = words[1];
       boolean isFound = identity.getActorRef().isPresent();
-      if (question.endsWith(FOR_MARK)) {
+      if (question.endsWith(CANDIDATE)) {
+        forming.onAnswer(address, round, isFound ? Standing.CANDIDATE : Standing.OUTSIDE);
+      } else if (question.endsWith(FOR_MARK)) {
         onMember(address, round, /* mayBeStranger= */ isFound);
         if (isFound) {
           meet(address);
@@ -220,7 +247,8 @@ final class JoinActor extends AbstractActorWithTimers {
           onMember(address, round, /* mayBeStranger= */ true);
         }
       } else {
-        forming.onAnswer(address, round, false);
+        String path = getSelf().path().child(CANDIDATE).toStringWithoutAddress();
+        tell(address + path, new Identify(question + " " + CANDIDATE));
       }
     }
   }
@@ -234,7 +262,7 @@ final class JoinActor extends AbstractActorWithTimers {
   private void onMember(String address, long round, boolean mayBeStranger) {
     boolean isPeer = store.peers().containsValue(address);
     boolean isStranger = !isPeer && Restores.strangers(getContext().getSystem()).isAt(address);
-    forming.onAnswer(address, round, !isStranger);
+    forming.onAnswer(address, round, isStranger ? Standing.OUTSIDE : Standing.MEMBER);
     if (mayBeStranger && !isPeer) {
       doubtful.add(address);
     } else {

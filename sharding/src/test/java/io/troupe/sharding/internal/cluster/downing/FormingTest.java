@@ -4,11 +4,15 @@ import static io.troupe.sharding.internal.cluster.downing.Stores.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.downing.Forming.Standing;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The node a, of a store on a, b and c. A contact point that does not tell its address is "?". */
 class FormingTest {
@@ -82,11 +86,50 @@ class FormingTest {
     Forming.Nodes known = known("abc", "bc", "b");
     assertThat(formsWithin(WAIT, known, "b", "both")).isFalse();
 
-    forming.onAnswer("member", WAIT, true);
+    forming.onAnswer("member", WAIT, Standing.MEMBER);
 
     assertThat(forming.members()).containsExactly("member");
     assertThat(formsWithin(WAIT, known, "b", "both")).isFalse();
     assertThat(formsWithin(WAIT, known, "b", "both")).isTrue();
+  }
+
+  /**
+   * The first node a starts twice at the same address, or its link to c heals, at any moment of the
+   * wait of the leader b. A node needs a round to become a member.
+   */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void the_first_node_and_the_leader_never_both_form_a_cluster(boolean restarts) {
+    for (int start = WAIT - 2 * SOON; start < WAIT + 2 * SOON; start++) {
+      Map<String, Forming> nodes =
+          new TreeMap<>(Map.of("a", new Forming(WAIT), "b", new Forming(WAIT)));
+      Map<String, Integer> formed = new TreeMap<>();
+      for (int now = 0; now < 2 * WAIT; now++) {
+        if (restarts && now == start) {
+          nodes.put("a", new Forming(WAIT));
+        }
+        for (String name : nodes.keySet()) {
+          if (!formed.containsKey(name)) {
+            boolean isFirst = name.equals("a");
+            String other = isFirst ? "b" : "a";
+            Forming own = nodes.get(name);
+            long round = own.nextRound();
+            if (own.decide(knownTo(name, "abc", other + "c", other + "c"), isFirst, !isFirst)) {
+              formed.put(name, now);
+            }
+            boolean isMember = formed.getOrDefault(other, now) < now;
+            Standing before =
+                nodes.get(other).isCandidate() ? Standing.CANDIDATE : Standing.OUTSIDE;
+            own.onAnswer(
+                Stores.address(new NodeId(other)), round, isMember ? Standing.MEMBER : before);
+            if (!isFirst || now >= start) {
+              own.onAnswer(Stores.address(new NodeId("c")), round, Standing.OUTSIDE);
+            }
+          }
+        }
+      }
+      assertThat(formed).as("from round %d", start).hasSize(1);
+    }
   }
 
   private boolean formsWithin(int rounds, Forming.Nodes known, String outside, String role) {
@@ -95,13 +138,17 @@ class FormingTest {
       if (forming.decide(known, role.matches("first|both"), role.matches("leader|both"))) {
         return true;
       }
-      addresses(outside).forEach(address -> forming.onAnswer(address, round, false));
+      addresses(outside).forEach(address -> forming.onAnswer(address, round, Standing.OUTSIDE));
     }
     return false;
   }
 
   private static Forming.Nodes known(String voters, String listed, String heard) {
-    StoreView view = Stores.view(new NodeId("a"), Stores.THREE, nodes(heard));
+    return knownTo("a", voters, listed, heard);
+  }
+
+  private static Forming.Nodes knownTo(String self, String voters, String listed, String heard) {
+    StoreView view = Stores.view(new NodeId(self), Stores.THREE, nodes(heard));
     return new Forming.Nodes(
         view.self(),
         view.nodes(),
