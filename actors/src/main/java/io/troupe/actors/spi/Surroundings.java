@@ -126,6 +126,15 @@ public interface Surroundings {
     return 2;
   }
 
+  /**
+   * Returns how many items a page, a step or a queue takes. A simulation lowers some of these
+   * limits, so that little data reaches them. The answer must be at least 4, and the same on all
+   * nodes and at all times, because replicas apply commands by it.
+   */
+  default int limit(int usual) {
+    return usual;
+  }
+
   /** Returns whether the node watches the room on its disk, which would spoil a simulation. */
   default boolean hasRealDisk() {
     return false;

@@ -45,6 +45,11 @@ public final class NodeRun {
     return self;
   }
 
+  /** See {@link Surroundings#limit}. */
+  public int limit(int usual) {
+    return surroundings.limit(usual);
+  }
+
   /** Returns the random id of this run, by which a shard knows who writes. */
   public long id() {
     return id;

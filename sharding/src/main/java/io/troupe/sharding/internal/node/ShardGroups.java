@@ -46,7 +46,10 @@ record ShardGroups(
     }
     ShardMemory memory =
         new ShardMemory(
-            unwritten, shared.settings().cacheBytes(), shared.settings().heap().bytes());
+            unwritten,
+            shared.settings().cacheBytes(),
+            shared.settings().heap().bytes(),
+            host.surroundings()::limit);
     for (int number = 0; number < count; number++) {
       ReplicaLink link = new ReplicaLink(largeItems, shared.offsetClock(), shared.clock());
       LocalReplica<Command, Query, Reply> replica =

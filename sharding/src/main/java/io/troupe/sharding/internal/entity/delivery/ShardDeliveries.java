@@ -132,6 +132,7 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     this.queues =
         new ShardQueues(
             shards,
+            setup.run()::limit,
             setup.run().clock(),
             calls::update,
             queue -> setup.turns().update(queue, this),

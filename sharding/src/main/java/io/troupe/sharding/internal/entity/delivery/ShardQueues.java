@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.LongSupplier;
 
 /**
@@ -48,6 +49,7 @@ final class ShardQueues {
    */
   ShardQueues(
       int shards,
+      IntUnaryOperator limits,
       LongSupplier clock,
       Consumer<ReceiverQueue> onCalls,
       Consumer<ReceiverQueue> onOthers,
@@ -60,7 +62,7 @@ final class ShardQueues {
           kind,
           new DueQueues(
               kind,
-              Math.max(MIN_QUEUES, MAX_QUEUES / shards),
+              limits.applyAsInt(Math.max(MIN_QUEUES, MAX_QUEUES / shards)),
               clock,
               kind.isOfCalls() ? onCalls : onOthers));
     }

@@ -4,6 +4,7 @@ import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.sharding.internal.shard.machine.rows.FilterMemory;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntUnaryOperator;
 
 /** Divides a node's heap for shards among the shards that it holds. Thread-safe. */
 public final class ShardMemory {
@@ -14,6 +15,7 @@ public final class ShardMemory {
   private static final int SHARE_OF_FILTERS = 4;
 
   private final Heap heap;
+  private final IntUnaryOperator limits;
   private final int allUnwrittenBytes;
   private final int allCacheBytes;
   private final FilterMemory filters;
@@ -30,6 +32,14 @@ public final class ShardMemory {
    * @param heapBytes the limit of the whole heap
    */
   public ShardMemory(int unwrittenBytes, int cacheBytes, long heapBytes) {
+    this(unwrittenBytes, cacheBytes, heapBytes, usual -> usual);
+  }
+
+  /**
+   * @param limits see {@link io.troupe.actors.spi.Surroundings#limit}
+   */
+  public ShardMemory(int unwrittenBytes, int cacheBytes, long heapBytes, IntUnaryOperator limits) {
+    this.limits = limits;
     this.heap = new Heap(heapBytes);
     this.filters = new FilterMemory(Math.max(cacheBytes, heapBytes / SHARE_OF_FILTERS));
     this.allUnwrittenBytes = unwrittenBytes;
@@ -52,6 +62,10 @@ public final class ShardMemory {
   /** Returns the bytes for what a shard knows of its persistence ids. */
   int cacheBytes() {
     return shareOf(allCacheBytes);
+  }
+
+  IntUnaryOperator limits() {
+    return limits;
   }
 
   Heap heap() {

@@ -70,7 +70,7 @@ final class ShardParts {
       ReplicaLink link,
       Runnable write) {
     this.keys = new ShardKeys(shard);
-    this.overlay = new Overlay(database);
+    this.overlay = new Overlay(database, memory.limits());
     this.counters = new Counters(keys, shards, overlay);
     this.streams = new Streams(keys, database, overlay, counters, memory::cacheBytes);
     this.offsetIndex = new OffsetIndex(keys, shards, overlay, database, counters);

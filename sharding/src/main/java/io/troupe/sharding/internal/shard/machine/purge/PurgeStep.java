@@ -29,7 +29,7 @@ final class PurgeStep {
   }
 
   boolean hasRoom() {
-    return events < MAX_EVENTS && bytes < MAX_BYTES;
+    return events < overlay.limit(MAX_EVENTS) && bytes < MAX_BYTES;
   }
 
   /** Removes the event under a key. */

@@ -34,9 +34,11 @@ public final class PageBuilder {
   private final int shard;
   private final Query query;
   private final LargeItems largeItems;
+  private final int maxItems;
   private int bytes;
 
-  PageBuilder(int shard, Query query, LargeItems largeItems) {
+  PageBuilder(int shard, Query query, LargeItems largeItems, int maxItems) {
+    this.maxItems = maxItems;
     this.shard = shard;
     this.query = query;
     this.largeItems = largeItems;
@@ -76,7 +78,7 @@ public final class PageBuilder {
             .setOffset(offset)
             .setTotalBytes(value.remaining());
     int itemBytes = overheadOf(item) + value.remaining();
-    boolean fits = page.getItemsCount() < MAX_ITEMS && bytes + itemBytes <= maxBytes();
+    boolean fits = page.getItemsCount() < maxItems && bytes + itemBytes <= maxBytes();
     if (page.getItemsCount() == 0 && (!fits || query.getSkip() > 0)) {
       CRC32C checksum = new CRC32C();
       checksum.update(value.duplicate());

@@ -71,7 +71,8 @@ public final class ShardReader {
   }
 
   public Reply answer(Query query, LargeItems largeItems) {
-    PageBuilder page = new PageBuilder(keys.shard(), query, largeItems);
+    PageBuilder page =
+        new PageBuilder(keys.shard(), query, largeItems, overlay.limit(PageBuilder.MAX_ITEMS));
     if (page.addContinued()) {
       return reply(page.build(false));
     }

@@ -50,7 +50,7 @@ final class Sweep {
         (key, value) -> {
           found.add(Map.entry(key, value));
           bytes[0] += key.length + value.remaining();
-          return found.size() < ROWS_IN_STEP && bytes[0] < BYTES_IN_STEP;
+          return found.size() < overlay.limit(ROWS_IN_STEP) && bytes[0] < BYTES_IN_STEP;
         });
     if (!found.isEmpty()) {
       prefix = wanted;

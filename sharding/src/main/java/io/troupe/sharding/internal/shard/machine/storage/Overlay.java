@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.InvalidProtocolBufferException;
 import troupe.shaded.protobuf.MessageLite;
@@ -76,6 +77,7 @@ public final class Overlay {
   }
 
   private final StateDatabase database;
+  private final IntUnaryOperator limits;
   private final NavigableMap<byte[], Entry> changed = new TreeMap<>(Arrays::compareUnsigned);
   private final List<SparseRanges> skipped = new ArrayList<>(1);
   private long bytes;
@@ -83,7 +85,17 @@ public final class Overlay {
   private long passedDeletions;
 
   public Overlay(StateDatabase database) {
+    this(database, usual -> usual);
+  }
+
+  public Overlay(StateDatabase database, IntUnaryOperator limits) {
     this.database = database;
+    this.limits = limits;
+  }
+
+  /** Returns how many entries a page or a step reads, which only a simulation lowers. */
+  public int limit(int usual) {
+    return limits.applyAsInt(usual);
   }
 
   public Optional<ByteBuffer> get(byte[] key) {

@@ -102,7 +102,7 @@ final class EntityList {
   }
 
   /** The ids in the keys of streams and of states. */
-  private static final class Scan {
+  private final class Scan {
     private final NavigableSet<byte[]> found = new TreeSet<>(Arrays::compareUnsigned);
     private final Overlay.Scanner scanner;
     private final int limit;
@@ -130,7 +130,9 @@ final class EntityList {
     }
 
     private boolean visit(byte[] id, ByteBuffer value, Predicate<ByteBuffer> exists) {
-      if (taken == limit || visited == MAX_VISITED || visitedBytes > MAX_VISITED_BYTES) {
+      if (taken == limit
+          || visited == overlay.limit(MAX_VISITED)
+          || visitedBytes > MAX_VISITED_BYTES) {
         if (completeTo == null || Arrays.compareUnsigned(last, completeTo) < 0) {
           completeTo = last;
         }

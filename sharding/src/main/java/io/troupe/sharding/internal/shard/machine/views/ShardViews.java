@@ -228,7 +228,7 @@ public final class ShardViews {
 
   private void markSome(StoredView view) {
     Listing.Builder next =
-        entities.read(view.record.getType(), view.record.getNextId(), MARKS_IN_STEP);
+        entities.read(view.record.getType(), view.record.getNextId(), overlay.limit(MARKS_IN_STEP));
     for (KeyedValue entity : next.getRowsList()) {
       view.mark(entity.getKey().toByteArray(), ++lastMark);
     }
@@ -245,7 +245,8 @@ public final class ShardViews {
    */
   private void checkSome(StoredView view) {
     Listing.Builder next =
-        entities.read(view.record.getType(), view.record.getCheckedTo(), MARKS_IN_STEP);
+        entities.read(
+            view.record.getType(), view.record.getCheckedTo(), overlay.limit(MARKS_IN_STEP));
     int room = RowLimits.MAX_NAME_BYTES - view.record.getTypeBytes().size() - 1;
     for (KeyedValue entity : next.getRowsList()) {
       ByteString id = entity.getKey();

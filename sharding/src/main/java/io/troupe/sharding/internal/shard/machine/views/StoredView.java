@@ -208,7 +208,7 @@ final class StoredView {
   boolean removeSome() {
     UnaryOperator<byte[]> keyOf = record.getRows() > 0 ? keys::rowsOf : keys::mark;
     long least = record.getRows() - KEYS_IN_STEP / 2;
-    Listing.Builder next = ids(keyOf, record.getNextId(), KEYS_IN_STEP / 4);
+    Listing.Builder next = ids(keyOf, record.getNextId(), overlay.limit(KEYS_IN_STEP / 4));
     record.setNextId(ByteString.EMPTY); // if nothing follows
     for (KeyedValue found : next.getRowsList()) {
       replace(record.getType() + "|" + found.getKey().toStringUtf8(), List.of());
