@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param faults which of the drawn faults strike, by their places in the drawn plan; empty: all
  * @param calm what does not misbehave, in ascending order
  * @param every only about one in so many operations is done, at least 1
+ * @param ingredients the workloads and kinds of faults of a run of the store; empty: as drawn
  */
 public record Recipe(
     long seed,
@@ -24,7 +25,8 @@ public record Recipe(
     long untilMillis,
     Optional<List<Integer>> faults,
     List<Part> calm,
-    int every) {
+    int every,
+    Optional<List<String>> ingredients) {
   /** The horizon unless another is asked for. */
   public static final long HORIZON_MILLIS = 6_000;
 
@@ -44,11 +46,22 @@ public record Recipe(
 
   public Recipe {
     faults = faults.map(List::copyOf);
+    ingredients = ingredients.map(List::copyOf);
     calm = calm.stream().distinct().sorted().toList();
     if (untilMillis < 1 || untilMillis > horizonMillis || every < 1) {
       throw new IllegalArgumentException(
           "no such recipe: until " + untilMillis + " of " + horizonMillis + " ms, every " + every);
     }
+  }
+
+  public Recipe(
+      long seed,
+      long horizonMillis,
+      long untilMillis,
+      Optional<List<Integer>> faults,
+      List<Part> calm,
+      int every) {
+    this(seed, horizonMillis, untilMillis, faults, calm, every, Optional.empty());
   }
 
   /** Returns the recipe of all that {@code seed} draws. */
@@ -83,7 +96,7 @@ public record Recipe(
     return switch (key) {
       case "horizon" -> {
         long millis = Long.parseLong(value);
-        yield new Recipe(seed, millis, millis, faults, calm, every);
+        yield new Recipe(seed, millis, millis, faults, calm, every, ingredients);
       }
       case "until" -> until(Long.parseLong(value));
       case "faults" -> withFaults(items(value).stream().map(Integer::valueOf).toList());
@@ -94,10 +107,11 @@ public record Recipe(
         }
         yield calmer;
       }
+      case "with" -> withIngredients(items(value));
       case "every" -> every(Integer.parseInt(value));
       default ->
           throw new IllegalArgumentException(
-              "'" + key + "' is none of horizon, until, faults, calm, every");
+              "'" + key + "' is none of horizon, until, faults, calm, every, with");
     };
   }
 
@@ -106,21 +120,26 @@ public record Recipe(
   }
 
   public Recipe until(long newUntilMillis) {
-    return new Recipe(seed, horizonMillis, newUntilMillis, faults, calm, every);
+    return new Recipe(seed, horizonMillis, newUntilMillis, faults, calm, every, ingredients);
   }
 
   public Recipe withFaults(List<Integer> kept) {
-    return new Recipe(seed, horizonMillis, untilMillis, Optional.of(kept), calm, every);
+    return new Recipe(
+        seed, horizonMillis, untilMillis, Optional.of(kept), calm, every, ingredients);
+  }
+
+  public Recipe withIngredients(List<String> kept) {
+    return new Recipe(seed, horizonMillis, untilMillis, faults, calm, every, Optional.of(kept));
   }
 
   public Recipe calming(Part part) {
     List<Part> more = new ArrayList<>(calm);
     more.add(part);
-    return new Recipe(seed, horizonMillis, untilMillis, faults, more, every);
+    return new Recipe(seed, horizonMillis, untilMillis, faults, more, every, ingredients);
   }
 
   public Recipe every(int newEvery) {
-    return new Recipe(seed, horizonMillis, untilMillis, faults, calm, newEvery);
+    return new Recipe(seed, horizonMillis, untilMillis, faults, calm, newEvery, ingredients);
   }
 
   /** Returns what the recipe leaves of the plan that its seed drew. */
@@ -143,6 +162,7 @@ public record Recipe(
     if (untilMillis != horizonMillis) {
       text.append("/until=").append(untilMillis);
     }
+    ingredients.ifPresent(kept -> text.append("/with=").append(commas(kept)));
     faults.ifPresent(kept -> text.append("/faults=").append(commas(kept)));
     if (!calm.isEmpty()) {
       text.append("/calm=").append(commas(calm.stream().map(Part::text).toList()));

@@ -2,6 +2,7 @@ package io.troupe.simulator;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -38,6 +39,7 @@ public final class RecipeShrinking {
   private Recipe smallest;
   private InvariantViolation violation;
   private int runs;
+  private int maxRuns = MAX_RUNS;
 
   private RecipeShrinking(Recipe failing, InvariantViolation violation, int faults, Run run) {
     this.run = run;
@@ -67,6 +69,29 @@ public final class RecipeShrinking {
         shrinking.allFaults.size(),
         kept.size(),
         shrinking.runs);
+  }
+
+  /**
+   * Shrinks a recipe whose runs take seconds: first its ingredients, and then its faults.
+   *
+   * @param drawnFaults counts the faults of a recipe
+   * @param runsOfStep the most runs for each of the two
+   */
+  public static Result shrinkIngredients(
+      Recipe failing,
+      InvariantViolation violation,
+      ToIntFunction<Recipe> drawnFaults,
+      int runsOfStep,
+      Run run) {
+    RecipeShrinking it = new RecipeShrinking(failing, violation, 0, run);
+    it.maxRuns = runsOfStep;
+    DeltaDebugging.minimize(
+        failing.ingredients().orElseThrow(), part -> it.stillFails(failing.withIngredients(part)));
+    it.maxRuns = it.runs + runsOfStep;
+    int kept =
+        it.dropFaults(IntStream.range(0, drawnFaults.applyAsInt(it.smallest)).boxed().toList())
+            .size();
+    return new Result(it.smallest, it.violation, drawnFaults.applyAsInt(failing), kept, it.runs);
   }
 
   /** Drops what was planned for after the failure, since it did not cause the failure. */
@@ -110,7 +135,7 @@ public final class RecipeShrinking {
 
   /** Tries {@code candidate}, and keeps it if it violates the same invariant. */
   private boolean stillFails(Recipe candidate) {
-    if (runs == MAX_RUNS) {
+    if (runs == maxRuns) {
       return false;
     }
     runs++;

@@ -3,7 +3,6 @@ package io.troupe.simulator.actors;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -47,13 +46,10 @@ final class AcknowledgedStates {
 
   /** Takes a step now, and then again and again. */
   void keepBusy() {
-    List<NodeProcess> idle = world.running().stream().filter(it -> !busy.contains(it)).toList();
+    List<NodeProcess> idle = world.processes().stream().filter(it -> !busy.contains(it)).toList();
     if (!idle.isEmpty()) {
       NodeProcess process = idle.get(random.nextInt(idle.size()));
-      StoreNode.get(process.system())
-          .shards()
-          .placedNow()
-          .ifPresent(shards -> step(process, shards));
+      process.shards().ifPresent(shards -> step(process, shards));
     }
     world.time().after(random.nextLong(2 * BETWEEN_STEPS_NANOS), this::keepBusy);
   }

@@ -171,6 +171,7 @@ final class ActorNode<P> implements FaultyNode {
             parts.clock(),
             disk,
             new SurroundingsSetup(links::of));
+    world.orderOfTurns(id(), lives).ifPresent(order -> process.shuffle(order, world.time()));
     life = new Life<>(process, disk, world.start(id(), process.system()));
   }
 

@@ -14,6 +14,7 @@ import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RoleKind;
+import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.Coverage;
 import io.troupe.simulator.Fault;
 import io.troupe.simulator.FaultPlan;
@@ -40,8 +41,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.Address;
@@ -128,7 +132,6 @@ abstract class ActorWorld<P> implements FaultyWorld {
   private final Map<NodeId, Long> incarnations = new HashMap<>();
 
   private long parcels;
-  private @Nullable BackupOperator backups;
 
   /** The violation that an actor caused: if it were thrown there, the actor would just restart. */
   private @Nullable InvariantViolation violation;
@@ -170,33 +173,30 @@ abstract class ActorWorld<P> implements FaultyWorld {
   abstract P start(NodeId node, ActorSystem<?> system);
 
   /** All nodes have started: clients begin, and go on until the horizon. */
-  abstract void begin();
+  void begin() {}
 
   /** All faults have ended, and all nodes run: L2 must hold soon, and then all else. */
   abstract void recover();
 
   /** People replace the disk of a node that was started on an empty one. */
-  abstract void renew(ActorNode<P> node);
+  void renew(ActorNode<P> node) {}
 
   /** A replica has learned that these frames are committed. */
   void committed(GroupId group, NodeId node, List<Frame> frames) {}
 
-  /** Adds further writers, and operators who take backups all the time (I35, I36). */
-  final ActorWorld<P> withBackups() {
-    backups = new BackupOperator(this, new Seed(setup.recipe().seed()));
-    return this;
+  /** Returns the size of a page or a step in the place of the usual size. */
+  int limit(int usual) {
+    return usual;
   }
 
-  /** Adds the same, and a schedule whose chains of backups overlap. */
-  final ActorWorld<P> withScheduledBackups() {
-    Config schedule =
-        ConfigFactory.parseString(
-                "target = \"%s\", interval = 1s, full-interval = 4s, max-rate = 64 KiB"
-                    .formatted(path("scheduled").toUri()))
-            .atPath("troupe.sharding.backup");
-    nodes.forEach(node -> node.configure(schedule));
-    backups = new BackupOperator(this, new Seed(setup.recipe().seed()), schedule);
-    return this;
+  /** Returns what shuffles and delays the turns of a process's actors, if anything does. */
+  Optional<RandomGenerator> orderOfTurns(NodeId node, int life) {
+    return Optional.empty();
+  }
+
+  /** Returns whether an ActorSystem is being made or taken down. */
+  final boolean isBetweenLives() {
+    return !turns.isAlone();
   }
 
   SimulationResult run() {
@@ -207,7 +207,6 @@ abstract class ActorWorld<P> implements FaultyWorld {
       nodes.forEach(ActorNode::restart);
       turns.runAll();
       begin();
-      Optional.ofNullable(backups).ifPresent(BackupOperator::begin);
       setup.plan().strike(this, setup.horizonNanos());
       runUntil(() -> false, setup.horizonNanos());
       long silence = successes.longestSilenceNanos();
@@ -216,7 +215,9 @@ abstract class ActorWorld<P> implements FaultyWorld {
       nodes.forEach(ActorNode::heal);
       turns.runAll();
       recover();
-      Optional.ofNullable(backups).ifPresent(BackupOperator::finish);
+      if (violation != null) {
+        throw violation;
+      }
       return new SimulationResult(
           time.step(), time.nowNanos(), trace.fingerprint(), coverage, silence);
     } catch (InvariantViolation found) {
@@ -253,6 +254,16 @@ abstract class ActorWorld<P> implements FaultyWorld {
       throw new InvariantViolation(
           "L2", otherwise.get() + " within " + RECOVERY.toSeconds() + " s after all faults ended");
     }
+  }
+
+  /** Lets time pass until a stage has ended. Returns its result, or throws its failure. */
+  final <T> T get(CompletionStage<T> stage) {
+    // Without an executor, a stage that comes from Scala would take a thread of its own.
+    CompletableFuture<T> result =
+        stage.thenApplyAsync(it -> it, Runnable::run).toCompletableFuture();
+    runAll();
+    await("there is no answer", result::isDone);
+    return result.join();
   }
 
   /** Lets time pass. */
@@ -388,7 +399,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
       } else if (output instanceof Output.Apply apply) {
         committed(group, node, apply.frames());
       } else if (output instanceof Output.Persist persist) {
-        persist.events().forEach(event -> noteMembers(group, event));
+        persist.events().forEach(event -> persisted(group, node, event));
       } else if (output instanceof Output.MembersCommitted) {
         coverage.count(Sometimes.MEMBERS_COMMITTED);
       } else if (output instanceof Output.EntriesLost) {
@@ -397,7 +408,8 @@ abstract class ActorWorld<P> implements FaultyWorld {
     }
   }
 
-  private void noteMembers(GroupId group, LogEvent event) {
+  /** A replica writes to its log. */
+  void persisted(GroupId group, NodeId node, LogEvent event) {
     if (event instanceof LogEvent.FrameAppended it && it.frame().kind() == Frame.Kind.MEMBERS) {
       newestMembers.merge(
           group, it.frame(), (old, now) -> now.firstIndex() >= old.firstIndex() ? now : old);
@@ -461,6 +473,37 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   final Coverage coverage() {
     return coverage;
+  }
+
+  /** Counts what must happen sometimes under its name. */
+  final void count(Enum<?> what) {
+    coverage.count(what.name(), 1);
+  }
+
+  final void countIf(boolean hasHappened, Enum<?> what) {
+    if (hasHappened) {
+      count(what);
+    }
+  }
+
+  /** Returns the processes that have not crashed. They may be paused. */
+  final List<NodeProcess> processes() {
+    return nodes.stream().filter(node -> node.life() != null).map(NodeProcess::of).toList();
+  }
+
+  final List<Placement> placements() {
+    return processes().stream().flatMap(it -> it.placement().stream()).toList();
+  }
+
+  /** Returns why nodes are not ready, not alive or not healthy. */
+  final List<String> complaints() {
+    List<String> complaints = new ArrayList<>();
+    for (NodeProcess at : processes()) {
+      complaints.addAll(at.admin().readiness().reasons());
+      complaints.addAll(at.admin().liveness().reasons());
+      complaints.addAll(at.problems());
+    }
+    return complaints;
   }
 
   final Successes successes() {

@@ -2,7 +2,6 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.ReplicatedDaemonProcess;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.ShardingAdmin;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -23,7 +22,7 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
  * late, and their actors are slow to stop. In half of the runs the nodes have different releases,
  * and some start a type only when health asks for that.
  */
-final class ApplicationFaults {
+final class ApplicationFaults implements Workload {
   private static final Duration LATEST_START = Duration.ofSeconds(15);
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "slow");
   private static final Duration BETWEEN_LOOKS_AT_HEALTH = Duration.ofSeconds(10);
@@ -33,7 +32,7 @@ final class ApplicationFaults {
   /** Below and above each time limit of a hand-over. */
   private static final List<Integer> STOP_MILLIS = List.of(1, 500, 1_500, 3_500, 6_000, 30_000);
 
-  private final ActorWorld<?> world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
   private final boolean mixesReleases;
 
@@ -42,22 +41,27 @@ final class ApplicationFaults {
 
   private int startsToCome;
 
-  ApplicationFaults(ActorWorld<?> world, RandomGenerator random) {
+  ApplicationFaults(StoreSimulation world) {
     this.world = world;
-    this.random = random;
+    this.random = world.stream("application");
     this.mixesReleases = random.nextBoolean();
   }
 
-  boolean mixesReleases() {
-    return mixesReleases;
+  @Override
+  public void begin(Duration length) {
+    world.time().after(length.toNanos(), this::followHealth);
   }
 
-  boolean haveAllStarted() {
-    return startsToCome == 0;
+  @Override
+  public void exercise() {
+    world.await("a type is not started", () -> startsToCome == 0);
+    LeadersAtRest.check(world, !mixesReleases);
   }
 
-  /** Plans the starts of the types in one life of a node. */
-  void strike(ActorSystem<?> system, BooleanSupplier isOver) {
+  @Override
+  public void start(Boot boot) {
+    ActorSystem<?> system = boot.system();
+    BooleanSupplier isOver = boot::isOver;
     startLate(
         system,
         isOver,
@@ -78,21 +82,15 @@ final class ApplicationFaults {
    * Starts the withheld types on the nodes that health names. A move waits without a limit for a
    * type that gets messages.
    */
-  void followHealthUntil(BooleanSupplier isDone) {
-    List<NodeProcess> running =
-        world.all().stream().filter(node -> node.life() != null).map(NodeProcess::of).toList();
+  private void followHealth() {
+    List<NodeProcess> running = world.processes();
     List<String> named =
-        running.stream()
-            .flatMap(at -> ShardingAdmin.get(at.system()).health().stream())
-            .flatMap(health -> Advice.START_TYPES.in(health.problems()).stream())
-            .toList();
+        running.stream().flatMap(at -> Advice.START_TYPES.in(at.problems()).stream()).toList();
     running.stream()
         .filter(at -> named.contains(at.node().value()))
         .flatMap(at -> Stream.ofNullable(withheld.remove(at.system())))
         .forEach(starts -> starts.forEach(Runnable::run));
-    if (!isDone.getAsBoolean()) {
-      world.time().after(BETWEEN_LOOKS_AT_HEALTH.toNanos(), () -> followHealthUntil(isDone));
-    }
+    world.time().after(BETWEEN_LOOKS_AT_HEALTH.toNanos(), this::followHealth);
   }
 
   private void startLate(ActorSystem<?> system, BooleanSupplier isOver, Runnable start) {

@@ -1,15 +1,14 @@
 package io.troupe.simulator.actors;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.Backups;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.common.ProjectionIds;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.simulator.InvariantViolation;
-import io.troupe.simulator.Seed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -18,56 +17,44 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Asks for backups at any node and into two targets, also several at once, while {@link
  * OrderedWriter}s write. At the end, each backup in the targets must be one moment (I35), and the
  * chains must equal a full backup (I36).
  */
-final class BackupOperator {
+final class BackupOperator implements Workload {
   private static final int WRITERS = 3;
   private static final long BETWEEN_WRITES_NANOS = Duration.ofMillis(400).toNanos();
-  private static final long BETWEEN_BACKUPS_NANOS = Duration.ofMillis(600).toNanos();
 
   /** While shards are held, each writer goes on without a pause, for so many writes. */
   private static final int BURST = 12;
 
-  private final ActorWorld<?> world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
-  private final WriteHistory history = new WriteHistory();
+  private final WriteHistory history;
   private final List<OrderedWriter> writers = new ArrayList<>();
+  private boolean isWriting;
   private final int[] bursts = new int[WRITERS];
-  private final List<URI> targets;
-  private final @Nullable URI scheduled;
+  private List<URI> targets;
 
   /** The moment at which each backup was asked for, by its target and id, if it was done. */
   private final Map<String, Long> began = new HashMap<>();
 
-  private boolean isWriting;
-
-  BackupOperator(ActorWorld<?> world, Seed seed) {
-    this(world, seed, ConfigFactory.empty());
-  }
-
-  /** If the nodes' settings have a schedule, its target is one of the two. */
-  BackupOperator(ActorWorld<?> world, Seed seed, Config settings) {
-    this.scheduled =
-        Optional.of("troupe.sharding.backup.target")
-            .filter(settings::hasPath)
-            .map(key -> URI.create(settings.getString(key)))
-            .orElse(null);
+  BackupOperator(StoreSimulation world) {
     this.world = world;
-    this.random = seed.stream("backups");
-    this.targets =
-        List.of(
-            scheduled == null ? world.path("often").toUri() : scheduled,
-            world.path("seldom").toUri());
+    this.history = world.model().facts();
+    this.random = world.stream("backups");
+    this.targets = List.of(world.path("often").toUri(), world.path("seldom").toUri());
+    if (world.has(Ingredient.SCHEDULE)) {
+      world.configureAll(
+          "troupe.sharding.backup { target = \"%s\", interval = 1s, full-interval = 4s, max-rate = 64 KiB }"
+              .formatted(targets.get(0)));
+      world.time().after(0, new ScheduleWatcher(world, targets.get(0))::watch);
+    }
     IntStream.range(0, WRITERS)
         .forEach(
             number ->
@@ -76,62 +63,47 @@ final class BackupOperator {
                         world,
                         "w" + number + "-",
                         history,
-                        seed.stream("ordered writer " + number),
+                        world.stream("ordered writer " + number),
                         () -> onAcknowledged(number))));
   }
 
-  void begin() {
-    isWriting = true;
-    writers.forEach(this::keepWriting);
-    keepAsking();
-    if (scheduled != null) {
-      new ScheduleWatcher(world, scheduled).watch();
-    }
+  @Override
+  public boolean rewinds() {
+    return false;
   }
 
-  private void keepWriting(OrderedWriter writer) {
-    if (isWriting || !writer.isIdle()) {
-      writer.step();
-      world.time().after(random.nextLong(2 * BETWEEN_WRITES_NANOS), () -> keepWriting(writer));
-    }
+  @Override
+  public void load(Duration length, int weight) {
+    isWriting = true;
+    long writes = Math.min(length.toNanos() / BETWEEN_WRITES_NANOS, 50);
+    writers.forEach(it -> world.spread(random, length, writes, any -> stepIfWriting(it)));
+    world.spread(random, length, Math.min(writes / 2, 4L * weight), this::ask);
   }
 
   private void onAcknowledged(int writer) {
     if (bursts[writer] > 0 && isWriting) {
       bursts[writer]--;
-      count(BackupCase.WRITTEN_DURING_BACKUP);
+      world.count(BackupCase.WRITTEN_DURING_BACKUP);
       writers.get(writer).step();
     }
   }
 
-  private void keepAsking() {
-    if (isWriting) {
-      ask(targets.get(random.nextInt(4) == 0 ? 1 : 0), random.nextInt(10) == 0, result -> {});
-      long pauseNanos = BETWEEN_BACKUPS_NANOS + world.time().nowNanos() / 40;
-      world.time().after(random.nextLong(2 * pauseNanos), this::keepAsking);
-    }
-  }
-
-  private void ask(URI target, boolean isFull, Consumer<AdminResult<Backup>> then) {
-    ActorNode<?> node = world.all().get(random.nextInt(world.all().size()));
-    if (node.life() == null) {
-      then.accept(new AdminResult.Refused<>(node.id() + " is down"));
-      return;
-    }
+  private void ask(NodeProcess at) {
+    URI target = targets.get(random.nextInt(4) == 0 ? 1 : 0);
+    boolean isFull = random.nextInt(10) == 0;
     long asked = history.now();
-    ShardingAdmin.get(NodeProcess.of(node).system())
+    at.admin()
         .backup(target, isFull, progress -> hurryIf(progress.total() == 0))
         .thenAccept(
             result -> {
               if (result instanceof AdminResult.Done<Backup> done) {
                 began.put(target + done.value().id(), asked);
               } else if (result instanceof AdminResult.Refused) {
-                count(BackupCase.BACKUP_REFUSED);
+                world.count(BackupCase.BACKUP_REFUSED);
               } else {
-                count(BackupCase.BACKUP_ENDED_WITH_ITS_NODE);
+                world.count(BackupCase.BACKUP_ENDED_WITH_ITS_NODE);
               }
-              world.trace().record(node.id().value(), "backup", result);
-              then.accept(result);
+              world.trace().record(at.node().value(), "backup", result);
             });
   }
 
@@ -149,63 +121,74 @@ final class BackupOperator {
     }
   }
 
-  /** All faults have ended. */
-  void finish() {
+  @Override
+  public void rest() {
     isWriting = false;
-    world.await("a write has no answer", () -> writers.stream().allMatch(OrderedWriter::isIdle));
-    world.pass(Duration.ofSeconds(5)); // the other clients come to rest
-    List<Backup> last = targets.stream().map(target -> take(target, false)).toList();
+    world.insist(
+        () -> writers.stream().filter(it -> !it.isIdle()).forEach(OrderedWriter::step),
+        () -> writers.stream().allMatch(OrderedWriter::isIdle),
+        () -> "a write has no answer");
+  }
+
+  @Override
+  public void restored(long backupNanos) {
+    targets = List.of(world.path("often-2").toUri(), world.path("seldom-2").toUri());
+  }
+
+  @Override
+  public void audit() {
     URI ofState = world.path("state").toUri();
-    Backup full = take(ofState, true);
-    try {
-      BackupContent state = contentOf(ofState, full);
-      for (int i = 0; i < targets.size(); i++) {
-        checkAll(targets.get(i));
-        Set<String> different = contentOf(targets.get(i), last.get(i)).differences(state);
-        if (!different.isEmpty()) {
-          throw new InvariantViolation(
-              "I36", "the chain to " + last.get(i).id() + " is not the state of " + different);
-        }
+    BackupContent state = contentOf(ofState, take(world, ofState, true));
+    for (URI target : targets) {
+      Backup last = take(world, target, false);
+      checkAll(target);
+      Set<String> different = contentOf(target, last).differences(state);
+      different.removeIf(
+          id -> LeaseIds.includes(id) || id.startsWith(ProjectionIds.PREFIX)); // never at rest
+      if (!different.isEmpty()) {
+        throw new InvariantViolation(
+            "I36", "the chain to " + last.id() + " is not the state of " + different);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    }
+    if (take(world, ofState, false).isFull()) {
+      world.fail("I36", "a backup right after another one is no increment");
     }
   }
 
-  /** L2: a backup succeeds. */
-  Backup take(URI target, boolean isFull) {
-    List<AdminResult<Backup>> results = new ArrayList<>();
-    insist(target, isFull, results);
-    world.await(
-        () -> !results.isEmpty() && results.get(0) instanceof AdminResult.Done,
-        () -> "no backup is done, after " + results.stream().limit(1).toList());
-    return ((AdminResult.Done<Backup>) results.get(0)).value();
-  }
-
-  private void insist(URI target, boolean isFull, List<AdminResult<Backup>> newestFirst) {
-    ask(
-        target,
-        isFull,
-        result -> {
-          newestFirst.add(0, result);
-          if (!(result instanceof AdminResult.Done)) {
-            world.time().after(BETWEEN_BACKUPS_NANOS, () -> insist(target, isFull, newestFirst));
-          }
-        });
+  /** L2: a backup succeeds. It is compared with the model at once. */
+  static Backup take(StoreSimulation world, URI target, boolean isFull) {
+    long dueNanos = world.time().nowNanos() + Duration.ofSeconds(90).toNanos();
+    while (true) {
+      long asked = world.model().facts().now();
+      AdminResult<Backup> result =
+          world.answerOf(world.random(), at -> at.admin().backup(target, isFull, progress -> {}));
+      if (result instanceof AdminResult.Done<Backup> done) {
+        world.model().checkBackup(done.value().id(), contentOf(target, done.value()), asked);
+        return done.value();
+      } else if (world.time().nowNanos() > dueNanos) {
+        throw new InvariantViolation("L2", "no backup is done, after " + result);
+      }
+      world.pass(Duration.ofMillis(600));
+    }
   }
 
   /** Checks also the backups whose nodes died before they could report them. */
-  private void checkAll(URI target) throws IOException {
+  private void checkAll(URI target) {
     try (BackupTarget opened = Targets.open(target)) {
+      Backups.verify(target, progress -> {}).forEach(BackupOperator::unreadable);
       Catalog catalog = new Catalog(opened);
       BackupContent content = new BackupContent();
       for (Backup backup : catalog.list(BackupOperator::unreadable)) {
         content = backup.isFull() ? new BackupContent() : content;
         content.add(catalog, catalog.find(backup.id()));
-        history.requireOneMoment(
-            backup.id(), content, began.getOrDefault(target + backup.id(), 0L));
-        count(backup.isFull() ? BackupCase.FULL_BACKUP_CHECKED : BackupCase.INCREMENT_CHECKED);
+        world
+            .model()
+            .checkBackup(backup.id(), content, began.getOrDefault(target + backup.id(), 0L));
+        world.count(
+            backup.isFull() ? BackupCase.FULL_BACKUP_CHECKED : BackupCase.INCREMENT_CHECKED);
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -213,13 +196,11 @@ final class BackupOperator {
     throw new InvariantViolation("I36", why);
   }
 
-  static BackupContent contentOf(URI target, Backup backup) throws IOException {
+  static BackupContent contentOf(URI target, Backup backup) {
     try (BackupTarget opened = Targets.open(target)) {
       return BackupContent.of(new Catalog(opened), backup.id());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
-  }
-
-  private void count(BackupCase what) {
-    world.coverage().count(what.name(), 1);
   }
 }

@@ -4,11 +4,9 @@ import io.troupe.simulator.actors.Booking.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
- * The state of a {@link TransferAccount}: all commands that have taken effect, in their order. A
+ * The transfers of a {@link Ledger}: all commands that have taken effect, in their order. A
  * withdrawal sends an offer, which returns as a refund unless it is accepted in time.
  */
 record Book(List<Booking> lines) {
@@ -17,12 +15,6 @@ record Book(List<Booking> lines) {
 
   Book {
     lines = List.copyOf(lines);
-  }
-
-  Book with(Booking line) {
-    List<Booking> more = new ArrayList<>(lines);
-    more.add(line);
-    return new Book(more);
   }
 
   /** Returns the book as it was when it had so many lines. */
@@ -91,14 +83,7 @@ record Book(List<Booking> lines) {
     };
   }
 
-  static Book parse(String text) {
-    return new Book(
-        Stream.of(text.split(" ", -1)).filter(it -> !it.isEmpty()).map(Booking::parse).toList());
-  }
-
-  /** Returns what {@link #parse} reads. */
-  @Override
-  public String toString() {
-    return lines.stream().map(Booking::toString).collect(Collectors.joining(" "));
+  static Book parse(List<String> lines) {
+    return new Book(lines.stream().map(Booking::parse).toList());
   }
 }

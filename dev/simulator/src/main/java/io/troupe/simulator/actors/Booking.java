@@ -3,7 +3,7 @@ package io.troupe.simulator.actors;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
- * A command to a {@link TransferAccount}, and the line that it adds to the account's {@link Book}.
+ * A command to a {@link Ledger}, and the line that it adds to the account's {@link Book}.
  *
  * @param number of a request, its own; of a send, its place among the sends of its pair; of a
  *     timer's command, the line that has set the timer
@@ -24,6 +24,9 @@ record Booking(Kind kind, long number, long transfer, String peer, long cents, l
     REFUND,
     // The command of a timer.
     EXPIRE,
+    // The durable asks of calls.
+    CALLED,
+    CALLED_TO_READ,
     // Plain messages, which add no line.
     READ,
     UNSTASH;

@@ -10,7 +10,7 @@ import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.serialization.SerializerWithStringManifest;
 
-/** Writes the commands, events and states of a {@link TransferAccount} as texts. */
+/** Writes the commands of a {@link Ledger} as texts. */
 public final class BookingSerializer extends SerializerWithStringManifest {
   private final ExtendedActorSystem system;
 
@@ -45,7 +45,7 @@ public final class BookingSerializer extends SerializerWithStringManifest {
       String[] parts = text.split(" ", 2);
       return new Booking.Asked(Booking.parse(parts[0]), references().resolveActorRef(parts[1]));
     }
-    return manifest.equals("Book") ? Book.parse(text) : Booking.parse(text);
+    return Booking.parse(text);
   }
 
   /** Without its address, another node would take the path for that of an ask of its own. */

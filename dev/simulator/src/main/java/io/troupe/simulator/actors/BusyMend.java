@@ -4,7 +4,6 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Mend;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -12,8 +11,7 @@ import io.troupe.sharding.internal.proto.store.ReadEvents;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.EntityHolds;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
-import io.troupe.simulator.Loss;
-import io.troupe.simulator.actors.MendSimulation.Case;
+import io.troupe.simulator.actors.MendWorkload.Case;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,7 +31,7 @@ final class BusyMend {
   private static final Duration BETWEEN_COMMANDS = Duration.ofMillis(10);
   private static final Duration PATIENCE = EntityHolds.MAX_TIME.multipliedBy(2);
 
-  private final OutageWorld world;
+  private final StoreSimulation world;
   private final RandomGenerator choice;
   private final String id;
   private boolean isKilled;
@@ -41,7 +39,7 @@ final class BusyMend {
   /**
    * @param id of type {@link Trail#SPOILED}, and never used before
    */
-  BusyMend(OutageWorld world, RandomGenerator choice, String id) {
+  BusyMend(StoreSimulation world, RandomGenerator choice, String id) {
     this.world = world;
     this.choice = choice;
     this.id = id;
@@ -58,8 +56,9 @@ final class BusyMend {
         world.answerOf(
             choice,
             process ->
-                ShardingAdmin.get(process.system())
-                    .planMend(mend, List.of(TransferAccount.entityIdOf(id)), progress -> {})
+                process
+                    .admin()
+                    .planMend(mend, List.of(Ledger.entityIdOf(id)), progress -> {})
                     .thenApply(result -> ((AdminResult.Done<Mend.Plan>) result).value()));
     for (int i = 1; i < COMMANDS; i++) {
       int number = i;
@@ -89,12 +88,12 @@ final class BusyMend {
       check(result);
     }
     mender.restart();
-    world.pass(PATIENCE);
+    world.pass(Duration.ofSeconds(5));
   }
 
   private void kill(ActorNode<NodeId> mender) {
     isKilled = true;
-    mender.crash(Loss.SUFFIX);
+    world.kill(mender);
   }
 
   private void check(CompletableFuture<AdminResult<Mend.Result>> result) {
@@ -127,6 +126,6 @@ final class BusyMend {
   }
 
   private Shard shardOf(NodeProcess process) {
-    return StoreNode.get(process.system()).shards().placedNow().orElseThrow().of(id);
+    return process.shards().orElseThrow().of(id);
   }
 }

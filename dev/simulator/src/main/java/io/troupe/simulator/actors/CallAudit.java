@@ -10,8 +10,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * Compares the books of all {@link CallingEntity}s with what was seen of their calls, once no call
- * waits.
+ * Compares the books of all {@link Ledger}s with what was seen of their calls, once no call waits.
  *
  * @param books by the persistence ids of their entities
  * @param erased the ids whose books may have lost their beginning
@@ -59,17 +58,23 @@ record CallAudit(
   private void checkStored(CallRecord call, Entry entry) {
     CallLine end = entry.end;
     if (end == null) {
-      require(call.isAnswered || entry.isGivenUp, "I80", call + " has ended without an answer");
+      require(
+          call.isAnswered || entry.isGivenUp || call.isFailedByOperator,
+          "I80",
+          call + " has ended without an answer");
       counter.accept(CallCase.ENDED_WITHOUT_OUTCOME);
     } else if (end.verb() == Verb.RESULT) {
       checkResult(call, end.text());
       counter.accept(entry.isGivenUp ? CallCase.RESULT_AFTER_GIVING_UP : CallCase.RESULT_TAKEN);
     } else if (end.verb() == Verb.FAILURE && end.text().equals("UNKNOWN")) {
-      require(entry.isGivenUp || call.hasFailedAfterEnd, "I80", call + " is given up too soon");
+      require(
+          entry.isGivenUp || call.isFailedByOperator || call.hasFailedAfterEnd,
+          "I80",
+          call + " is given up too soon");
       counter.accept(entry.isGivenUp ? CallCase.GIVEN_UP_BY_NAME : CallCase.GIVEN_UP_BY_POLICY);
     } else if (end.verb() == Verb.FAILURE && end.text().equals("YES")) {
       require(
-          CallingEntity.repliesLate(call.number) && !asksOf(call).isEmpty(),
+          CallWorkload.repliesLate(call.number) && !asksOf(call).isEmpty(),
           "I83",
           call + " has not lost a late reply, and has ended with " + end);
       counter.accept(CallCase.ASK_COUNTED_WITHOUT_REPLY);

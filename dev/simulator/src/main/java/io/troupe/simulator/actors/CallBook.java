@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Tells from the lines of a {@link CallingEntity} what has become of its calls and timers. */
+/** Tells from the lines of a {@link Ledger} what has become of its calls and timers. */
 final class CallBook {
   /** A call or a timer. */
   static final class Entry {
@@ -29,8 +29,8 @@ final class CallBook {
   private final List<CallLine> asks = new ArrayList<>();
   private final List<CallLine> unawaited = new ArrayList<>();
 
-  CallBook(String rows) {
-    CallLine.parse(rows).forEach(this::add);
+  CallBook(List<String> rows) {
+    rows.forEach(row -> CallLine.parse(row).forEach(this::add));
   }
 
   private void add(CallLine line) {

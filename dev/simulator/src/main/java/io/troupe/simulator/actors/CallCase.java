@@ -1,6 +1,6 @@
 package io.troupe.simulator.actors;
 
-/** Something that must happen sometimes in a suite of {@link CallSimulation}s (L4). */
+/** Something that must happen sometimes in a suite of {@link CallWorkload}s (L4). */
 public enum CallCase {
   RESULT_TAKEN,
   CALL_DECLINED,
@@ -26,8 +26,7 @@ public enum CallCase {
   ASK_COUNTED_WITHOUT_REPLY,
   READ_ANSWERED,
   SERVED_LATE,
-  ERASED_BESIDE_CALLS,
+  STEERED_BY_OPERATOR,
   RESTORED_CALL_MADE,
-  CAUSED_AGAIN_AFTER_RESTORE,
-  RESTORE_RESUMED
+  CAUSED_AGAIN_AFTER_RESTORE
 }

@@ -4,7 +4,7 @@ import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.DurableCall;
 import java.time.Duration;
 
-/** The kinds of call that a {@link CallingEntity} makes. */
+/** The kinds of call that a {@link Ledger} makes. */
 enum CallKind {
   /** Is never given up by its policy. */
   CHARGE,
@@ -31,7 +31,7 @@ enum CallKind {
             .atOnce(AT_ONCE);
     return switch (this) {
       case RESERVE -> policy.giveUpAfter(Duration.ofSeconds(6));
-      case ASK -> policy.giveUpAfter(Duration.ofMinutes(15)); // within transfers.conf's retention
+      case ASK -> policy.giveUpAfter(Duration.ofMinutes(15)); // within store.conf's retention
       case CHARGE, MAIL, READ -> policy;
     };
   }

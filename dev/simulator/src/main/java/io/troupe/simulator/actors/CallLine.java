@@ -5,8 +5,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A line in the book of a {@link CallingEntity}. A command and an event are lines in one row of
- * text, and the book has a row for each write.
+ * A line in the book of a {@link Ledger}. A command and an event are lines in one row of text, and
+ * the book has a row for each write.
  *
  * @param number of a call or a timer, or 0
  * @param name of a call or a timer; empty for a plain call
@@ -31,10 +31,9 @@ record CallLine(Verb verb, long number, String name, String text) {
     }
   }
 
-  /** Returns the lines of a row, or of a whole book. */
-  static List<CallLine> parse(String rows) {
-    return rows.lines()
-        .flatMap(row -> Stream.of(row.split(";", -1)))
+  /** Returns the lines of a row. */
+  static List<CallLine> parse(String row) {
+    return Stream.of(row.split(";", -1))
         .map(line -> line.split("/", -1))
         .map(it -> new CallLine(Verb.valueOf(it[0]), Long.parseLong(it[1]), it[2], it[3]))
         .toList();

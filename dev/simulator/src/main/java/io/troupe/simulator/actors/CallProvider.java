@@ -22,7 +22,7 @@ final class CallProvider {
 
   private record Attempt(CallKind kind, NodeProcess process, long timeoutNanos) {}
 
-  private final OutageWorld world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
   private final Map<String, CallRecord> byKey = new HashMap<>();
   private final Map<String, String> keysByOrigin = new HashMap<>();
@@ -30,9 +30,8 @@ final class CallProvider {
       new IdentityHashMap<>();
   private final Map<Integer, Long> latestTerms = new HashMap<>();
   private long downUntilNanos;
-  private boolean isReliable;
 
-  CallProvider(OutageWorld world, RandomGenerator random) {
+  CallProvider(StoreSimulation world, RandomGenerator random) {
     this.world = world;
     this.random = random;
   }
@@ -41,16 +40,11 @@ final class CallProvider {
     downUntilNanos = world.time().nowNanos() + time.toNanos();
   }
 
-  /** While set, the provider answers each attempt soon, with a result or a final failure. */
-  void setReliable(boolean reliable) {
-    isReliable = reliable;
-  }
-
   CompletableFuture<String> attempt(NodeProcess process, CallRecord call, String key) {
     checkKey(call, key);
     CompletableFuture<String> answer = new CompletableFuture<>();
-    int percent = isReliable ? 99 : random.nextInt(100);
-    if (!isReliable && world.time().nowNanos() < downUntilNanos) {
+    int percent = world.isResting() ? 99 : random.nextInt(100);
+    if (!world.isResting() && world.time().nowNanos() < downUntilNanos) {
       world.count(CallCase.PROVIDER_DOWN);
       throw new IllegalStateException("the provider is down");
     }

@@ -30,6 +30,7 @@ final class CallRecord {
 
   boolean hasActed;
   boolean isDeclined;
+  boolean isFailedByOperator;
 
   /** Whether the provider has answered with a result or with a final failure. */
   boolean isAnswered;

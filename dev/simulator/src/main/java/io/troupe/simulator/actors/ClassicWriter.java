@@ -39,7 +39,7 @@ final class ClassicWriter implements StoreClient {
     this.world = world;
     this.random = random;
     this.name = name;
-    this.events = new EventHistory(name, world::fail);
+    this.events = world.model().of(name);
     this.snapshots = new SnapshotHistory(name, world::fail);
   }
 
@@ -113,9 +113,7 @@ final class ClassicWriter implements StoreClient {
       public Receive createReceiveRecover() {
         return receiveBuilder()
             .match(SnapshotOffer.class, this::onOffer)
-            .match(
-                String.class,
-                event -> replayed.add(new Event(lastSequenceNr(), Payloads.idIn(event, world))))
+            .match(String.class, event -> replayed.add(Event.of(lastSequenceNr(), event)))
             .match(RecoveryCompleted.class, done -> onRecovered())
             .build();
       }
@@ -174,11 +172,12 @@ final class ClassicWriter implements StoreClient {
       }
 
       private void write() {
-        Event event = new Event(lastSequenceNr() + 1, world.nextId());
+        String payload = Payloads.draw(world.nextId(), LENGTH, random);
+        Event event = Event.of(lastSequenceNr() + 1, payload);
         trace("writes", event);
         events.attempted(event);
         persist(
-            Payloads.draw(event.id(), LENGTH, random),
+            payload,
             written -> {
               if (counts()) {
                 events.stored(event);

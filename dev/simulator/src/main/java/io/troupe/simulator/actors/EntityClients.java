@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.simulator.Coverage;
@@ -7,8 +8,10 @@ import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.ClientHistory;
 import io.troupe.simulator.group.Registers;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -19,11 +22,12 @@ import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 final class EntityClients {
   static final int ENTITIES = 4;
 
+  private static final long FOUNDING_NANOS = Duration.ofSeconds(4).toNanos();
   private static final int BURST = 6;
   private static final long BURST_NANOS = Duration.ofMillis(10).toNanos();
   private static final long MAX_BETWEEN_BURSTS_NANOS = Duration.ofSeconds(3).toNanos();
 
-  private final EntitySimulation world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
   private final BooleanSupplier underLease;
   private final Coverage coverage;
@@ -32,16 +36,21 @@ final class EntityClients {
   /** The times at which the requests without an answer were made. */
   private final Map<Long, Long> waiting = new LinkedHashMap<>();
 
+  private final Map<NodeId, ActorRef<ShardingEnvelope<String>>> regions = new HashMap<>();
   private long lastId;
 
   /**
    * @param underLease draws whether the next request is sent under the lease
    */
-  EntityClients(EntitySimulation world, RandomGenerator random, BooleanSupplier underLease) {
+  EntityClients(StoreSimulation world, RandomGenerator random, BooleanSupplier underLease) {
     this.underLease = underLease;
     this.world = world;
     this.random = random;
     this.coverage = world.coverage();
+  }
+
+  void useRegion(NodeId node, ActorRef<ShardingEnvelope<String>> region) {
+    regions.put(node, region);
   }
 
   ClientHistory history() {
@@ -88,8 +97,8 @@ final class EntityClients {
   }
 
   /** Asks an entity for something at a node; returns the request's number, or 0 if it is down. */
-  long ask(ActorNode<ActorRef<ShardingEnvelope<String>>> node, int entity) {
-    ActorNode.Life<ActorRef<ShardingEnvelope<String>>> life = node.life();
+  long ask(ActorNode<?> node, int entity) {
+    ActorNode.Life<?> life = node.life();
     if (life == null) {
       return 0;
     }
@@ -104,7 +113,8 @@ final class EntityClients {
           .entityRefUnderLease(RegisterEntity.KEY, String.valueOf(entity))
           .tell(request);
     } else {
-      life.part().tell(new ShardingEnvelope<>(String.valueOf(entity), request));
+      Objects.requireNonNull(regions.get(node.id()))
+          .tell(new ShardingEnvelope<>(String.valueOf(entity), request));
     }
     return id;
   }
@@ -122,7 +132,7 @@ final class EntityClients {
       world.fail("I19", "request " + id + " was answered twice");
       return;
     }
-    world.checkWait(id, askedNanos);
+    checkWait(id, askedNanos);
     world.trace().record("client", "is answered", id + ": " + before);
     world.successes().add();
     coverage.count(
@@ -130,6 +140,17 @@ final class EntityClients {
             ? Sometimes.READ_SERVED
             : Sometimes.PROPOSAL_ACKNOWLEDGED);
     history.answered(id, before);
+  }
+
+  /**
+   * L7: however shards move, a request waits only for the time of a lease. An urgent hand-over adds
+   * 4 s for slow types.
+   */
+  private void checkWait(long request, long askedNanos) {
+    long millis = (world.time().nowNanos() - Math.max(askedNanos, FOUNDING_NANOS)) / 1_000_000;
+    if (millis > (world.has(Ingredient.LATE_TYPES) ? 5_000 : 1_000)) {
+      world.requireFault("request " + request + " waited for " + millis + " ms");
+    }
   }
 
   boolean isAnswered(long id) {

@@ -1,22 +1,33 @@
 package io.troupe.simulator.actors;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongSupplier;
 
 /**
  * The events of one persistence id as its writers know them. Checks that none that was acknowledged
  * is lost (I32), and that what is read back is what was written (I33).
  */
 final class EventHistory {
-  /** An event: its sequence number, and the number in its payload. */
-  record Event(long sequenceNr, long id) {}
+  /** An event: its sequence number, and the hash of its payload. */
+  record Event(long sequenceNr, long id) {
+    static Event of(long sequenceNr, Object payload) {
+      return new Event(sequenceNr, payload.hashCode());
+    }
+  }
 
   private final String name;
   private final BiConsumer<String, String> fail;
-  private final Set<Event> attempted = new HashSet<>();
+  private final LongSupplier moments;
+
+  /** The moment at which each event was made. */
+  private final Map<Event, Long> attempted = new HashMap<>();
+
+  /** The moment from which each sequence number was known to be stored. */
+  private final TreeMap<Long, Long> storedSince = new TreeMap<>();
 
   /** The ids of the events that were acknowledged or read back, by sequence number. */
   private final TreeMap<Long, Long> stored = new TreeMap<>();
@@ -28,7 +39,8 @@ final class EventHistory {
   /**
    * @param fail takes the invariant that is violated, and the finding
    */
-  EventHistory(String name, BiConsumer<String, String> fail) {
+  EventHistory(String name, BiConsumer<String, String> fail, LongSupplier moments) {
+    this.moments = moments;
     this.name = name;
     this.fail = fail;
   }
@@ -38,15 +50,47 @@ final class EventHistory {
     return stored.isEmpty() ? 0 : stored.lastKey();
   }
 
+  long highestAttempted() {
+    return highestAttempted;
+  }
+
+  long deletedTo() {
+    return deletedTo;
+  }
+
+  long mayBeDeletedTo() {
+    return mayBeDeletedTo;
+  }
+
+  /** Returns a moment before which the event with this number was not stored. */
+  long madeAt(long sequenceNr) {
+    return attempted.getOrDefault(new Event(sequenceNr, stored.getOrDefault(sequenceNr, 0L)), 0L);
+  }
+
+  /** Returns a moment from which an event beyond this number was stored. */
+  long passedAt(long sequenceNr) {
+    return storedSince.tailMap(sequenceNr, false).values().stream()
+        .reduce(Long.MAX_VALUE, Math::min);
+  }
+
+  /** A restore takes back the events beyond this number. */
+  void rewind(long highest) {
+    attempted.keySet().removeIf(it -> it.sequenceNr() > highest);
+    stored.tailMap(highest, false).clear();
+    storedSince.tailMap(highest, false).clear();
+    highestAttempted = highest;
+  }
+
   void attempted(Event event) {
-    attempted.add(event);
+    attempted.put(event, moments.getAsLong());
     highestAttempted = Math.max(highestAttempted, event.sequenceNr());
   }
 
   /** An event was acknowledged, or read back. */
   void stored(Event event) {
     Long before = stored.putIfAbsent(event.sequenceNr(), event.id());
-    if (!attempted.contains(event)) {
+    storedSince.putIfAbsent(event.sequenceNr(), moments.getAsLong());
+    if (!attempted.containsKey(event)) {
       fail.accept("I33", name + " has " + event + ", which nobody wrote with that number");
     } else if (before != null && before != event.id()) {
       fail.accept("I32", name + " has " + event + " in the place of event " + before);

@@ -8,14 +8,13 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * More senders than a stash takes send to one of the {@link Tallies}, which stashes their commands
- * through all outages of a {@link TransferSimulation}. Then a send ends the wait, and the receiver
+ * through all outages of a {@link StoreSimulation}. Then a send ends the wait, and the receiver
  * works slowly through its backlog. Checks fairness (L14), and the order of sends and timers.
  */
-final class FanIn {
+final class FanIn implements Workload {
   private static final String RECEIVER = "total";
   private static final int SENDERS = 50;
   private static final List<String> SENDS = List.of("gated ", "slow ");
@@ -29,22 +28,29 @@ final class FanIn {
   /** The longest pause between two attempts, after the longest sleep of a leader. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(66);
 
-  private final TransferSimulation world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
   private final Tallies tallies = new Tallies("tally");
   private int probes;
+  private boolean hasBegun;
 
-  FanIn(TransferSimulation world, RandomGenerator random) {
+  FanIn(StoreSimulation world) {
     this.world = world;
-    this.random = random;
+    this.random = world.stream("fan-in");
   }
 
-  void init(ActorSystem<?> system) {
-    tallies.init(system);
+  @Override
+  public void start(Boot boot) {
+    tallies.init(boot.system());
   }
 
-  /** Returns when the sends and timers are stored. Call it while there is no fault. */
-  void begin() {
+  /** Stores the sends and timers after the short faults. */
+  @Override
+  public void settle() {
+    if (hasBegun) {
+      return;
+    }
+    hasBegun = true;
     for (String send : SENDS) {
       Map<String, String> commands = new LinkedHashMap<>();
       IntStream.range(0, SENDERS)
@@ -56,8 +62,8 @@ final class FanIn {
     }
   }
 
-  /** Call it when the outages are over. */
-  void end() {
+  @Override
+  public void exercise() {
     world.pass(LONGEST_PAUSE);
     probe(); // starts the entities
     long usualNanos = Math.max(probe(), probe());

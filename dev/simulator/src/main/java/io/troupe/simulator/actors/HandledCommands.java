@@ -1,7 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.simulator.actors.Booking.Kind;
-import io.troupe.simulator.actors.TransferAccount.Whim;
+import io.troupe.simulator.actors.Chapter.Whim;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;

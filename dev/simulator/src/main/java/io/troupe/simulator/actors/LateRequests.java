@@ -3,11 +3,14 @@ package io.troupe.simulator.actors;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.DeleteEvents;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /**
  * I30: once an entity has recovered, its shard refuses what its predecessor on another node still
@@ -32,29 +35,30 @@ final class LateRequests {
     if (earlier == null || earlier == store.run().id()) {
       return;
     }
-    Shard shard = store.shards().placedNow().orElseThrow().of(persistenceId);
-    DeleteEvents.Builder late =
-        DeleteEvents.newBuilder().setPersistenceId(persistenceId).setRun(earlier);
-    shard
-        .write(Command.newBuilder().setDeleteEvents(late).build())
-        .thenAccept(
-            reply -> {
-              if (reply.hasDone()) {
-                requireLaterTerm(persistenceId, shard, entity.term());
-              }
-            });
+    probe(
+        persistenceId,
+        store,
+        earlier,
+        entity.term(),
+        Reply::hasDone,
+        () ->
+            fail.accept(
+                "I30", persistenceId + " has recovered, and its predecessor can still write"));
   }
 
-  /** The predecessor's node may lead again by now, and have the id back. */
-  private void requireLaterTerm(String persistenceId, Shard shard, long term) {
+  /** Sends the deletion for a run. A wrong reply counts only if the entity's term still lasts. */
+  static void probe(
+      String id, StoreNode store, long run, long term, Predicate<Reply> isWrong, Runnable fail) {
+    Shard shard = store.shards().placedNow().orElseThrow().of(id);
+    DeleteEvents.Builder nothing = DeleteEvents.newBuilder().setPersistenceId(id).setRun(run);
     shard
-        .group()
-        .confirmLeader(term)
+        .write(Command.newBuilder().setDeleteEvents(nothing).build())
+        .thenCompose(
+            it -> isWrong.test(it) ? shard.group().confirmLeader(term) : new CompletableFuture<>())
         .thenAccept(
             answer -> {
               if (answer.leads()) {
-                fail.accept(
-                    "I30", persistenceId + " has recovered, and its predecessor can still write");
+                fail.run();
               }
             });
   }

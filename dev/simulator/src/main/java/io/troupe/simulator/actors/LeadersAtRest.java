@@ -1,12 +1,10 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.InvariantViolation;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Checks that the leaders of shards come to rest when all faults have ended (L13). */
 final class LeadersAtRest {
@@ -24,14 +22,9 @@ final class LeadersAtRest {
   /**
    * @param haveSameTypes whether all nodes do, so that the preferred nodes must lead
    */
-  static void check(ActorWorld<?> world, boolean haveSameTypes) {
-    List<Shard> shards =
-        world.all().stream()
-            .flatMap(node -> Stream.ofNullable(node.life()))
-            .flatMap(life -> StoreNode.get(life.system()).shards().placedNow().stream())
-            .flatMap(placed -> placed.all().stream())
-            .filter(Shard::isHere)
-            .toList();
+  static void check(OutageWorld world, boolean haveSameTypes) {
+    List<Shard> shards = world.replicas().toList();
+    boolean[] isOver = {false};
     long startNanos = world.time().nowNanos();
     long[] changedNanos = {startNanos};
     for (Shard shard : shards) {
@@ -41,7 +34,7 @@ final class LeadersAtRest {
           .watchLeader(
               now -> {
                 changedNanos[0] = world.time().nowNanos();
-                if (now.leader().isPresent() && ++handOvers[0] > MAX_HAND_OVERS) {
+                if (!isOver[0] && now.leader().isPresent() && ++handOvers[0] > MAX_HAND_OVERS) {
                   world.fail("L13", "shard " + shard.number() + " is handed over again and again");
                 }
               });
@@ -56,6 +49,7 @@ final class LeadersAtRest {
       }
       world.pass(Duration.ofSeconds(1));
     }
+    isOver[0] = true;
   }
 
   private static boolean isLedAsPreferred(Shard shard) {

@@ -2,7 +2,6 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedLease;
-import io.troupe.sharding.ShardingAdmin;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -18,10 +17,9 @@ import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
  * Two owners on each node compete for one lease, and an operator tries to erase it. The lease must
  * never have two holders while clocks keep their speed (I50), and its tokens must only grow (I51).
  */
-final class LeaseClients {
+final class LeaseClients implements Workload {
   private static final String NAME = "contested";
   private static final List<String> OWNERS = List.of("first", "second");
-  private static final long BETWEEN_STEPS_NANOS = Duration.ofMillis(250).toNanos();
 
   /** All nodes use the same names for their owners. */
   private record Owner(NodeProcess process, String name) {
@@ -39,42 +37,40 @@ final class LeaseClients {
     }
   }
 
-  private final TransferSimulation world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
   private final boolean keepsClocks;
   private final Set<Owner> busy = new HashSet<>();
   private final Set<Long> tokens = new HashSet<>();
   private long greatestToken;
   private boolean isReleased = true;
-  private boolean isOver;
 
-  LeaseClients(TransferSimulation world, RandomGenerator random, boolean keepsClocks) {
+  LeaseClients(StoreSimulation world) {
     this.world = world;
-    this.random = random;
-    this.keepsClocks = keepsClocks;
+    this.random = world.stream("leases");
+    this.keepsClocks = world.scenario().first().plan().keepsClocks();
   }
 
-  /** Takes a step now, and then again and again. */
-  void keepBusy() {
-    if (!isOver) {
-      requireOneHolder();
-      world
-          .anyRunning(random)
-          .map(process -> new Owner(process, OWNERS.get(random.nextInt(OWNERS.size()))))
-          .filter(busy::add)
-          .ifPresent(owner -> step(owner).whenComplete((done, failure) -> busy.remove(owner)));
-      world.time().after(random.nextLong(2 * BETWEEN_STEPS_NANOS), this::keepBusy);
+  @Override
+  public void load(Duration length, int bursts) {
+    world.spread(random, length, Math.min(length.toMillis() / 250, 300), this::operate);
+  }
+
+  private void operate(NodeProcess at) {
+    requireOneHolder();
+    Owner owner = new Owner(at, OWNERS.get(random.nextInt(OWNERS.size())));
+    if (busy.add(owner)) {
+      step(owner).whenComplete((done, failure) -> busy.remove(owner));
     }
   }
 
-  /** L2: the lease is acquired once more. */
-  void requireProgress() {
+  @Override
+  public void settle() {
     int before = tokens.size();
-    world.await("nobody acquires the lease", () -> tokens.size() > before);
-  }
-
-  void stop() {
-    isOver = true;
+    world.insist(
+        () -> operate(world.anyProcess(random)),
+        () -> tokens.size() > before,
+        () -> "nobody acquires the lease");
   }
 
   private CompletionStage<?> step(Owner owner) {
@@ -114,9 +110,7 @@ final class LeaseClients {
   /** Paused nodes count, too. */
   private void requireOneHolder() {
     List<Owner> holders =
-        world.all().stream()
-            .filter(node -> node.life() != null)
-            .map(NodeProcess::of)
+        world.processes().stream()
             .flatMap(LeaseClients::ownersOn)
             .filter(owner -> owner.lease().checkLease())
             .toList();
@@ -130,7 +124,8 @@ final class LeaseClients {
   }
 
   private CompletionStage<?> erase(NodeProcess process) {
-    return ShardingAdmin.get(process.system())
+    return process
+        .admin()
         .erase("troupe-lease", NAME, progress -> {})
         .thenAccept(
             result -> {

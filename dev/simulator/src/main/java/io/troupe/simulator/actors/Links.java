@@ -69,6 +69,11 @@ final class Links implements Surroundings {
   }
 
   @Override
+  public int limit(int usual) {
+    return world.limit(usual);
+  }
+
+  @Override
   public UUID newKey() {
     return new UUID(parts.random().nextLong(), parts.random().nextLong());
   }

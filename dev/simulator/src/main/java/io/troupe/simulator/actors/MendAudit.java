@@ -17,9 +17,10 @@ final class MendAudit {
    *
    * @param before the entity as the mend has found it
    * @param state that the plan has shown
+   * @param to the event that has led to that state; 0 if that is not known
    * @param backups how many backups had been asked for at the acknowledgement
    */
-  record Acknowledged(String id, MendStatus before, String state, int backups) {}
+  record Acknowledged(String id, MendStatus before, String state, long to, int backups) {}
 
   private MendAudit() {}
 
@@ -57,6 +58,10 @@ final class MendAudit {
     long newest = mend.before().getNewest();
     long revision = mend.before().getState().getRevision() + 1;
     Snapshot snapshot = content.snapshots(id).getOrDefault(newest, Snapshot.getDefaultInstance());
+    EventRecord target = content.events(id).get(mend.to());
+    require(
+        target == null || textOf(target.getEvent().getEvent()).equals(mend.state()),
+        mend + " has another state than its event");
     boolean holds =
         switch (Trail.typeOf(id)) {
           case Trail.SPOILED -> content.snapshots(id).floorKey(newest) == null;

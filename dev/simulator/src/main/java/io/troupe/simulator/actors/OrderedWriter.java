@@ -232,7 +232,7 @@ final class OrderedWriter {
         Remember.newBuilder().setType(TYPE).addEntityIds(entity).setForget(forgets);
     ToLongFunction<BackupContent> count = in -> in.remembers(TYPE, entity) ? 1 : 0;
     return new Open(
-        subject.id,
+        TYPE + "|" + entity,
         Command.newBuilder().setRemember(remember).build(),
         history.made("remembered " + entity, count, forgets ? 0 : 1),
         forgets ? () -> {} : () -> subject.entities.add(entity));

@@ -1,36 +1,45 @@
 package io.troupe.simulator.actors;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
-import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
-import io.troupe.simulator.actors.StoreScenario.Outage;
+import io.troupe.simulator.actors.Outages.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A sharded store that {@link StoreFault}s can strike, in outages that the simulation begins. */
 abstract class OutageWorld extends ActorWorld<NodeId> {
+  private final Seed seed;
   private final RandomGenerator random;
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final List<BiFunction<NodeProcess, Parcel, Optional<Parcel>>> filters = new ArrayList<>();
   private long latestTimeOfDayMillis;
+  private Duration leapt = Duration.ZERO;
+  private Config settings = ConfigFactory.empty();
   private int latePercent;
   private Duration longestDelay = Duration.ZERO;
   private int lateRequests;
@@ -38,33 +47,18 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
 
   OutageWorld(Setup setup, Optional<Appendable> traceSink) {
     super(setup, traceSink);
-    this.random = new Seed(setup.recipe().seed()).stream("store");
+    this.seed = new Seed(setup.recipe().seed());
+    this.random = stream("store");
   }
 
-  /**
-   * Returns the setup of a run with the nodes and the short faults of a scenario.
-   *
-   * @param settings the resource with what the scenario does not set
-   */
-  static Setup setupOf(TransferScenario scenario, String settings) {
-    ActorScenario first = scenario.first();
-    return new Setup(
-        Recipe.of(first.recipe().seed()),
-        scenario,
-        first.nodes(),
-        EntitySimulation.target(first),
-        first.horizonNanos(),
-        first.plan(),
-        first.settings().withFallback(ConfigFactory.parseResources(ActorWorld.class, settings)));
+  final RandomGenerator stream(String purpose) {
+    return seed.stream(purpose);
   }
 
-  /** Has all nodes run and hold shards again, after the short faults. */
-  final void bringAllBack(ShardOperator operator) {
-    all().forEach(ActorNode::replaceLostDisk);
-    await("a node is not taken in again", () -> !operator.isBusy());
-    pass(Duration.ofSeconds(1));
-    all().forEach(ActorNode::restart); // those whose replicas have stopped for good
-    operator.admitAll();
+  /** Adds settings for the next lives of all nodes. */
+  final void configureAll(String more) {
+    settings = ConfigFactory.parseString(more).withFallback(settings);
+    all().forEach(node -> node.configure(settings));
   }
 
   /** An empty cluster that awaits a restore takes the place of this one, on the same nodes. */
@@ -72,13 +66,9 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     all().forEach(node -> node.crash(Loss.EVERYTHING));
     pass(Duration.ofSeconds(10));
     forgetTerms();
-    for (ActorNode<NodeId> node : all()) {
-      node.wipe();
-      node.configure(
-          ConfigFactory.parseString(
-              "troupe.sharding { await-restore = on, shards = " + shards + "}"));
-      node.restart();
-    }
+    configureAll("troupe.sharding { await-restore = on, shards = " + shards + "}");
+    all().forEach(ActorNode::wipe);
+    all().forEach(ActorNode::restart);
   }
 
   final RandomGenerator random() {
@@ -97,8 +87,8 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   }
 
   /** Idle nodes cost most of a run's time, so their clocks may leap over most of a minute. */
-  final void passMinutes(long minutes, boolean skipsTime) {
-    Duration skipped = Duration.ofSeconds(skipsTime ? 58 : 0);
+  final void passMinutes(long minutes) {
+    Duration skipped = Duration.ofSeconds(stream("skips").nextInt(20) > 0 ? 58 : 0);
     for (int minute = 0; minute < minutes; minute++) {
       all().forEach(node -> node.clock().freeze());
       pass(skipped);
@@ -175,29 +165,79 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
 
   @Override
   final Duration timeOfDayAhead(NodeId node) {
-    return clockErrors.getOrDefault(node, Duration.ZERO);
+    return clockErrors.getOrDefault(node, Duration.ZERO).plus(leapt);
+  }
+
+  /** The time of day leaps on all nodes, so far beyond any that a wrong clock has shown. */
+  final void leap(Duration further) {
+    leapt =
+        leapt.plusMillis(latestTimeOfDayMillis() - timeOfDayMillis(nodes().get(0))).plus(further);
+  }
+
+  final Stream<Shard> replicas() {
+    return processes().stream()
+        .flatMap(it -> it.shards().stream())
+        .flatMap(it -> it.all().stream())
+        .filter(Shard::isHere);
+  }
+
+  final boolean supports(Feature feature) {
+    return processes().stream()
+        .allMatch(it -> ReplicaHost.get(it.system()).compatibility().supports(feature));
+  }
+
+  /** Returns a process that is not paused, if there is one. */
+  final Optional<NodeProcess> anyRunning(RandomGenerator choice) {
+    List<ActorNode<NodeId>> running = all().stream().filter(ActorNode::isRunning).toList();
+    return running.isEmpty()
+        ? Optional.empty()
+        : Optional.of(NodeProcess.of(running.get(choice.nextInt(running.size()))));
+  }
+
+  /** Plans operations at random times and nodes. */
+  final void spread(
+      RandomGenerator choice, Duration within, long count, Consumer<NodeProcess> operation) {
+    for (int i = 0; i < count; i++) {
+      time()
+          .after(choice.nextLong(within.toNanos()), () -> anyRunning(choice).ifPresent(operation));
+    }
+  }
+
+  /** L2: waits until nothing is left, and looks at that less often than {@link #await} does. */
+  final void awaitNone(String what, Supplier<List<?>> left) {
+    insist(() -> {}, () -> left.get().isEmpty(), () -> what + " " + left.get());
+  }
+
+  /** L2: repeats a step until something is reached. */
+  final void insist(Runnable step, BooleanSupplier reached, Supplier<String> otherwise) {
+    for (int tries = 0; !reached.getAsBoolean(); tries++) {
+      if (tries == 300) {
+        throw new InvariantViolation("L2", otherwise.get() + " within 90 s after all faults ended");
+      }
+      time().after(0, step);
+      pass(Duration.ofMillis(300));
+    }
   }
 
   /** Returns the process of a node that has not crashed. It may be paused. */
   final NodeProcess anyProcess(RandomGenerator choice) {
-    List<ActorNode<NodeId>> running = all().stream().filter(node -> node.life() != null).toList();
-    return NodeProcess.of(running.get(choice.nextInt(running.size())));
+    List<NodeProcess> running = processes();
+    return running.get(choice.nextInt(running.size()));
   }
 
   /** Asks again after a failure, as a view may still be built. */
-  final <T> T answerOf(RandomGenerator choice, Function<NodeProcess, CompletionStage<T>> read) {
-    CompletableFuture<T> answer = new CompletableFuture<>();
+  final <T> T answerOf(
+      RandomGenerator choice, Function<NodeProcess, CompletionStage<? extends T>> read) {
+    RuntimeException last = null;
     for (int attempt = 0; attempt < 20; attempt++) {
-      CompletableFuture<T> next =
-          CompletableFuture.completedFuture(anyProcess(choice)).thenCompose(read);
-      await("a read does not end", next::isDone);
-      answer = next;
-      if (!answer.isCompletedExceptionally()) {
-        return answer.join();
+      try {
+        return get(read.apply(anyProcess(choice)));
+      } catch (CompletionException | NoSuchElementException failed) {
+        last = failed;
       }
       pass(Duration.ofSeconds(1));
     }
-    throw new InvariantViolation("L2", "a read keeps failing: " + answer);
+    throw new InvariantViolation("L2", "a read keeps failing: " + last);
   }
 
   /** Sends the commands of an erasure. The entity may be started again afterwards. */
@@ -205,12 +245,11 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     EraseEntity.Builder entity =
         EraseEntity.newBuilder()
             .setType(id.substring(0, id.indexOf('|')))
-            .setEntityId(TransferAccount.entityIdOf(id));
+            .setEntityId(Ledger.entityIdOf(id));
     Command stop = Command.newBuilder().setEraseEntity(entity).build();
     Command erase = Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build();
-    StoreNode.get(process.system())
+    process
         .shards()
-        .placedNow()
         .map(shards -> shards.of(id))
         .filter(shard -> shard.supports(Feature.ROWS))
         .ifPresent(
@@ -219,10 +258,5 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
                     .write(stop)
                     .thenCompose(stopped -> shard.write(erase))
                     .thenRun(() -> count(whenDone)));
-  }
-
-  /** Counts what must happen sometimes under its name. */
-  final void count(Enum<?> what) {
-    coverage().count(what.name(), 1);
   }
 }

@@ -6,21 +6,17 @@ import io.troupe.projection.ReplicatedProjection;
 import io.troupe.projection.SliceRange;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.simulator.InvariantViolation;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -36,7 +32,7 @@ import org.apache.pekko.projection.javadsl.SourceProvider;
  * has an amount of its own. One projection adds it to a total, which must get each event once
  * (I60). The other is at most once, and its handler must get no event twice (I61).
  */
-final class ProjectedTotals {
+final class ProjectedTotals implements Workload {
   private static final String TOTALS = "totals";
   private static final String AT_MOST_ONCE = "at-most-once";
   private static final List<String> SOURCES =
@@ -53,7 +49,7 @@ final class ProjectedTotals {
     }
   }
 
-  private final TransferSimulation world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
 
   /** The source of each amount. */
@@ -67,17 +63,14 @@ final class ProjectedTotals {
   private boolean isRestored;
   private String difference = "";
 
-  ProjectedTotals(TransferSimulation world, RandomGenerator random) {
+  ProjectedTotals(StoreSimulation world) {
     this.world = world;
-    this.random = random;
+    this.random = world.stream("totals");
   }
 
-  /**
-   * Starts the entities and the projections in a process.
-   *
-   * @param isOver whether the process has crashed, so that what it does counts for nothing
-   */
-  void init(ActorSystem<?> system, BooleanSupplier isOver) {
+  @Override
+  public void start(Boot boot) {
+    ActorSystem<?> system = boot.system();
     Tally.init(system);
     ProjectionWorkers workers = ProjectionWorkers.get(system);
     workers.initBySlices(
@@ -95,7 +88,7 @@ final class ProjectedTotals {
             ReplicatedProjection.atMostOnce(
                 range.id(),
                 events(system, range),
-                () -> Handler.fromFunction(it -> note(it, isOver))));
+                () -> Handler.fromFunction(it -> note(it, boot::isOver))));
   }
 
   private static SourceProvider<Offset, EventEnvelope<Long>> events(
@@ -125,18 +118,18 @@ final class ProjectedTotals {
   }
 
   /** Adds some amounts at random times, and now and then changes the ranges. */
-  void keepBusy(long nanos, long amounts) {
-    for (int count = 0; count < amounts; count++) {
-      Consumer<NodeProcess> step = random.nextInt(12) == 0 ? this::changeRanges : this::add;
-      world.time().after(random.nextLong(nanos), () -> world.anyRunning(random).ifPresent(step));
-    }
+  @Override
+  public void load(Duration length, int bursts) {
+    world.spread(random, length, 12L * bursts, this::add);
+    world.spread(random, length, bursts, this::changeRanges);
   }
 
   private void add(NodeProcess process) {
     long amount = sent.size();
     String source = SOURCES.get(random.nextInt(SOURCES.size()));
     sent.add(source);
-    ReplicatedSharding.get(process.system())
+    process
+        .sharding()
         .entityRefOnce(Tally.SOURCE, source)
         .<String>ask(replyTo -> Tally.add(amount, replyTo), TIMEOUT);
   }
@@ -148,75 +141,62 @@ final class ProjectedTotals {
   }
 
   /** Erases a source, whose later events get the same sequence numbers again. */
-  void erase() {
+  @Override
+  public void exercise() {
     String source = SOURCES.get(random.nextInt(SOURCES.size()));
-    CompletableFuture<? extends AdminResult<?>> result =
-        ShardingAdmin.get(world.anyProcess(random).system())
-            .erase(Tally.SOURCE.name(), source, progress -> {})
-            .toCompletableFuture();
-    world.await("the erasure does not end", result::isDone);
-    if (result.join() instanceof AdminResult.Done) {
-      world.count(ProjectionCase.SOURCE_ERASED);
-    }
+    var result =
+        world.anyProcess(random).admin().erase(Tally.SOURCE.name(), source, progress -> {});
+    world.countIf(world.get(result) instanceof AdminResult.Done, ProjectionCase.SOURCE_ERASED);
     for (int amount = 0; amount < sent.size(); amount++) {
       if (sent.get(amount).equals(source)) {
         erased.add((long) amount);
       }
     }
+    world.burst();
+    world.endLoad();
   }
 
   /** The offsets have gone back to those of the backup. */
-  void restored() {
+  @Override
+  public void restored(long backupNanos) {
     isRestored = true;
     handledAtMostOnce.clear();
   }
 
   /** Lets the projection catch up (L2), and compares the totals with the sources. */
-  void audit() {
-    boolean[] hasMatched = {false};
-    keepComparing(hasMatched);
-    world.await(() -> hasMatched[0], () -> "I60: the totals do not match (" + difference + ")");
+  @Override
+  public void rest() {
+    for (int second = 0; !matches(); second++) {
+      if (second == 90) {
+        throw new InvariantViolation("I60", "the totals do not match (" + difference + ")");
+      }
+      world.pass(Duration.ofSeconds(1));
+    }
     world.count(
         isRestored ? ProjectionCase.TOTALS_MATCHED_AFTER_RESTORE : ProjectionCase.TOTALS_MATCHED);
   }
 
-  private void keepComparing(boolean[] hasMatched) {
-    Map<String, List<Long>> lists = new HashMap<>();
-    SOURCES.forEach(id -> read(Tally.SOURCE, id, lists));
-    TOTAL_IDS.forEach(id -> read(Tally.TOTAL, id, lists));
-    world
-        .time()
-        .after(
-            Duration.ofSeconds(1).toNanos(),
-            () -> {
-              hasMatched[0] = lists.size() == SOURCES.size() + TOTAL_IDS.size() && matches(lists);
-              if (!hasMatched[0]) {
-                keepComparing(hasMatched);
-              }
-            });
+  private List<Long> read(EntityTypeKey<Booking.Asked> type, List<String> ids) {
+    List<Long> amounts = new ArrayList<>();
+    for (String id : ids) {
+      String reply =
+          world.answerOf(
+              random, at -> at.sharding().entityRefFor(type, id).<String>ask(Tally::read, TIMEOUT));
+      amounts.addAll(Tally.amountsIn(reply));
+    }
+    return amounts;
   }
 
-  private void read(EntityTypeKey<Booking.Asked> type, String id, Map<String, List<Long>> into) {
-    world
-        .anyRunning(random)
-        .ifPresent(
-            process ->
-                ReplicatedSharding.get(process.system())
-                    .entityRefFor(type, id)
-                    .<String>ask(Tally::read, TIMEOUT)
-                    .thenAcceptAsync(reply -> into.put(id, Tally.amountsIn(reply)), Runnable::run));
-  }
-
-  private boolean matches(Map<String, List<Long>> lists) {
+  private boolean matches() {
     Set<Long> counted = new TreeSet<>();
     Set<Long> countedAgain = new HashSet<>();
-    for (long amount : all(TOTAL_IDS, lists)) {
+    for (long amount : read(Tally.TOTAL, TOTAL_IDS)) {
       if (!counted.add(amount)
           && !(wasStoredAgainAfterErasure(amount) && countedAgain.add(amount))) {
         throw new InvariantViolation("I60", "a total has counted " + amount + " twice");
       }
     }
-    List<Long> stored = all(SOURCES, lists);
+    List<Long> stored = read(Tally.SOURCE, SOURCES);
     List<Long> missing = stored.stream().filter(it -> !counted.contains(it)).toList();
     List<Long> invented =
         counted.stream().filter(it -> !stored.contains(it) && !erased.contains(it)).toList();
@@ -227,9 +207,5 @@ final class ProjectedTotals {
   private boolean wasStoredAgainAfterErasure(long amount) {
     return erased.contains(amount)
         && handled.stream().filter(it -> it.amount() == amount).count() > 1;
-  }
-
-  private static List<Long> all(List<String> ids, Map<String, List<Long>> lists) {
-    return ids.stream().flatMap(id -> lists.getOrDefault(id, List.of()).stream()).toList();
   }
 }

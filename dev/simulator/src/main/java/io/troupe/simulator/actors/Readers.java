@@ -4,10 +4,7 @@ import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.DeleteEvents;
 import io.troupe.sharding.internal.shard.client.HostTerm;
-import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.group.Registers;
 import java.util.HashMap;
 import java.util.List;
@@ -45,13 +42,13 @@ final class Readers {
   /** An entity that has recovered. */
   private record Writer(StoreNode store, long term) {}
 
-  private final EntitySimulation world;
+  private final StoreSimulation world;
   private final EntityClients clients;
   private final RandomGenerator random;
   private final Map<String, Writer> writers = new HashMap<>();
   private int lastNumber;
 
-  Readers(EntitySimulation world, EntityClients clients, RandomGenerator random) {
+  Readers(StoreSimulation world, EntityClients clients, RandomGenerator random) {
     this.world = world;
     this.clients = clients;
     this.random = random;
@@ -135,30 +132,11 @@ final class Readers {
       return;
     }
     String id = RegisterEntity.KEY.name() + "|" + entityId;
-    Shard shard = writer.store().shards().placedNow().orElseThrow().of(id);
-    DeleteEvents.Builder nothing =
-        DeleteEvents.newBuilder().setPersistenceId(id).setRun(writer.store().run().id());
-    shard
-        .write(Command.newBuilder().setDeleteEvents(nothing).build())
-        .thenAccept(
-            reply -> {
-              world.coverage().count(CASES.get(2), 1);
-              if (reply.hasRefused()) {
-                requireLaterTerm(id, shard, writer.term());
-              }
-            });
-  }
-
-  private void requireLaterTerm(String id, Shard shard, long term) {
-    shard
-        .group()
-        .confirmLeader(term)
-        .thenAccept(
-            answer -> {
-              if (answer.leads()) {
-                world.fail("I63", id + " has no successor, and cannot write after it was read");
-              }
-            });
+    Runnable fail =
+        () -> world.fail("I63", id + " has no successor, and cannot write after a read");
+    world.coverage().count(CASES.get(2), 1);
+    LateRequests.probe(
+        id, writer.store, writer.store.run().id(), writer.term, it -> it.hasRefused(), fail);
   }
 
   /** Has a retention, so that Pekko saves a snapshot after a replay of some events. */

@@ -88,9 +88,6 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   }
 
   @Override
-  void renew(ActorNode<NodeId> node) {}
-
-  @Override
   void recover() {
     List<NodeId> targets =
         Stream.concat(placements().get(0).nodesOf(0).stream(), nodes().stream())
@@ -132,7 +129,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
       }
       case MACHINE_LOST -> wipe(node);
       case ABSENT -> node.crash(Loss.SUFFIX);
-      case DRAINED -> informed().findFirst().ifPresent(at -> admin(at).drain(node.id()));
+      case DRAINED -> informed().findFirst().ifPresent(at -> at.admin().drain(node.id()));
       case POWER_CUT -> all().forEach(this::killAndStart);
     }
   }
@@ -212,8 +209,8 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   /** I38, on each node, once a step. */
   private void watch() {
     copies.noteLostShards();
-    for (NodeProcess process : running()) {
-      List<String> problems = problemsAt(process);
+    for (NodeProcess process : processes()) {
+      List<String> problems = process.problems();
       countAdvice(problems);
       Stream.concat(
               Advice.RECOVER.shardsIn(problems).stream().filter(it -> !copies.mayNeedRecovery(it)),
@@ -253,8 +250,8 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
         "the store does not come back; whole nowhere are only %s%s%s"
             .formatted(
                 copies.lost(),
-                running().stream()
-                    .map(at -> "\n" + at.node() + " says " + problemsAt(at))
+                processes().stream()
+                    .map(at -> "\n" + at.node() + " says " + at.problems())
                     .collect(Collectors.joining()),
                 IntStream.range(0, SHARDS)
                     .mapToObj(copies::describe)
@@ -263,7 +260,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
 
   /** Follows the manual. Of lost machines, the operator knows that they do not come back. */
   private void operate(int step) {
-    List<String> problems = running().stream().flatMap(at -> problemsAt(at).stream()).toList();
+    List<String> problems = processes().stream().flatMap(at -> at.problems().stream()).toList();
     boolean lacksMajority =
         Stream.of(Advice.RECOVER, Advice.START_NODES).anyMatch(it -> !it.in(problems).isEmpty())
             || (Advice.WAIT.in(problems).isEmpty() && healths().anyMatch(it -> !it.canMove()));
@@ -285,7 +282,9 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   private void replace(NodeId node) {
     Optional<NodeProcess> asked = informed().filter(at -> !wiped.contains(at.node())).findFirst();
     if (asked.isPresent() && wiped.contains(node) && beingReplaced.add(node)) {
-      admin(asked.get())
+      asked
+          .get()
+          .admin()
           .replace(node)
           .thenAccept(
               result -> {
@@ -311,11 +310,11 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
             .keepOnlyThoseOf(copies.holders(shard).stream().filter(it -> !isWiped(it)).toList());
       }
     }
-    List<NodeId> survivors = running().stream().map(NodeProcess::node).toList();
+    List<NodeId> survivors = processes().stream().map(NodeProcess::node).toList();
     List<CompletableFuture<?>> calls = new ArrayList<>();
-    for (NodeProcess at : running()) {
+    for (NodeProcess at : processes()) {
       calls.add(
-          admin(at)
+          at.admin()
               .recover(survivors)
               .thenAccept(result -> trace().record(at.node().value(), "recover", result))
               .toCompletableFuture());
@@ -327,10 +326,10 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
 
   /** If every shard is whole on some node, no trace of the faults may be left. */
   private boolean isMended() {
-    if (running().size() < all().size() || informed().count() < all().size()) {
+    if (processes().size() < all().size() || informed().count() < all().size()) {
       return false;
     } else if (copies.lost().isEmpty()) {
-      return running().stream().allMatch(at -> problemsAt(at).isEmpty())
+      return processes().stream().allMatch(at -> at.problems().isEmpty())
           && placements().stream().allMatch(now -> now.moves().isEmpty())
           && all().stream()
               .noneMatch(node -> wholeShards().anyMatch(node.stateDisk().damage()::isAltered));
@@ -344,50 +343,20 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   }
 
   private Stream<Health> healths() {
-    return running().stream().flatMap(at -> admin(at).health().stream());
+    return processes().stream().flatMap(at -> at.admin().health().stream());
   }
 
   private IntStream wholeShards() {
     return IntStream.range(0, SHARDS).filter(shard -> !copies.lost().contains(shard));
   }
 
-  private static List<String> problemsAt(NodeProcess process) {
-    return admin(process).health().map(Health::problems).orElse(List.of());
-  }
-
-  private static ShardingAdmin admin(NodeProcess process) {
-    return ShardingAdmin.get(process.system());
-  }
-
-  List<NodeProcess> running() {
-    return all().stream().filter(node -> node.life() != null).map(NodeProcess::of).toList();
-  }
-
   /** Returns the processes that know a placement. */
   private Stream<NodeProcess> informed() {
-    return running().stream()
-        .filter(at -> StoreNode.get(at.system()).ring().placement().isPresent());
-  }
-
-  private List<Placement> placements() {
-    return informed()
-        .map(at -> StoreNode.get(at.system()).ring().placement().orElseThrow())
-        .toList();
+    return processes().stream().filter(at -> at.placement().isPresent());
   }
 
   /** Returns whether any node knows a placement in which this one needs the shard. */
   boolean isPlacedOn(NodeId node, int shard) {
     return placements().stream().anyMatch(now -> now.needs(node, shard));
-  }
-
-  private void countIf(boolean hasHappened, RepairCase what) {
-    if (hasHappened) {
-      count(what);
-    }
-  }
-
-  /** Counts a case once in a run. */
-  void count(RepairCase what) {
-    coverage().count(what.name(), 1 - coverage().of(what.name()));
   }
 }

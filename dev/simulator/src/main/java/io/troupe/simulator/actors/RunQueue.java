@@ -23,6 +23,10 @@ final class RunQueue {
   private final AtomicReference<@Nullable Throwable> intruder = new AtomicReference<>();
   private volatile boolean isAlone = true;
 
+  boolean isAlone() {
+    return isAlone;
+  }
+
   void add(Runnable turn) {
     if (isAlone && Thread.currentThread() != thread) {
       intruder.compareAndSet(

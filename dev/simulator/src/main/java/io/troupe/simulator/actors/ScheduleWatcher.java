@@ -3,7 +3,6 @@ package io.troupe.simulator.actors;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.format.Targets;
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
@@ -45,10 +44,7 @@ final class ScheduleWatcher {
     ActorNode<?> node = world.all().get(turn / LARGE_STATES % world.all().size());
     int state = turn++ % LARGE_STATES;
     if (node.life() != null && !stored.contains(state)) {
-      StoreNode.get(NodeProcess.of(node).system())
-          .shards()
-          .placedNow()
-          .ifPresent(shards -> store(shards, state));
+      NodeProcess.of(node).shards().ifPresent(shards -> store(shards, state));
     }
     try (BackupTarget opened = Targets.open(target)) {
       if (chosen.hasMoment() || !new Catalog(opened).list(why -> {}).isEmpty()) {
@@ -90,7 +86,7 @@ final class ScheduleWatcher {
               .formatted(Manifests.describe(next).id(), Manifests.describe(chosen).id()));
     }
     if (!next.equals(chosen) && !next.getTakenDuring().isEmpty()) {
-      world.coverage().count(BackupCase.CHAINS_OVERLAPPED.name(), 1);
+      world.count(BackupCase.CHAINS_OVERLAPPED);
     }
     chosen = next;
   }

@@ -3,46 +3,116 @@ package io.troupe.simulator.actors;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.LogPosition;
-import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.ShardTable;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.ReplicaLink;
+import io.troupe.sharding.ring.Placement;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
-/** Compares what the nodes of a sharded store commit, and the shard tables that they go by. */
+/** Compares the nodes of a store: their commits, their shard tables and their states. */
 final class ShardChecks {
+  /** The letters of the keys that each replica purges at its own pace: see {@code ShardKeys}. */
+  private static final String OWN_KEYS = "efnotxy";
+
+  private static final int MAX_FRAMES_AT_REST = 100;
+
   private record Position(GroupId group, long index) {}
 
-  private final BiConsumer<String, String> fail;
+  private final StoreSimulation world;
 
-  /**
-   * The end of the frame that begins at each index. A term has one leader (I1), so that identifies
-   * it.
-   */
+  /** The end of the frame that begins at each index. A term has one leader (I1). */
   private final Map<Position, LogPosition> frames = new HashMap<>();
 
+  private final Map<Position, Long> digests = new HashMap<>();
   private final Map<Long, ShardTable> tables = new HashMap<>();
+  private int replicas = 3;
 
-  /**
-   * @param fail takes the invariant that is violated, and the finding
-   */
-  ShardChecks(BiConsumer<String, String> fail) {
-    this.fail = fail;
+  ShardChecks(StoreSimulation world) {
+    this.world = world;
   }
 
-  /** I28: a shard has one history. Its old and its new nodes never both commit on their own. */
-  void committed(NodeId node, GroupId group, Frame frame) {
-    LogPosition first = frames.putIfAbsent(new Position(group, frame.firstIndex()), frame.last());
-    if (first != null && !first.equals(frame.last())) {
-      fail.accept("I28", node + " commits " + frame + " in " + group + ", after " + first);
+  void committed(NodeProcess at, GroupId group, List<Frame> committed) {
+    committed.forEach(
+        it -> agree("I28", at, frames, new Position(group, it.firstIndex()), it.last()));
+    at.placement().ifPresent(now -> uses(at, now));
+    for (Shard shard : at.shards().map(Shards::all).orElse(List.of())) {
+      ReplicaLink.Status status = shard.link().status();
+      if (shard.group().id().equals(group)) {
+        agree(
+            "I20",
+            at,
+            digests,
+            new Position(group, status.checkpointIndex()),
+            status.checkpointDigest());
+      }
     }
   }
 
-  /** I29: all nodes have the same table in an epoch, and so the same place for each key. */
-  void uses(NodeId node, ShardTable table) {
-    ShardTable first = tables.putIfAbsent(table.epoch(), table);
-    if (first != null && !first.equals(table)) {
-      fail.accept("I29", node + " uses " + table + ", but that epoch has " + first);
+  private void uses(NodeProcess at, Placement now) {
+    if (!tables.containsKey(now.table().epoch()) && now.replicas() != replicas) {
+      world.count(
+          now.replicas() > replicas ? StoreCase.REPLICAS_RAISED : StoreCase.REPLICAS_LOWERED);
+      replicas = now.replicas();
     }
+    agree("I29", at, tables, now.table().epoch(), now.table());
+  }
+
+  /** I20 without the store's own digest: disks that have applied the same log are equal. */
+  void audit() {
+    int before = frames.size();
+    new StoredRows(world).flush();
+    if (frames.size() - before > MAX_FRAMES_AT_REST) {
+      world.fail(
+          "L3", "a store at rest commits " + (frames.size() - before) + " frames in a second");
+    }
+    Map<String, Map<Character, Integer>> states = new HashMap<>();
+    for (NodeProcess at : world.processes()) {
+      SimulatedStates disk = world.node(at.node()).stateDisk();
+      for (Shard shard : at.shards().map(Shards::all).orElse(List.of())) {
+        Map<Character, Integer> hashes = new TreeMap<>();
+        for (byte[] key : disk.entries().keySet()) {
+          byte[] value = Objects.requireNonNull(disk.entries().get(key));
+          char letter = (char) key[Integer.BYTES];
+          if (SimulatedDamage.shardOf(key) == shard.number()
+              && letter <= 'z'
+              && OWN_KEYS.indexOf(letter) < 0) {
+            // A large value may lie apart, and leave a mark that begins with all bits set.
+            boolean isLarge = value.length >= 16 << 10 || (value.length == 17 && value[0] == -1);
+            hashes.merge(
+                letter,
+                Arrays.hashCode(key) ^ (isLarge ? 0 : Arrays.hashCode(value)),
+                Integer::sum);
+          }
+        }
+        long applied = disk.appliedIndex(shard.number());
+        String place = "shard " + shard.number() + " at " + applied;
+        if (applied > 0) {
+          world.countIf(states.containsKey(place), StoreCase.DISKS_COMPARED);
+          agree("I20", at, states, place, hashes);
+        }
+      }
+    }
+  }
+
+  private <K, V> void agree(String invariant, NodeProcess at, Map<K, V> known, K place, V value) {
+    V first = known.putIfAbsent(place, value);
+    if (first != null && !first.equals(value)) {
+      world.fail(
+          invariant,
+          "%s has %s for %s, and another node %s".formatted(at.node(), value, place, first));
+    }
+  }
+
+  /** Another cluster takes the place of this one. */
+  void forget() {
+    Stream.of(frames, digests, tables).forEach(Map::clear);
+    replicas = 3;
   }
 }

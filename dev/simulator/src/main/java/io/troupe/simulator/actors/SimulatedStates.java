@@ -25,6 +25,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A model of what a {@link StateDatabase} has on a disk. Changes become durable together, some time
@@ -222,7 +223,14 @@ final class SimulatedStates {
 
   /** Returns the index up to which a shard's log was applied; 0 if there is no state. */
   long appliedIndex(int shard) {
-    byte[] stored = current.get(appliedKey(shard));
+    return indexIn(current.get(appliedKey(shard)));
+  }
+
+  long durableIndex(int shard) {
+    return indexIn(durable.get(appliedKey(shard)));
+  }
+
+  private static long indexIn(byte @Nullable [] stored) {
     return stored == null ? 0 : ByteBuffer.wrap(stored).getLong();
   }
 

@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import com.typesafe.config.Config;
 import io.troupe.simulator.NodeClock;
+import io.troupe.simulator.VirtualTime;
 import java.io.IOException;
 import java.net.URL;
 import java.util.ArrayDeque;
@@ -11,7 +12,9 @@ import java.util.Enumeration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.jar.JarFile;
+import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
@@ -55,6 +58,8 @@ final class SimulatedSystem {
   private final RunQueue turns;
   private final ActorSystem<Void> system;
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private final List<Runnable> delayed = new ArrayList<>();
+  private Consumer<Runnable> runner = Runnable::run;
   private boolean isPaused;
 
   /** Starts the system, and returns when it has started. */
@@ -84,6 +89,28 @@ final class SimulatedSystem {
     return system;
   }
 
+  /** From now on, some turns are overtaken by others, and a few wait for up to 2 ms. */
+  void shuffle(RandomGenerator random, VirtualTime time) {
+    runner =
+        turn -> {
+          int percent = random.nextInt(100);
+          if (percent < 2) {
+            delayed.add(turn);
+            time.after(
+                random.nextLong(2_000_000),
+                () -> {
+                  if (delayed.remove(turn)) {
+                    turns.add(() -> take(turn));
+                  }
+                });
+          } else if (percent < 30) {
+            turns.add(() -> take(turn));
+          } else {
+            turn.run();
+          }
+        };
+  }
+
   /** Its actors stop running; what is sent to them waits. */
   void pause() {
     isPaused = true;
@@ -104,6 +131,9 @@ final class SimulatedSystem {
    * that has crashed must first see to it that nobody hears of it any more.
    */
   void end() {
+    runner = Runnable::run;
+    waiting.addAll(delayed);
+    delayed.clear();
     resume();
     turns.runUntilComplete(
         () -> {
@@ -116,7 +146,7 @@ final class SimulatedSystem {
     if (isPaused) {
       waiting.add(runnable);
     } else {
-      runnable.run();
+      runner.accept(runnable);
     }
   }
 }

@@ -1,11 +1,14 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
@@ -80,6 +83,14 @@ final class StateWriter implements StoreClient {
         change(process, change, store.upsertObject(name, next, payload, ""));
       }
     }
+  }
+
+  /** Writes an empty state under the first of some new ids that belongs to a shard. */
+  static CompletionStage<Done> writeTo(
+      NodeProcess at, Shards shards, int shard, Supplier<String> ids) {
+    String id =
+        Stream.generate(ids).filter(it -> shards.numberOf(it) == shard).findAny().orElseThrow();
+    return storeAt(at).upsertObject(id, 1, "", "");
   }
 
   static ReplicatedStateStore storeAt(NodeProcess process) {

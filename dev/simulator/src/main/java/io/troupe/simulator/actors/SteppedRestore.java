@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -66,10 +65,8 @@ final class SteppedRestore implements Destination {
   }
 
   private static <T> CompletionStage<T> answered(ActorWorld<?> world, CompletionStage<T> request) {
-    CompletableFuture<T> answer = request.toCompletableFuture();
-    world.runAll();
-    world.await("a request of a restore has no answer", answer::isDone);
-    return answer;
+    world.get(request.handle((value, failure) -> true));
+    return request;
   }
 
   @Override

@@ -8,8 +8,6 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ShardingStatus;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
@@ -97,9 +95,6 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   }
 
   @Override
-  void renew(ActorNode<NodeId> node) {}
-
-  @Override
   void recover() {
     for (int round = 0; round < ROUNDS; round++) {
       awaitHealth();
@@ -179,8 +174,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   }
 
   private boolean holdsNothing(NodeId node) {
-    return all().stream()
-        .flatMap(each -> placementAt(each).stream())
+    return placements().stream()
         .allMatch(now -> now.heldBy(node) == 0 && !now.ringVoters().contains(node));
   }
 
@@ -249,17 +243,10 @@ public final class StopSimulation extends ActorWorld<NodeId> {
 
   private void write(ActorNode<NodeId> node, int shard, Runnable done) {
     NodeProcess process = NodeProcess.of(node);
-    StoreNode.get(process.system())
+    process
         .shards()
-        .placedNow()
         .ifPresent(
-            shards -> {
-              String id = "id-" + ++lastId;
-              while (shards.numberOf(id) != shard) {
-                id = "id-" + ++lastId;
-              }
-              StateWriter.storeAt(process).upsertObject(id, 1, "", "").thenRun(done);
-            });
+            it -> StateWriter.writeTo(process, it, shard, () -> "id-" + ++lastId).thenRun(done));
   }
 
   private void untilDone(
@@ -291,28 +278,10 @@ public final class StopSimulation extends ActorWorld<NodeId> {
     }
   }
 
-  private List<String> complaints() {
-    List<String> complaints = new ArrayList<>();
-    for (ActorNode<NodeId> node : all()) {
-      complaints.addAll(admin(node).readiness().reasons());
-      complaints.addAll(admin(node).liveness().reasons());
-      admin(node).health().ifPresent(health -> complaints.addAll(health.problems()));
-    }
-    return complaints;
-  }
-
   private boolean isSettled() {
-    return all().stream()
-        .map(StopSimulation::placementAt)
-        .allMatch(
-            known ->
-                known
-                    .filter(now -> now.moves().isEmpty() && now.members().size() == all().size())
-                    .isPresent());
-  }
-
-  private static Optional<Placement> placementAt(ActorNode<NodeId> node) {
-    return StoreNode.get(NodeProcess.of(node).system()).ring().placement();
+    return placements().size() == all().size()
+        && placements().stream()
+            .allMatch(now -> now.moves().isEmpty() && now.members().size() == all().size());
   }
 
   private static ShardingAdmin admin(ActorNode<NodeId> node) {

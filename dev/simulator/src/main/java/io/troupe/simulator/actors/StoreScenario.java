@@ -2,221 +2,126 @@ package io.troupe.simulator.actors;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.troupe.simulator.Loss;
+import io.troupe.actors.spi.Compatibility;
+import io.troupe.protocols.GroupId;
+import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
+import io.troupe.simulator.actors.Outages.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
-import java.util.random.RandomGenerator;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * All that determines a {@link StoreSimulation}: a few outages, one after the other. Many outlast
- * Pekko's {@code recovery-event-timeout} or the store's {@code hold-timeout}, which keep their
- * defaults.
+ * All that determines a {@link StoreSimulation}.
+ *
+ * @param first the nodes, their settings, and the short faults
  */
-public final class StoreScenario {
-  private static final int OUTAGES = 3;
-  private static final String LONG_LOGS = "troupe.sharding.raft.retained-bytes = 4MiB\n";
+record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outage> outages) {
+  /** Without these, shards stay in their places, and two of their states may be damaged. */
+  private static final List<Ingredient> UNSTEADY =
+      List.of(
+          Ingredient.SHORT_FAULTS,
+          Ingredient.TIGHT_SETTINGS,
+          Ingredient.DRAINS,
+          Ingredient.REPLICA_CHANGES,
+          Ingredient.LONG_OUTAGE,
+          Ingredient.DEAD_NODE);
 
-  /**
-   * Faults that begin and end together.
-   *
-   * @param relocates whether all actors are started anew just before, so that it meets recoveries
-   * @param delay between that and the faults
-   * @param relocations how often they are started anew while it lasts
-   */
-  record Outage(
-      boolean relocates,
-      Duration delay,
-      Duration length,
-      int relocations,
-      List<StoreFault> faults) {}
-
-  private final Recipe recipe;
-  private final RandomGenerator random;
-  private final RandomGenerator damageRandom;
-  private final int nodes;
-
-  /** Each shard has a replica elsewhere. */
-  private final List<Integer> mayBeDamaged;
-
-  private final String settings;
-  private final List<Outage> outages;
-
-  private StoreScenario(Recipe recipe, OptionalInt givenNodes, boolean hasHabitsOfTcp) {
-    this.recipe = recipe;
-    this.random = new Seed(recipe.seed()).stream("shape");
-    this.nodes = givenNodes.orElse(3 + random.nextInt(2));
-    this.damageRandom = new Seed(recipe.seed()).stream("damage");
-    this.mayBeDamaged =
-        damageRandom
-            .ints(2, 0, nodes)
-            .distinct()
-            .sorted()
-            .limit(givenNodes.isPresent() ? 1 : 2)
-            .boxed()
-            .toList();
-    String drawn = drawSettings();
-    List<Outage> all =
-        IntStream.range(0, OUTAGES)
-            .mapToObj(number -> hasHabitsOfTcp ? withHabitOfTcp(drawOutage()) : drawOutage())
-            .toList();
-    this.settings = mayOutrunTheSoundReplica(all) ? drawn + LONG_LOGS : drawn;
-    this.outages = recipe.faults().map(kept -> kept.stream().map(all::get).toList()).orElse(all);
-  }
-
-  /** Returns the scenario of a recipe, of which the seed and the {@code faults} count. */
-  public static StoreScenario draw(Recipe recipe) {
-    return new StoreScenario(recipe, OptionalInt.empty(), /* hasHabitsOfTcp= */ false);
-  }
-
-  /** Returns such a scenario in which each outage leaves connections that do not deliver. */
-  static StoreScenario drawWithHabitsOfTcp(Recipe recipe) {
-    return new StoreScenario(recipe, OptionalInt.empty(), /* hasHabitsOfTcp= */ true);
-  }
-
-  /**
-   * Returns such outages for a cluster of so many nodes. They damage the states of one node only,
-   * as another may not have caught up after earlier faults.
-   */
-  static List<Outage> drawOutages(long seed, int nodes) {
-    return new StoreScenario(Recipe.of(seed), OptionalInt.of(nodes), /* hasHabitsOfTcp= */ false)
-        .outages;
-  }
-
-  Recipe recipe() {
-    return recipe;
-  }
-
-  int nodes() {
-    return nodes;
-  }
-
-  Config settings() {
-    return ConfigFactory.parseString(settings);
-  }
-
-  List<Outage> outages() {
-    return outages;
-  }
-
-  /** Of four nodes, one lacks each shard. */
-  private String drawSettings() {
-    return """
-    troupe.client.request-timeout = 2s
-    troupe.sharding { founding-nodes = [%s], shards = 2 }
-    troupe.sharding.raft { leases = %s, snapshot-after-bytes = %dKiB, retained-bytes = %dKiB }
-    """
-        .formatted(
-            nodes == 3 ? "n1, n2, n3" : "n1, n2, n3, n4",
-            random.nextInt(4) > 0,
-            16 << random.nextInt(6),
-            16 << random.nextInt(6));
-  }
-
-  /**
-   * Returns whether the two nodes that get damaged states go on without another node. Their logs
-   * must then reach back to that node's state, or a shard is whole nowhere. {@link
-   * RepairSimulation} has such shards.
-   */
-  private boolean mayOutrunTheSoundReplica(List<Outage> all) {
-    List<StoreFault> faults = all.stream().flatMap(outage -> outage.faults().stream()).toList();
-    return mayBeDamaged.size() > 1
-        && faults.stream().anyMatch(StoreFault.StatesDamaged.class::isInstance)
-        && faults.stream()
-            .map(StoreFault::stopped)
-            .anyMatch(stopped -> !stopped.isEmpty() && Collections.disjoint(stopped, mayBeDamaged));
-  }
-
-  private Outage drawOutage() {
-    List<StoreFault> faults = new ArrayList<>();
-    Duration length = drawLength();
-    switch (random.nextInt(10)) {
-      case 0, 1 -> faults.add(new StoreFault.Paused(someNodes(nodes - 1)));
-      case 2, 3 -> faults.add(new StoreFault.Isolated(someNodes(nodes)));
-      case 4 -> faults.add(new StoreFault.Crashed(someNodes(nodes - 1), drawLoss()));
-      case 5 -> faults.add(new StoreFault.StatesFail(someNodes(nodes), random.nextBoolean()));
-      case 6 -> {
-        List<Integer> some = someNodes(nodes);
-        faults.add(new StoreFault.JournalsFail(some));
-        if (random.nextBoolean()) {
-          faults.add(new StoreFault.StatesFail(some, false));
-        }
-      }
-      default -> length = seconds(5, 20);
+  /** Returns the scenario of a recipe, which numbers the outages after the short faults. */
+  static StoreScenario draw(Recipe recipe) {
+    Seed seed = new Seed(recipe.seed());
+    Set<Ingredient> has =
+        Ingredient.named(
+            recipe.ingredients().orElseGet(() -> Ingredient.draw(recipe.seed(), List.of())));
+    ActorScenario drawn =
+        EntityScenario.draw(
+            Recipe.of(recipe.seed(), recipe.horizonMillis()),
+            has.contains(Ingredient.REPLICA_CHANGES) ? 5 : 3);
+    boolean isSteady = Collections.disjoint(has, UNSTEADY);
+    Outages dice =
+        new Outages(
+            recipe,
+            isSteady ? OptionalInt.empty() : OptionalInt.of(drawn.nodes()),
+            has.contains(Ingredient.TCP));
+    Config settings = has.contains(Ingredient.TIGHT_SETTINGS) ? drawn.settings() : dice.settings();
+    List<Outage> outages = new ArrayList<>();
+    if (has.contains(Ingredient.OUTAGES)) {
+      outages.addAll(
+          dice.outages().subList(0, isSteady ? 3 : seed.stream("outages").nextInt(1, 3)));
     }
-    if (faults.isEmpty() || random.nextInt(4) == 0) {
-      faults.add(new StoreFault.LateRequests(10 + random.nextInt(30), seconds(4, 40)));
+    if (has.contains(Ingredient.WRONG_TIME)) {
+      outages.add(dice.drawWrongTime(seed.stream("wrong time")));
     }
-    if (damageRandom.nextInt(5) == 0) {
-      faults.add(new StoreFault.StatesDamaged(mayBeDamaged, 1 << damageRandom.nextInt(7)));
+    if (has.contains(Ingredient.LONG_OUTAGE)) {
+      outages.add(
+          dice.drawLong(seed.stream("long outage"), settings.getInt("troupe.sharding.shards")));
     }
-    if (random.nextInt(4) == 0) {
-      Duration error = random.nextBoolean() ? seconds(-5, 5) : seconds(-86_400, 86_400);
-      faults.add(new StoreFault.WrongTimeOfDay(random.nextInt(nodes), error));
-    }
-    Duration delay = Duration.ofNanos(random.nextLong(1_000_000L << random.nextInt(2, 6)));
-    return new Outage(
-        random.nextInt(3) > 0,
-        delay,
-        length,
-        random.nextBoolean() ? 0 : 1 + random.nextInt(3),
-        faults);
+    FaultPlan plan = has.contains(Ingredient.SHORT_FAULTS) ? drawn.plan() : FaultPlan.calm();
+    int count = plan.faults().size();
+    List<Integer> kept =
+        recipe.faults().orElse(IntStream.range(0, count + outages.size()).boxed().toList());
+    return new StoreScenario(
+        has,
+        new ActorScenario(
+            recipe,
+            dice.nodes(),
+            has.contains(Ingredient.DRAINS),
+            Duration.ofMillis(recipe.untilMillis()).toNanos(),
+            drawn.operationIntervalNanos() * recipe.every(),
+            furtherSettings(has, seed).withFallback(settings),
+            recipe.withFaults(kept.stream().filter(it -> it < count).toList()).reduce(plan)),
+        kept.stream().filter(it -> it >= count).map(it -> outages.get(it - count)).toList());
   }
 
-  /** The habit comes alone, or beside the other faults. */
-  private Outage withHabitOfTcp(Outage outage) {
-    List<StoreFault> faults = new ArrayList<>();
-    faults.add(
-        switch (random.nextInt(3)) {
-          case 0 -> new StoreFault.PacketsDropped(someNodes(nodes));
-          case 1 -> new StoreFault.ConnectionsForgotten(someNodes(nodes), random.nextBoolean());
-          default -> new StoreFault.Moved(random.nextInt(nodes), drawLoss());
-        });
-    if (random.nextBoolean()) {
-      faults.addAll(outage.faults());
+  private static Config furtherSettings(Set<Ingredient> has, Seed seed) {
+    Map<String, Object> settings = new TreeMap<>();
+    if (has.contains(Ingredient.UPGRADE)) {
+      int least = has.stream().mapToInt(Ingredient::level).max().orElseThrow();
+      settings.put(
+          "troupe.compatibility.max-level",
+          seed.stream("level").nextInt(least, Compatibility.NEWEST));
     }
-    return new Outage(
-        outage.relocates(), outage.delay(), outage.length(), outage.relocations(), faults);
-  }
-
-  private Duration drawLength() {
-    return switch (random.nextInt(3)) {
-      case 0 -> seconds(1, 8);
-      case 1 -> seconds(29, 40);
-      default -> seconds(58, 75);
-    };
-  }
-
-  private Duration seconds(int from, int to) {
-    return Duration.ofMillis(random.nextLong(from * 1_000L, to * 1_000L));
-  }
-
-  private Loss drawLoss() {
-    return List.of(Loss.values()).get(random.nextInt(Loss.values().length));
-  }
-
-  /** Mostly draws as many as are allowed, since the others would serve. */
-  private List<Integer> someNodes(int most) {
-    int count = random.nextInt(3) > 0 ? most : 1 + random.nextInt(most);
-    List<Integer> all = new ArrayList<>(IntStream.range(0, nodes).boxed().toList());
-    while (all.size() > count) {
-      all.remove(random.nextInt(all.size()));
+    if (has.contains(Ingredient.SMALL_LIMITS) && seed.stream("caches").nextBoolean()) {
+      settings.put("troupe-simulation.heap", "128 MiB");
+      settings.put("troupe.sharding.views.recoveries-at-once", 1);
     }
-    return all;
+    return ConfigFactory.parseMap(settings);
+  }
+
+  int faultCount() {
+    return first.plan().faults().size() + outages.size();
+  }
+
+  boolean hasLeases() {
+    return first.settings().getBoolean("troupe.sharding.raft.leases");
+  }
+
+  /** While shards move, faults often aim at the leader of the ring. */
+  ActorWorld.Setup setup() {
+    boolean isRing =
+        first.moves() && new Seed(first.recipe().seed()).stream("target").nextBoolean();
+    return new ActorWorld.Setup(
+        first.recipe(),
+        this,
+        first.nodes(),
+        new GroupId(isRing ? "ring" : "shard-0"),
+        first.horizonNanos(),
+        first.plan(),
+        first
+            .settings()
+            .withFallback(ConfigFactory.parseResources(ActorWorld.class, "store.conf")));
   }
 
   @Override
   public String toString() {
-    return "scenario %s\n%s%s"
-        .formatted(
-            recipe,
-            settings,
-            outages.stream().map(Outage::toString).collect(Collectors.joining("\n")));
+    return first + outages.stream().map(it -> "\n" + it).collect(Collectors.joining());
   }
 }

@@ -1,225 +1,314 @@
 package io.troupe.simulator.actors;
 
-import com.typesafe.config.ConfigFactory;
-import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.protocols.raft.LogEvent;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.shard.client.Shards;
-import io.troupe.simulator.FaultPlan;
-import io.troupe.simulator.InvariantViolation;
-import io.troupe.simulator.Seed;
-import io.troupe.simulator.actors.StoreScenario.Outage;
-import io.troupe.simulator.actors.TypedWriter.Kind;
+import io.troupe.simulator.Loss;
+import io.troupe.simulator.actors.Outages.Outage;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 
 /**
- * One run of the store's plugins for Pekko Persistence, through long outages. Persistent actors and
- * a durable state are written, deleted and recovered on any node, and a projection reads along;
- * each {@link StoreClient} checks what it gets (I32 to I34). Within ten seconds of the end of an
- * outage every shard must take writes from every node (L8), all nodes must reach each other (L16),
- * and then all clients must go on (L2). No process is restarted for that.
- *
- * <p>{@link EntitySimulation} has the short faults in quick succession, and shards that move.
+ * One run of the whole store, with the {@link Ingredient}s that its seed has drawn. The {@link
+ * Workload}s meet short faults and moving shards, then outages, a rolling update, a dead node and a
+ * restore. After each of these, all clients must be served (L2). Answers are compared with the
+ * {@link Model} as they come, and the store is audited at rest.
  */
-public final class StoreSimulation extends OutageWorld {
-  private static final Duration FOUNDING = Duration.ofSeconds(4);
-  private static final Duration SERVES_AGAIN = Duration.ofSeconds(10);
-  private static final long BETWEEN_STEPS_NANOS = Duration.ofMillis(300).toNanos();
+class StoreSimulation extends OutageWorld {
+  private static final Duration BURST = Duration.ofMillis(1_500);
 
   private final StoreScenario scenario;
-  private final RandomGenerator random;
-  private final ShardChecks checks = new ShardChecks(this::fail);
-  private final List<StoreClient> clients = new ArrayList<>();
-  private final TypedWriter entity;
-  private final TagReader projection;
-  private boolean isWriting = true;
+  private final Model model = new Model(this);
+  private final ShardOperator operator;
+  private final ShardChecks checks = new ShardChecks(this);
+  private final Ledgers ledgers;
+  private final List<Workload> workloads = new ArrayList<>();
+  private final Map<Integer, Integer> limits = new HashMap<>();
+
+  /** The nodes whose process has started before the rolling update. */
+  private final Set<NodeId> outdated = new HashSet<>();
+
+  private List<Workload> active = workloads;
+  private boolean isUpdating;
+  private boolean isResting;
+  private boolean hasHadFaults;
+  private long loadEndNanos;
   private long lastId;
 
   StoreSimulation(StoreScenario scenario, Optional<Appendable> traceSink) {
-    super(
-        new Setup(
-            scenario.recipe(),
-            scenario,
-            scenario.nodes(),
-            new GroupId("shard-0"),
-            FOUNDING.toNanos(),
-            FaultPlan.calm(),
-            scenario
-                .settings()
-                .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
-        traceSink);
+    super(scenario.setup(), traceSink);
     this.scenario = scenario;
-    Seed seed = new Seed(scenario.recipe().seed());
-    this.random = random();
-    Map<String, EventHistory> tagged = new HashMap<>();
-    for (String id : List.of("a", "b", "c")) {
-      Kind kind = id.equals("c") ? Kind.WITHOUT_SNAPSHOT_STORE : Kind.PLAIN;
-      TypedWriter writer = new TypedWriter(this, id, kind, seed.stream("plain " + id));
-      tagged.put(writer.name(), writer.history());
-      clients.add(writer);
-      clients.add(new ClassicWriter(this, "classic-" + id, seed.stream("classic " + id)));
+    this.operator = new ShardOperator(this, scenario.first(), stream("operator"));
+    this.ledgers = new Ledgers(this);
+    this.hasHadFaults = !scenario.first().isCalm();
+    add(Ingredient.LATE_TYPES, ApplicationFaults::new);
+    add(Ingredient.REGISTERS, RegisterWorkload::new);
+    add(Ingredient.PLUGINS, PluginWorkload::new);
+    add(Ingredient.TRANSFERS, TransferWorkload::new);
+    add(Ingredient.CALLS, CallWorkload::new);
+    add(Ingredient.VIEWS, ViewWorkload::new);
+    add(Ingredient.LEDGERS, world -> ledgers); // after those that have a chapter
+    add(Ingredient.QUERIES, QueryWorkload::new);
+    add(Ingredient.FAN_IN, FanIn::new);
+    add(Ingredient.LEASES, LeaseClients::new);
+    add(Ingredient.PROJECTIONS, ProjectedTotals::new);
+    add(Ingredient.MENDS, MendWorkload::new);
+    add(Ingredient.BACKUPS, BackupOperator::new);
+  }
+
+  private void add(Ingredient ingredient, Function<StoreSimulation, Workload> workload) {
+    if (has(ingredient)) {
+      workloads.add(workload.apply(this));
     }
-    this.entity = new TypedWriter(this, "entity", Kind.ENTITY, seed.stream("entity"));
-    this.projection = new TagReader(this, tagged, seed.stream("projection"));
-    clients.add(new TypedWriter(this, "retaining", Kind.WITH_RETENTION, seed.stream("retaining")));
-    clients.add(new StateWriter(this, "state", seed.stream("state")));
-    clients.add(entity);
-    clients.add(projection);
   }
 
   @Override
   NodeId start(NodeId node, ActorSystem<?> system) {
-    int life = node(node).lives();
-    ReplicatedSharding.get(system)
-        .init(
-            Entity.of(
-                TypedWriter.TYPE,
-                context ->
-                    isOver(node, life)
-                        ? Behaviors.stopped()
-                        : entity.create(NodeProcess.of(node(node)))));
+    Boot boot = new Boot(node(node), node(node).lives(), system, new ArrayList<>());
+    workloads.forEach(it -> it.start(boot));
+    StoreNode.get(system);
+    outdated.remove(node);
     return node;
   }
 
   @Override
   void begin() {
-    clients.forEach(this::keepBusy);
-  }
-
-  private void keepBusy(StoreClient client) {
-    if (isWriting || client == projection) {
-      client.step();
+    loadEndNanos = scenario.first().horizonNanos();
+    workloads.forEach(it -> it.begin(Duration.ofNanos(loadEndNanos)));
+    if (has(Ingredient.REPLICA_CHANGES)) {
+      operator.keepChangingReplicas(loadEndNanos);
     }
-    time().after(random.nextLong(2 * BETWEEN_STEPS_NANOS), () -> keepBusy(client));
+    if (scenario.first().moves()) {
+      operator.keepDraining(loadEndNanos);
+    }
+    RandomGenerator choice = stream("update");
+    if (has(Ingredient.UPGRADE) && choice.nextBoolean()) {
+      all()
+          .forEach(
+              it ->
+                  time()
+                      .after(
+                          choice.nextLong(loadEndNanos / 3, loadEndNanos * 3 / 4),
+                          () -> update(it)));
+    }
   }
 
   @Override
-  void renew(ActorNode<NodeId> node) {}
+  void recover() {
+    Placements placements = new Placements(this, operator);
+    placements.bringAllBack();
+    active.forEach(Workload::settle);
+    scenario.outages().forEach(this::undergo);
+    awaitLateRequests();
+    if (has(Ingredient.UPGRADE) || (has(Ingredient.RELEASES) && has(Ingredient.VIEWS))) {
+      finishUpdate();
+    }
+    placements.awaitRest();
+    workloads.forEach(Workload::exercise);
+    if (has(Ingredient.DEAD_NODE)) {
+      ActorNode<NodeId> dead = node(anyProcess(random()).node());
+      burst();
+      kill(dead);
+      endLoad();
+      active.forEach(Workload::settle);
+      dead.restart();
+    }
+    if (has(Ingredient.RESTORE)) {
+      restore();
+    }
+    audit();
+    if (has(Ingredient.EXPIRY)) {
+      new StoredRows(this).requireExpiry();
+    }
+  }
+
+  private void load(Duration length) {
+    loadEndNanos = Math.max(loadEndNanos, time().nowNanos() + length.toNanos());
+    active.forEach(it -> it.load(length, 1));
+  }
+
+  /** Returns in the middle of a burst of operations. */
+  void burst() {
+    load(BURST);
+    pass(BURST.multipliedBy(2).dividedBy(3));
+  }
+
+  void endLoad() {
+    pass(Duration.ofNanos(Math.max(0, loadEndNanos - time().nowNanos())));
+  }
+
+  private void undergo(Outage outage) {
+    if (has(Ingredient.RESTORE) && supports(Feature.BACKUPS)) {
+      BackupOperator.take(this, path("restore").toUri(), false);
+    }
+    noteFault();
+    burst();
+    workloads.forEach(it -> it.meet(outage));
+    pass(outage.delay());
+    Runnable end = strike(outage);
+    load(outage.length());
+    if (outage.outlastsReceipts()) {
+      pass(Duration.ofSeconds(15));
+      passMinutes(outage.length().minusSeconds(15).toMinutes());
+      new StoredRows(this).countLongWaits(outage);
+    }
+    endLoad();
+    end.run();
+    new ServiceCheck(this).run();
+    active.forEach(Workload::settle);
+  }
+
+  private void update(ActorNode<NodeId> node) {
+    if (!isUpdating) {
+      isUpdating = true;
+      outdated.addAll(nodes());
+      configureAll("troupe.compatibility.max-level = newest");
+    }
+    if (node.isRunning() && outdated.contains(node.id())) {
+      kill(node);
+      time().after(BURST.toNanos() / 4, node::restart);
+    }
+  }
+
+  private void finishUpdate() {
+    while (!isUpdating || !outdated.isEmpty()) {
+      burst();
+      all().stream()
+          .filter(it -> !isUpdating || outdated.contains(it.id()))
+          .findFirst()
+          .ifPresent(this::update);
+      pass(BURST);
+    }
+    await("the level does not rise", () -> Stream.of(Feature.values()).allMatch(this::supports));
+    active.forEach(Workload::settle);
+  }
+
+  /** Restores a chain that was taken under load. The restoring node may die halfway. */
+  private void restore() {
+    URI target = path("restore").toUri();
+    workloads.stream().filter(it -> !it.rewinds()).forEach(Workload::rest);
+    active = workloads.stream().filter(Workload::rewinds).toList();
+    burst();
+    BackupOperator.take(this, target, false);
+    burst();
+    long backupNanos = time().nowNanos();
+    BackupContent content =
+        BackupOperator.contentOf(target, BackupOperator.take(this, target, false));
+    audit();
+    noteFault();
+    RandomGenerator choice = stream("restore");
+    int shards = List.of(2, 3, 5).get(choice.nextInt(3));
+    replaceCluster(shards);
+    checks.forget();
+    model.restored(content);
+    workloads.forEach(it -> it.restored(backupNanos));
+    NodeProcess first = anyProcess(choice);
+    if (!SteppedRestore.run(this, first, target, choice.nextInt(4 * shards))) {
+      count(StoreCase.RESTORE_RESUMED);
+      if (choice.nextBoolean()) {
+        kill(node(first.node()));
+      }
+      pass(Duration.ofSeconds(2)); // the calls that are loaded so far must wait
+      node(first.node()).restart();
+      SteppedRestore.run(this, anyProcess(choice), target, Integer.MAX_VALUE);
+    }
+    countIf(
+        replicas().anyMatch(it -> it.link().deliveries().sends() > 0),
+        TransferCase.RESTORED_WAITING_SEND);
+    countIf(
+        replicas().anyMatch(it -> it.link().deliveries().timers() > 0),
+        TransferCase.RESTORED_WAITING_TIMER);
+    countIf(
+        shards != scenario.first().settings().getInt("troupe.sharding.shards"),
+        StoreCase.RESTORED_INTO_OTHER_SHARDS);
+    active = workloads;
+    burst();
+  }
+
+  private void audit() {
+    endLoad();
+    isResting = true;
+    active.forEach(Workload::settle);
+    active.forEach(Workload::rest);
+    new StoredRows(this).drain();
+    workloads.forEach(Workload::audit);
+    checks.audit();
+    Predicate<String> counts = it -> !has(Ingredient.LATE_TYPES) || !it.contains("entity types");
+    awaitNone("health still says", () -> complaints().stream().filter(counts).toList());
+    isResting = false;
+  }
+
+  @Override
+  void renew(ActorNode<NodeId> node) {
+    operator.renew(node.id());
+  }
 
   @Override
   void committed(GroupId group, NodeId node, List<Frame> frames) {
-    frames.forEach(frame -> checks.committed(node, group, frame));
+    checks.committed(NodeProcess.of(node(node)), group, frames);
   }
 
-  /** The store was founded without faults. Now the outages come. */
+  /** I15: a log gives up only the entries whose effects are durable in the shard's state. */
   @Override
-  void recover() {
-    for (Outage outage : scenario.outages()) {
-      pass(Duration.ofMillis(1_000 + random.nextInt(3_000)));
-      if (outage.relocates()) {
-        clients.forEach(StoreClient::relocate);
-      }
-      pass(outage.delay());
-      Runnable end = strike(outage);
-      for (int i = 0; i < outage.relocations(); i++) {
-        time()
-            .after(
-                random.nextLong(outage.length().toNanos()),
-                () -> clients.forEach(StoreClient::relocate));
-      }
-      pass(outage.length());
-      end.run();
-      long dueNanos = time().nowNanos() + SERVES_AGAIN.toNanos();
-      Set<String> unwritten = writeToAllShards();
-      requireAllShardsServe(unwritten, dueNanos);
-      requireAllNodesMeet(dueNanos);
-      requireAllClientsGoOn();
-    }
-    awaitLateRequests();
-    clients.forEach(StoreClient::relocate);
-    requireAllClientsGoOn();
-    isWriting = false;
-    await("the projection does not get all events", projection::hasAll);
-  }
-
-  /** L16. */
-  private void requireAllNodesMeet(long dueNanos) {
-    await("time stands still", () -> strangers().isEmpty() || time().nowNanos() > dueNanos);
-    if (!strangers().isEmpty()) {
-      throw new InvariantViolation(
-          "L16", SERVES_AGAIN.toSeconds() + " s after an outage, " + strangers());
-    }
-  }
-
-  private List<String> strangers() {
-    List<String> strangers = new ArrayList<>();
-    for (ActorNode<NodeId> node : all()) {
-      ReplicaHost host = ReplicaHost.get(NodeProcess.of(node).system());
-      for (NodeId peer : nodes()) {
-        if (!host.isReachable(peer) || connections().isStuck(node.id(), peer)) {
-          strangers.add(node.id() + " does not reach " + peer);
-        }
+  void persisted(GroupId group, NodeId node, LogEvent event) {
+    super.persisted(group, node, event);
+    if (event instanceof LogEvent.LogCompacted cut && group.value().startsWith("shard-")) {
+      int shard = Integer.parseInt(group.value().substring("shard-".length()));
+      SimulatedStates disk = node(node).stateDisk();
+      if (disk.appliedIndex(shard) > 0 && disk.durableIndex(shard) < cut.snapshot().index()) {
+        fail("I15", node + " has " + cut + " in " + group + " at " + disk.durableIndex(shard));
       }
     }
-    return strangers;
   }
 
-  /** Returns the writes that are not yet done, as they go on. */
-  private Set<String> writeToAllShards() {
-    Set<String> waiting = new TreeSet<>();
-    for (ActorNode<NodeId> node : all()) {
-      NodeProcess process = NodeProcess.of(node);
-      String unknown = "any shard at " + node.id();
-      waiting.add(unknown);
-      StoreNode.get(process.system())
-          .shards()
-          .open()
-          .thenAccept(
-              shards -> {
-                shards.all().forEach(shard -> probe(process, shards, shard.number(), waiting));
-                waiting.remove(unknown);
-              });
-    }
-    return waiting;
+  /** Half of the limits are small, and the same on all nodes. */
+  @Override
+  int limit(int usual) {
+    return !has(Ingredient.SMALL_LIMITS)
+        ? usual
+        : limits.computeIfAbsent(
+            usual,
+            any -> {
+              RandomGenerator choice = stream("limit " + usual);
+              return choice.nextBoolean() ? usual : choice.nextInt(4, 8);
+            });
   }
 
-  /** L8. */
-  private void requireAllShardsServe(Set<String> waiting, long dueNanos) {
-    await("time stands still", () -> waiting.isEmpty() || time().nowNanos() > dueNanos);
-    if (!waiting.isEmpty()) {
-      throw new InvariantViolation(
-          "L8", SERVES_AGAIN.toSeconds() + " s after an outage, no write is taken by " + waiting);
-    }
+  @Override
+  Optional<RandomGenerator> orderOfTurns(NodeId node, int life) {
+    return Optional.of(stream("turns of " + node + " " + life))
+        .filter(it -> has(Ingredient.SHUFFLED_TURNS));
   }
 
-  private void probe(NodeProcess process, Shards shards, int shard, Set<String> waiting) {
-    String id = "probe-" + nextId();
-    while (shards.numberOf(id) != shard) {
-      id = "probe-" + nextId();
-    }
-    String what = "shard " + shard + " at " + process.node();
-    waiting.add(what);
-    StateWriter.storeAt(process).upsertObject(id, 1, "", "").thenRun(() -> waiting.remove(what));
+  final boolean has(Ingredient ingredient) {
+    return scenario.ingredients().contains(ingredient);
   }
 
-  /** L2. The first success may be that of an operation from before. */
-  private void requireAllClientsGoOn() {
-    List<Long> before = clients.stream().map(StoreClient::successes).toList();
-    for (int i = 0; i < clients.size(); i++) {
-      StoreClient client = clients.get(i);
-      long enough = before.get(i) + 2;
-      await(client.name() + " does not go on", () -> client.successes() >= enough);
-    }
-    for (ActorNode<NodeId> node : all()) {
-      Optional<String> failure = NodeProcess.of(node).life().failure();
-      if (failure.isPresent()) {
-        throw new InvariantViolation("L6", node.id() + " has stopped for good: " + failure.get());
-      }
-    }
+  StoreScenario scenario() {
+    return scenario;
+  }
+
+  Model model() {
+    return model;
+  }
+
+  Ledgers ledgers() {
+    return ledgers;
   }
 
   /** Returns a number that was not used before in this run. */
@@ -227,14 +316,41 @@ public final class StoreSimulation extends OutageWorld {
     return ++lastId;
   }
 
+  /** Returns whether a process that starts now has the application's last release. */
+  boolean startsLastRelease() {
+    return isUpdating || !has(Ingredient.RELEASES);
+  }
+
+  /** While true, the application behaves: each whim may put a send off by another minute. */
+  boolean isResting() {
+    return isResting;
+  }
+
+  /** Returns for how long workloads may still cause faults of their own. */
+  long loadNanosLeft() {
+    return loadEndNanos - time().nowNanos();
+  }
+
+  void noteFault() {
+    hasHadFaults = true;
+  }
+
+  void kill(ActorNode<?> node) {
+    noteFault();
+    node.crash(Loss.SUFFIX);
+  }
+
+  /** L7: something has happened that only a fault can explain. */
+  void requireFault(String what) {
+    if (!hasHadFaults) {
+      fail("L7", what + ", without any fault");
+    }
+  }
+
   /** A write of a client was acknowledged. */
   void written(NodeProcess process, String persistenceId) {
     successes().add();
-    if (process.lacksReplicaOf(persistenceId)) {
-      count(StoreCase.WRITTEN_WITHOUT_REPLICA);
-    }
-    if (hasWrongTimeOfDay(process.node())) {
-      count(StoreCase.WRITTEN_WITH_WRONG_CLOCK);
-    }
+    countIf(process.lacksReplicaOf(persistenceId), StoreCase.WRITTEN_WITHOUT_REPLICA);
+    countIf(hasWrongTimeOfDay(process.node()), StoreCase.WRITTEN_WITH_WRONG_CLOCK);
   }
 }

@@ -22,8 +22,8 @@ import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
  */
 final class Trail {
   static final View<String> VIEW = View.of("trails", String.class);
-  static final String EVENTS = "events";
-  static final String STATE = "state";
+  static final String EVENTS = "trail";
+  static final String STATE = "track";
 
   /** The type whose snapshots are all wrong. */
   static final String SPOILED = "spoiled";
@@ -67,7 +67,7 @@ final class Trail {
     ReplicatedSharding.get(system)
         .entityRefFor(
             EntityTypeKey.create(String.class, typeOf(persistenceId)),
-            TransferAccount.entityIdOf(persistenceId))
+            Ledger.entityIdOf(persistenceId))
         .tell(command);
   }
 

@@ -6,19 +6,31 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Checks the books of all accounts against each other, once no send or timer waits. */
-final class TransferAudit {
-  private final Map<String, Book> books;
-  private final Consumer<TransferCase> counter;
+record TransferAudit(
+    Map<String, Book> books, Consumer<TransferCase> counter, BiConsumer<String, String> fail) {
 
-  /**
-   * @param books by the persistence ids of their accounts
-   */
-  TransferAudit(Map<String, Book> books, Consumer<TransferCase> counter) {
-    this.books = books;
-    this.counter = counter;
+  /** Checks a line as soon as it is stored. */
+  static void checkLast(String account, Book book, BiConsumer<String, String> fail) {
+    Booking line = book.last();
+    Book before = book.upTo(book.lines().size() - 1);
+    Stream<Booking> earlier = before.lines().stream();
+    String finding = account + " stores " + line + " as its line " + before.lines().size();
+    if (line.kind().isSend()
+        && earlier.filter(it -> it.kind().isSend() && it.peer().equals(line.peer())).count()
+            != line.number() - 1) {
+      fail.accept("I40", finding);
+    } else if (line.kind().isRequest()
+        && earlier.anyMatch(it -> it.kind().isRequest() && it.number() == line.number())) {
+      fail.accept("I39", finding);
+    } else if (line.kind() == Kind.EXPIRE
+        && !before.timerOf(line.transfer()).equals(Optional.of(line))) {
+      fail.accept("I41", finding);
+    }
   }
 
   void check() {
@@ -36,12 +48,8 @@ final class TransferAudit {
   private void checkTimers(String account, Book book) {
     for (int place = 0; place < book.lines().size(); place++) {
       Booking line = book.lines().get(place);
-      Optional<Booking> waiting = book.upTo(place).timerOf(line.transfer());
-      if (line.kind() == Kind.EXPIRE && !waiting.equals(Optional.of(line))) {
-        throw new InvariantViolation(
-            "I41",
-            "%s has %s in line %d; its timer was %s".formatted(account, line, place, waiting));
-      } else if (line.kind().setsTimer() && book.timerOf(line.transfer()).isPresent()) {
+      checkLast(account, book.upTo(place + 1), fail);
+      if (line.kind().setsTimer() && book.timerOf(line.transfer()).isPresent()) {
         throw new InvariantViolation("I41", "the timer of " + line + " at " + account + " is lost");
       }
       switch (line.kind()) {

@@ -1,6 +1,6 @@
 package io.troupe.simulator.actors;
 
-/** Something that must happen sometimes in a suite of {@link TransferSimulation}s (L4). */
+/** Something that must happen sometimes in a suite of {@link TransferWorkload}s (L4). */
 public enum TransferCase {
   AUTOMATIC_KEY_ANSWERED,
   REPEAT_GOT_FIRST_REPLY,
@@ -28,8 +28,6 @@ public enum TransferCase {
   TIMER_SET_WITH_WRONG_CLOCK,
   RESTORED_WAITING_SEND,
   RESTORED_WAITING_TIMER,
-  RESTORED_INTO_OTHER_SHARDS,
-  RESTORE_RESUMED,
   LEASE_HANDED_OVER,
   LEASE_TAKEN_OVER,
   LEASE_LOST,

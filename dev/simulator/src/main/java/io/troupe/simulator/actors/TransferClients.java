@@ -1,11 +1,10 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.sharding.AskInterruptedException;
+import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.KeyReusedException;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.common.RowLimits;
-import io.troupe.sharding.internal.pekko.JavaAndScala;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.actors.Booking.Kind;
 import java.time.Duration;
@@ -14,14 +13,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.pattern.AskTimeoutException;
-import org.apache.pekko.util.Timeout;
 import org.jspecify.annotations.Nullable;
-import scala.concurrent.ExecutionContext;
 
 /**
  * Clients at all nodes, who begin, extend and accept transfers by asks with a key, and check the
@@ -48,6 +45,9 @@ final class TransferClients {
     /** Whether an ask has failed with the promise that it has taken no effect. */
     private boolean hasFailed;
 
+    /** Whether an ask has failed with the promise that no handler gets the command. */
+    private boolean isUnhandled;
+
     /** Whether an account has thrown an exception in the place of handling it. */
     private boolean hasThrown;
 
@@ -67,7 +67,7 @@ final class TransferClients {
     }
   }
 
-  private final TransferSimulation world;
+  private final StoreSimulation world;
   private final RandomGenerator random;
   private final Map<Long, Request> requests = new LinkedHashMap<>();
 
@@ -77,11 +77,14 @@ final class TransferClients {
   /** The process of each ask with a key that has not ended. */
   private final List<NodeProcess> asking = new ArrayList<>();
 
+  /** The requests that only a restore repeats, as keys do not last for ever. */
+  private List<Request> settled = List.of();
+
   private long lastNumber;
   private int planned;
   private long restoredNanos;
 
-  TransferClients(TransferSimulation world, RandomGenerator random) {
+  TransferClients(StoreSimulation world, RandomGenerator random) {
     this.world = world;
     this.random = random;
   }
@@ -106,7 +109,7 @@ final class TransferClients {
   }
 
   private String anyAccount() {
-    return TransferAccount.ALL.get(random.nextInt(TransferAccount.ALL.size()));
+    return Ledgers.KEPT.get(random.nextInt(Ledgers.KEPT.size()));
   }
 
   /** The receiver's requests come at about the time at which the transfer expires. */
@@ -124,9 +127,6 @@ final class TransferClients {
         long delay = Math.max(0, millis + random.nextInt(-300, 300));
         after(Duration.ofMillis(delay).toNanos(), () -> make(to, command));
       }
-    }
-    if (random.nextInt(3) == 0) {
-      read(anyAccount(), book -> {});
     }
   }
 
@@ -154,6 +154,8 @@ final class TransferClients {
     awaitReplies();
     recent.stream().filter(request -> random.nextBoolean()).forEach(this::repeat);
     awaitReplies();
+    settled = List.copyOf(recent);
+    recent.clear();
   }
 
   private void repeat(Request request) {
@@ -172,11 +174,6 @@ final class TransferClients {
     return asking.stream().anyMatch(process -> !process.isOver());
   }
 
-  /** Repeats none of the requests so far any more, as their keys do not last for ever. */
-  void forgetKeys() {
-    recent.clear();
-  }
-
   /** The store was restored to a moment after {@code nanos}: later replies count no more. */
   void restoredTo(long nanos) {
     restoredNanos = world.time().nowNanos();
@@ -185,6 +182,7 @@ final class TransferClients {
         request.reply = null;
       }
     }
+    recent.addAll(settled);
     recent.forEach(this::repeat);
   }
 
@@ -193,76 +191,37 @@ final class TransferClients {
     if (process == null) {
       return;
     }
-    ReplicatedSharding sharding = ReplicatedSharding.get(process.system());
-    var type = TransferAccount.typeOf(request.account);
-    String id = TransferAccount.entityIdOf(request.account);
+    ReplicatedSharding sharding = process.sharding();
+    var type = Ledger.typeOf(request.account);
+    String id = Ledger.entityIdOf(request.account);
     Duration timeout = TIMEOUTS.get(random.nextInt(TIMEOUTS.size()));
     boolean isRepeat = request.reply != null;
     asking.add(process);
-    ask(
-        process,
+    EntityRef<Object> account =
         request.hasKey
             ? sharding.entityRefOnce(type, id, "key " + command.number())
-            : sharding.entityRefOnce(type, id),
-        command,
-        timeout,
-        reply -> {
+            : sharding.entityRefOnce(type, id);
+    world.trace().record(process.node().value(), "asks " + id, command);
+    BiConsumer<String, Throwable> onEnd =
+        (reply, failure) -> {
+          if (process.isOver()) {
+            return;
+          }
           asking.remove(process);
-          onReply(request, command, reply, isRepeat);
-        },
-        failure -> {
-          asking.remove(process);
-          onFailure(request, command, failure, timeout);
-        });
-  }
-
-  /** Asks for an account's book with a plain ask, which may fail. */
-  void read(String account, Consumer<Book> then) {
-    world
-        .anyRunning(random)
-        .ifPresent(
-            process ->
-                ask(
-                    process,
-                    ReplicatedSharding.get(process.system())
-                        .entityRefFor(
-                            TransferAccount.typeOf(account), TransferAccount.entityIdOf(account)),
-                    Booking.plain(Kind.READ),
-                    Duration.ofSeconds(10),
-                    reply -> then.accept(Book.parse(reply)),
-                    failure -> {
-                      if (failure instanceof AskInterruptedException) {
-                        world.requireFault("a plain ask is interrupted");
-                        world.count(TransferCase.PLAIN_ASK_INTERRUPTED);
-                      }
-                    }));
-  }
-
-  /** By Pekko's Scala API, as the stages of its Java API go on in another thread. */
-  private void ask(
-      NodeProcess process,
-      EntityRef<Object> account,
-      Booking command,
-      Duration timeout,
-      Consumer<String> onReply,
-      Consumer<Throwable> onFailure) {
-    String node = process.node().value();
-    world.trace().record(node, "asks " + account.getEntityId(), command);
-    JavaAndScala.asScala(account)
-        .<String>ask(replyTo -> new Booking.Asked(command, replyTo), Timeout.create(timeout))
-        .onComplete(
-            result -> {
-              if (!process.isOver()) {
-                world.trace().record(node, "is answered", command + ": " + result);
-                if (result.isSuccess()) {
-                  onReply.accept(result.get());
-                } else {
-                  onFailure.accept(result.failed().get());
-                }
-              }
-              return result;
-            },
-            ExecutionContext.parasitic$.MODULE$);
+          world
+              .trace()
+              .record(
+                  process.node().value(), "is answered", command + ": " + reply + ", " + failure);
+          if (failure == null) {
+            onReply(request, command, reply, isRepeat);
+          } else {
+            onFailure(request, command, failure, timeout);
+          }
+        };
+    // Without an executor, a stage that comes from Scala would take a thread of its own.
+    account
+        .<String>ask(to -> new Booking.Asked(command, to), timeout)
+        .whenCompleteAsync(onEnd, Runnable::run);
   }
 
   private void onReply(Request request, Booking command, String reply, boolean isRepeat) {
@@ -277,11 +236,11 @@ final class TransferClients {
       world.fail("I39", request + " gets the reply " + reply + " after " + request.reply);
     } else if (isRepeat) {
       world.count(
-          reply.startsWith(TransferAccount.BOOKED)
+          reply.startsWith(TransferWorkload.BOOKED)
               ? TransferCase.REPEAT_GOT_FIRST_REPLY
               : TransferCase.REPEAT_GOT_FIRST_REFUSAL);
-      countIf(request.repliedNanos < restoredNanos, TransferCase.REPEATED_AFTER_RESTORE);
-      countIf(
+      world.countIf(request.repliedNanos < restoredNanos, TransferCase.REPEATED_AFTER_RESTORE);
+      world.countIf(
           world.time().nowNanos() - request.repliedNanos > RowLimits.SHORT_RETENTION.toNanos(),
           TransferCase.REPEATED_AFTER_TEN_MINUTES);
     }
@@ -291,7 +250,7 @@ final class TransferClients {
   private void onFirstReply(Request request) {
     if (!request.hasKey) {
       world.count(TransferCase.AUTOMATIC_KEY_ANSWERED);
-      countIf(
+      world.countIf(
           request.firstHost != null && request.firstHost.isOver(),
           TransferCase.ASK_SURVIVED_ITS_HOST);
     } else if (random.nextBoolean()) {
@@ -302,11 +261,14 @@ final class TransferClients {
   }
 
   private void onFailure(Request request, Booking command, Throwable failure, Duration timeout) {
+    request.isUnhandled |=
+        !request.hasKey && AskFailure.of(failure).effect() == AskFailure.Effect.NO;
+    checkMeaning(request);
     if (failure instanceof KeyReusedException && !command.equals(request.command)) {
       world.count(TransferCase.OTHER_COMMAND_REFUSED);
     } else if (failure instanceof CommandFailedException) {
       request.hasFailed = !request.hasKey;
-      countIf(request.firstHost != null, TransferCase.ASK_FAILED_WITH_ITS_HANDLER);
+      world.countIf(request.firstHost != null, TransferCase.ASK_FAILED_WITH_ITS_HANDLER);
     } else if (!(failure instanceof AskTimeoutException)) {
       world.fail("I39", request + " fails with " + failure);
     } else if (timeout.toSeconds() >= 10 && !isFailureOfRepeat(request, failure)) {
@@ -323,18 +285,19 @@ final class TransferClients {
         && String.valueOf(failure.getMessage()).contains("one copy has failed");
   }
 
-  private void countIf(boolean hasHappened, TransferCase what) {
-    if (hasHappened) {
-      world.count(what);
-    }
-  }
-
   /** An account begins to handle a request. */
   void begins(Booking command, NodeProcess host, boolean willThrow) {
     Request request = requests.get(command.number());
     if (request != null) {
       request.firstHost = Objects.requireNonNullElse(request.firstHost, host);
       request.hasThrown |= willThrow;
+      checkMeaning(request);
+    }
+  }
+
+  private void checkMeaning(Request request) {
+    if (request.isUnhandled && request.firstHost != null) {
+      world.fail("I39", request + " has failed without an effect, and has reached its handler");
     }
   }
 
@@ -350,14 +313,14 @@ final class TransferClients {
               .toList();
       String reply = request.reply;
       boolean fits =
-          (reply != null && reply.startsWith(TransferAccount.BOOKED))
+          (reply != null && reply.startsWith(TransferWorkload.BOOKED))
               ? places.equals(List.of(Integer.valueOf(reply.split(" ", -1)[1])))
               : places.size() <= (reply != null || request.hasFailed ? 0 : 1);
       if (!fits) {
         String outcome = request.hasFailed ? "has failed" : "has the reply " + reply;
         throw new InvariantViolation("I39", request + " " + outcome + ", and the lines " + places);
       }
-      countIf(reply == null && !places.isEmpty(), TransferCase.UNANSWERED_ASK_TOOK_EFFECT);
+      world.countIf(reply == null && !places.isEmpty(), TransferCase.UNANSWERED_ASK_TOOK_EFFECT);
     }
   }
 }

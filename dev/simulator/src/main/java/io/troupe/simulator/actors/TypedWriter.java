@@ -35,9 +35,6 @@ import org.jspecify.annotations.Nullable;
 final class TypedWriter implements StoreClient {
   static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "typed");
 
-  /** The tag of the events that are never deleted. */
-  static final String TAG = "kept";
-
   private static final String WRITE = "write";
   private static final String STOP = "stop";
 
@@ -80,17 +77,13 @@ final class TypedWriter implements StoreClient {
     this.random = random;
     this.id = id;
     this.kind = kind;
-    this.history = new EventHistory(name(), world::fail);
+    this.history = world.model().of(name());
   }
 
   /** Returns its persistence id. */
   @Override
   public String name() {
     return PersistenceId.of(TYPE.name(), id).id();
-  }
-
-  EventHistory history() {
-    return history;
   }
 
   @Override
@@ -137,7 +130,7 @@ final class TypedWriter implements StoreClient {
     return Behaviors.setup(context -> new Writing(context, process));
   }
 
-  /** Its state is the ids of its events, each followed by a comma. */
+  /** Its state is the hashes of its events, each followed by a comma. */
   private final class Writing extends EventSourcedBehavior<String, String, String> {
     private final ActorContext<String> context;
     private final NodeProcess process;
@@ -165,10 +158,13 @@ final class TypedWriter implements StoreClient {
         List<Event> events = new ArrayList<>();
         List<String> payloads = new ArrayList<>();
         for (int i = 1 + random.nextInt(3); i > 0; i--) {
-          Event event = new Event(lastSequenceNumber(context) + events.size() + 1, world.nextId());
+          String payload =
+              Payloads.draw(world.nextId(), kind.keepsEvents() ? EVENT_LENGTH : 100, random);
+          Event event = Event.of(lastSequenceNumber(context) + events.size() + 1, payload);
           history.attempted(event);
+          history.deleting(kind.keepsEvents() ? 0 : event.sequenceNr() - 7);
           events.add(event);
-          payloads.add(Payloads.draw(event.id(), kind.keepsEvents() ? EVENT_LENGTH : 100, random));
+          payloads.add(payload);
         }
         world.trace().record(process.node().value(), name() + " writes", events);
         return Effect().persist(payloads).thenRun(after -> acknowledged(events));
@@ -186,7 +182,7 @@ final class TypedWriter implements StoreClient {
 
     @Override
     public EventHandler<String, String> eventHandler() {
-      return (state, event) -> state + Payloads.idIn(event, world) + ",";
+      return (state, event) -> state + event.hashCode() + ",";
     }
 
     @Override
@@ -239,7 +235,7 @@ final class TypedWriter implements StoreClient {
 
     @Override
     public Set<String> tagsFor(String event) {
-      return kind.keepsEvents() ? Set.of(TAG) : Set.of();
+      return Set.of(Model.TAG);
     }
 
     @Override

@@ -76,9 +76,9 @@ final class WriteHistory {
 
   /**
    * I35: there is one moment, not before the backup began, at which all facts may have had the
-   * values that it holds.
+   * values that it holds. Returns the first such moment.
    */
-  void requireOneMoment(String backup, BackupContent content, long began) {
+  long requireOneMoment(String backup, BackupContent content, long began) {
     long moment = began;
     String reason = "it began";
     for (long before = -1; before != moment; ) {
@@ -97,5 +97,6 @@ final class WriteHistory {
         }
       }
     }
+    return moment;
   }
 }

@@ -103,10 +103,10 @@ class CallEndsTest {
                           request -> failedFuture(new DurableCall.FinalFailure("gone"));
                       payers.callOften("unheard", MAIL, "letter", 5);
                       payers.world.pass(ofSeconds(1));
-                      Stores.get(payers.world, payers.admin().pauseAllCalls());
+                      payers.world.get(payers.admin().pauseAllCalls());
                       payers.callOften("paused", MAIL, "letter", 3);
                       payers.world.pass(ofSeconds(4));
-                      Stores.get(payers.world, payers.admin().resumeAllCalls());
+                      payers.world.get(payers.admin().resumeAllCalls());
                       payers.world.pass(ofSeconds(1));
                       attempts.addAll(payers.attempts);
                       assertThat(counted).hasSize(8).filteredOn("failed"::equals).hasSize(5);
@@ -126,14 +126,14 @@ class CallEndsTest {
         POLICY,
         payers -> {
           payers.provider = request -> new CompletableFuture<>();
-          Stores.get(payers.world, payers.admin().pauseCalls("mail"));
+          payers.world.get(payers.admin().pauseCalls("mail"));
           payers.callOften("anna", MAIL, "wrong", 20);
           payers.charge("anna", "under way");
           payers.world.pass(ofMillis(200));
           assertThat(payers.stuck()).hasSize(20);
 
-          Stores.get(payers.world, payers.admin().dropDeliveries(payers.namesOfStuck()));
-          Stores.get(payers.world, payers.admin().resumeAllCalls());
+          payers.world.get(payers.admin().dropDeliveries(payers.namesOfStuck()));
+          payers.world.get(payers.admin().resumeAllCalls());
           payers.world.pass(ofSeconds(1));
           assertThat(payers.attemptsOf("wrong")).isEmpty();
         });
@@ -157,7 +157,7 @@ class CallEndsTest {
           payers.charge("anna", "of the former class");
           payers.world.pass(ofSeconds(1));
 
-          assertThat(Stores.get(payers.world, payers.admin().failCalls(payers.namesOfStuck())))
+          assertThat(payers.world.get(payers.admin().failCalls(payers.namesOfStuck())))
               .isInstanceOf(AdminResult.Refused.class)
               .asString()
               .contains("Payer|anna", "Cannot cast java.lang.String", "deliveries drop");
@@ -226,7 +226,7 @@ class CallEndsTest {
           payers.charge("anna", "card");
           payers.world.pass(ofSeconds(2)); // it fails, as no node serves it
           payers.serve(0, POLICY.maxAttempts(3));
-          Stores.get(payers.world, payers.admin().retryCalls(payers.namesOfStuck()));
+          payers.world.get(payers.admin().retryCalls(payers.namesOfStuck()));
           payers.world.pass(ofMillis(3_500));
 
           assertThat(payers.attempts).hasSize(3);

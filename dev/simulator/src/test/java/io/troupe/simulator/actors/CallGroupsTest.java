@@ -92,7 +92,7 @@ class CallGroupsTest {
             payers.world.pass(ofMillis(1));
           }
           payers.world.pass(ofSeconds(3));
-          assertThat(Stores.get(payers.world, retried)).isInstanceOf(AdminResult.Done.class);
+          assertThat(payers.world.get(retried)).isInstanceOf(AdminResult.Done.class);
           assertThat(payers.notesOf("throws").size()).isEqualTo(300);
           assertThat(payers.stuck()).hasSize(5).allMatch(it -> it.failures() > 1);
         });
@@ -103,7 +103,7 @@ class CallGroupsTest {
     Payers.run(
         POLICY.atOnce(2),
         payers -> {
-          Stores.get(payers.world, payers.admin().pauseAllCalls());
+          payers.world.get(payers.admin().pauseAllCalls());
           for (String kind : List.of("mail", "charge")) {
             payers.order(
                 "anna",
@@ -112,11 +112,11 @@ class CallGroupsTest {
                   IntStream.range(0, 300).forEach(i -> out.call(each, kind + i));
                 });
           }
-          Stores.get(payers.world, payers.admin().resumeCalls("charge"));
+          payers.world.get(payers.admin().resumeCalls("charge"));
           payers.world.pass(ofSeconds(5));
           assertThat(payers.notesOf("anna")).hasSize(300);
 
-          Stores.get(payers.world, payers.admin().resumeAllCalls());
+          payers.world.get(payers.admin().resumeAllCalls());
           payers.world.pass(ofSeconds(5));
           assertThat(payers.attempts).hasSize(600);
           assertThat(payers.waiting()).isZero();

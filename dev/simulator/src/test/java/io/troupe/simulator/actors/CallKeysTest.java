@@ -94,7 +94,7 @@ class CallKeysTest {
           restore(payers, backup, 3);
           assertThat(keysOfChain(payers)).isEqualTo(keys);
 
-          Stores.get(payers.world, payers.admin().erase("Payer", "anna", any -> {}));
+          payers.world.get(payers.admin().erase("Payer", "anna", any -> {}));
           beginChain(payers);
           assertThat(keysOfChain(payers)).doesNotContainAnyElementsOf(keys);
         });
@@ -152,7 +152,7 @@ class CallKeysTest {
 
   private static URI backUp(Payers payers, String folder) {
     URI target = payers.world.path(folder).toUri();
-    assertThat(Stores.get(payers.world, payers.admin().backup(target, true, any -> {})))
+    assertThat(payers.world.get(payers.admin().backup(target, true, any -> {})))
         .isInstanceOf(AdminResult.Done.class);
     return target;
   }

@@ -143,7 +143,7 @@ class CallLeadersTest {
           payers.world.all().get(0).crash(Loss.NOTHING);
           payers.world.pass(ofSeconds(3));
 
-          assertThat(Stores.get(payers.world, admin(payers).pauseCalls("charge")))
+          assertThat(payers.world.get(admin(payers).pauseCalls("charge")))
               .isInstanceOf(AdminResult.Done.class);
           payers.attempts.clear();
           payers.provider = request -> completedFuture("paid");
@@ -158,7 +158,7 @@ class CallLeadersTest {
           payers.world.pass(ofSeconds(10));
           assertThat(payers.attempts).extracting(Attempt::request).containsExactly("letter");
 
-          Stores.get(payers.world, admin(payers).resumeAllCalls());
+          payers.world.get(admin(payers).resumeAllCalls());
           payers.world.pass(ofSeconds(1));
           assertThat(IDS)
               .allSatisfy(id -> assertThat(payers.notesOf(id)).containsExactly(id + ": paid"));
@@ -223,7 +223,7 @@ class CallLeadersTest {
           payers.world.all().get(0).pause();
           payers.world.isolate(0);
           payers.world.pass(ofSeconds(5));
-          Stores.get(payers.world, admin(payers).pauseCalls("charge"));
+          payers.world.get(admin(payers).pauseCalls("charge"));
           payers.attempts.clear();
           int handled = payers.handled;
 

@@ -172,7 +172,7 @@ class CallOutcomesTest {
 
   private static void drop(Payers payers, StoredDelivery call) {
     ShardingAdmin admin = ShardingAdmin.get(payers.world.life(0).system());
-    Stores.get(payers.world, admin.dropDelivery("Payer", "anna", call.number()));
+    payers.world.get(admin.dropDelivery("Payer", "anna", call.number()));
   }
 
   @Test

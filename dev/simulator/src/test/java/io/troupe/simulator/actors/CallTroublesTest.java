@@ -77,7 +77,7 @@ class CallTroublesTest {
     runAhead(
         payers -> {
           String large = "x".repeat(1_000);
-          Stores.get(payers.world, admin(payers).pauseAllCalls());
+          payers.world.get(admin(payers).pauseAllCalls());
           payers.charge("anna", "card");
           payers.charge("ben", large);
           payers.order("cleo", out -> out.call("it", CHARGE, "late"));
@@ -86,7 +86,7 @@ class CallTroublesTest {
           payers.order("cleo", out -> out.giveUp("it"));
           payers.world.pass(ofSeconds(1));
           assertThat(payers.notesOf("cleo")).singleElement().asString().contains("UNKNOWN");
-          Stores.get(payers.world, admin(payers).resumeAllCalls());
+          payers.world.get(admin(payers).resumeAllCalls());
           payers.world.pass(ofSeconds(1));
 
           assertThat(payers.notesOf("anna")).containsExactly("card: paid");
@@ -107,7 +107,7 @@ class CallTroublesTest {
           payers.order("ben", out -> out.giveUp("it"));
           payers.world.pass(ofSeconds(1));
           assertThat(payers.notesOf("ben")).singleElement().asString().contains("UNKNOWN");
-          Stores.get(payers.world, admin(payers).retryCalls(stuck(payers)));
+          payers.world.get(admin(payers).retryCalls(stuck(payers)));
           payers.world.pass(ofSeconds(1));
 
           assertThat(payers.notesOf("anna")).containsExactly("card: paid");
@@ -164,7 +164,7 @@ class CallTroublesTest {
           payers.provider = request -> answer.copy();
           payers.order("anna", out -> out.call("it", CHARGE, "old"));
           payers.world.pass(ofSeconds(1));
-          assertThat(Stores.get(payers.world, admin(payers).erase("Payer", "anna", any -> {})))
+          assertThat(payers.world.get(admin(payers).erase("Payer", "anna", any -> {})))
               .isInstanceOf(AdminResult.Done.class);
           payers.order("anna", out -> out.call("it", CHARGE, "new"));
           payers.world.pass(ofSeconds(1));
@@ -213,8 +213,8 @@ class CallTroublesTest {
           payers.world.all().get(0).crash(Loss.NOTHING);
           var paused = admin(payers).pauseCalls("mail");
           var retried = admin(payers).retryCalls(stuck);
-          assertThat(Stores.get(payers.world, paused)).isInstanceOf(AdminResult.Done.class);
-          assertThat(Stores.get(payers.world, retried)).isInstanceOf(AdminResult.Done.class);
+          assertThat(payers.world.get(paused)).isInstanceOf(AdminResult.Done.class);
+          assertThat(payers.world.get(retried)).isInstanceOf(AdminResult.Done.class);
           IDS.forEach(id -> payers.order(id, out -> out.call(MAIL, "letter")));
           payers.world.pass(ofSeconds(5));
 

@@ -66,7 +66,7 @@ class CutLinkEffectsTest {
 
     assertThat(events).allSatisfy(seen -> assertThat(seen).hasSize(4 * RELAYS));
     for (ActorSystem<?> end : ends) {
-      assertThat(Stores.get(world, Views.get(end).read(VIEW.all())).rows())
+      assertThat(world.get(Views.get(end).read(VIEW.all())).rows())
           .hasSize(RELAYS)
           .allMatch(row -> row.value().equals("abcd"));
     }

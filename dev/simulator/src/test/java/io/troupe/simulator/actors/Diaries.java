@@ -110,7 +110,8 @@ final class Diaries {
   /** Returns the values of the view's rows, by entity id. */
   Map<String, String> rows() {
     Map<String, String> rows = new TreeMap<>();
-    Stores.get(world, Views.get(system(0)).read(VIEW.all()))
+    world
+        .get(Views.get(system(0)).read(VIEW.all()))
         .rows()
         .forEach(row -> rows.put(row.entityId(), row.value()));
     return rows;
@@ -125,7 +126,7 @@ final class Diaries {
   String fromOutside(int node, String id, Consumer<Outsider> action) {
     CompletableFuture<String> state = new CompletableFuture<>();
     ActorRef actor = startOutsider(node, id, state, action);
-    String recovered = Stores.get(world, state);
+    String recovered = world.get(state);
     settle();
     Adapter.toClassic(system(node)).stop(actor);
     return recovered;
@@ -147,7 +148,7 @@ final class Diaries {
           }
         };
     ActorRef actor = startOutsider(node, id, state, writeSecondTime);
-    Stores.get(world, state);
+    world.get(state);
     return () -> {
       actor.tell("act", ActorRef.noSender());
       settle();

@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.Stores.get;
 import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,6 +67,6 @@ class FailingStatesTest {
     ReadEvents.Builder all =
         ReadEvents.newBuilder().setPersistenceId(persistenceId).setTo(Long.MAX_VALUE);
     Query query = Query.newBuilder().setEvents(all).build();
-    return get(world, shards(world, node).of(persistenceId).readHere(query));
+    return world.get(shards(world, node).of(persistenceId).readHere(query));
   }
 }

@@ -108,7 +108,7 @@ class FitLeadersTest {
           cut(0, 1, ofSeconds(600));
           ShardingAdmin admin = ShardingAdmin.get(world.life(1).system());
           NodeId node = world.nodes().get(drained);
-          Stores.get(world, admin.drain(node));
+          world.get(admin.drain(node));
           world.await(
               "the node keeps shards",
               () -> world.shardsAt(3).stream().noneMatch(it -> it.nodes().contains(node)));
@@ -161,8 +161,8 @@ class FitLeadersTest {
         "",
         () -> {
           ShardingAdmin admin = ShardingAdmin.get(world.life(0).system());
-          Stores.get(world, admin.drain(world.nodes().get(3)));
-          Stores.get(world, admin.drain(world.nodes().get(4)));
+          world.get(admin.drain(world.nodes().get(3)));
+          world.get(admin.drain(world.nodes().get(4)));
           world.await("the leaders are not spread", () -> world.areLeadersSpread(0));
           cut(3, 0, ofSeconds(60));
           cut(4, 1, ofSeconds(60));

@@ -20,8 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -120,12 +118,6 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
   }
 
   @Override
-  void begin() {}
-
-  @Override
-  void renew(ActorNode<Group<String, String, String>> node) {}
-
-  @Override
   void recover() {
     test.accept(this);
   }
@@ -158,18 +150,6 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
   void restart(String node) {
     node(node).restart();
     runAll();
-  }
-
-  /**
-   * Lets time pass until a stage has its result.
-   *
-   * @throws CompletionException if the stage fails
-   */
-  <T> T get(CompletionStage<T> stage) {
-    CompletableFuture<T> result = stage.toCompletableFuture();
-    runAll();
-    await("there is no result", result::isDone);
-    return result.join();
   }
 
   /** Asks until a condition holds. The condition may itself let time pass. */

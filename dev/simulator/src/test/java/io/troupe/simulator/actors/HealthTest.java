@@ -21,7 +21,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -60,7 +59,7 @@ class HealthTest {
               .map(NodeHealth::notCounting)
               .containsExactly(0, 0, 3);
 
-          assertThat(get(world, admin(world, 0).replace(N3))).isInstanceOf(AdminResult.Done.class);
+          assertThat(world.get(admin(world, 0).replace(N3))).isInstanceOf(AdminResult.Done.class);
           world.pass(A_WHILE);
           assertThat(health(world, 0).problems()).isEmpty();
           assertThat(admin(world, 2).readiness().isYes()).isTrue();
@@ -153,7 +152,7 @@ class HealthTest {
         "troupe.sharding.shards = 3",
         world -> {
           ActorSystem<?> system = world.life(2).system();
-          assertThat(get(world, admin(world, 0).status()).leaders()).containsValue(N3);
+          assertThat(world.get(admin(world, 0).status()).leaders()).containsValue(N3);
           CoordinatedShutdown.get(system)
               .addTask(
                   CoordinatedShutdown.PhaseServiceRequestsDone(),
@@ -164,7 +163,7 @@ class HealthTest {
           world.pass(Duration.ofMillis(4_500));
 
           assertThat(admin(world, 2).readiness().reasons()).containsExactly("node n3 is stopping");
-          assertThat(get(world, admin(world, 0).status()).leaders())
+          assertThat(world.get(admin(world, 0).status()).leaders())
               .hasSize(3)
               .doesNotContainValue(N3);
         });
@@ -211,7 +210,7 @@ class HealthTest {
           assertThat(health(world, 0).unavailable()).hasSize(2);
           assertThat(admin(world, 0).readiness().isYes()).isFalse();
 
-          assertThat(get(world, admin(world, 0).recover(List.of(N1))))
+          assertThat(world.get(admin(world, 0).recover(List.of(N1))))
               .isInstanceOf(AdminResult.Done.class);
           world.pass(Duration.ofSeconds(2));
 
@@ -235,13 +234,13 @@ class HealthTest {
           world.pass(A_WHILE);
           crash(world, 1);
 
-          assertThat(get(world, admin(world, 0).recover(List.of(N1, N3))))
+          assertThat(world.get(admin(world, 0).recover(List.of(N1, N3))))
               .isInstanceOf(AdminResult.Refused.class)
               .asString()
               .contains("[n3] have lost their disks");
 
           crash(world, 2);
-          assertThat(get(world, admin(world, 0).recover(List.of(N1))))
+          assertThat(world.get(admin(world, 0).recover(List.of(N1))))
               .isInstanceOf(AdminResult.Done.class);
         });
   }
@@ -256,13 +255,13 @@ class HealthTest {
           var first = admin(world, 0).recover(List.of(N1, N2));
           var second = admin(world, 1).recover(List.of(N2, N1));
 
-          assertThat(List.of(get(world, first), get(world, second)))
+          assertThat(List.of(world.get(first), world.get(second)))
               .filteredOn(AdminResult.Refused.class::isInstance)
               .isNotEmpty()
               .allMatch(it -> it.toString().contains("the same list"));
           first = admin(world, 0).recover(List.of(N1, N2));
           second = admin(world, 1).recover(List.of(N1, N2));
-          assertThat(List.of(get(world, first), get(world, second)))
+          assertThat(List.of(world.get(first), world.get(second)))
               .allMatch(AdminResult.Done.class::isInstance);
         });
   }
@@ -274,7 +273,7 @@ class HealthTest {
         "",
         world -> {
           crash(world, 0, 2);
-          assertThat(get(world, admin(world, 1).recover(List.of(N2))))
+          assertThat(world.get(admin(world, 1).recover(List.of(N2))))
               .isInstanceOf(AdminResult.Done.class);
           world.pass(Duration.ofMinutes(10)); // n2 shows its list so long
           world.all().get(0).restart();
@@ -286,13 +285,13 @@ class HealthTest {
           world.lose(parcel -> false);
           world.pass(A_WHILE);
 
-          assertThat(get(world, store(world, 0).ring().client().replica().group().status()).term())
+          assertThat(world.get(store(world, 0).ring().client().replica().group().status()).term())
               .isLessThan(RaftReplica.TERMS_OF_LOST_MEMBERS);
-          assertThat(get(world, duringSilence))
+          assertThat(world.get(duringSilence))
               .isInstanceOf(AdminResult.Refused.class)
               .asString()
               .contains("n2 has continued it");
-          assertThat(get(world, admin(world, 0).recover(List.of(N1, N2))))
+          assertThat(world.get(admin(world, 0).recover(List.of(N1, N2))))
               .isInstanceOfSatisfying(
                   AdminResult.Done.class, done -> assertThat((List<?>) done.value()).hasSize(3));
         });
@@ -308,7 +307,7 @@ class HealthTest {
               new SimulatedNetwork.Block((from, to) -> from.equals(N1) || to.equals(N1));
           world.network().cut(block);
           world.pass(A_WHILE);
-          get(world, store(world, 3).ring().client().drain(N4));
+          world.get(store(world, 3).ring().client().drain(N4));
           world.pass(Duration.ofSeconds(2));
           assertThat(store(world, 3).ring().placement().orElseThrow().drained())
               .containsExactly(N4);
@@ -349,14 +348,7 @@ class HealthTest {
   }
 
   private static HealthAnswer canStop(StoreWorld world, NodeId node) {
-    return get(world, admin(world, 0).canStop(node));
-  }
-
-  private static <T> T get(StoreWorld world, CompletionStage<T> stage) {
-    CompletableFuture<T> result = stage.toCompletableFuture();
-    world.runAll();
-    world.await("there is no answer", result::isDone);
-    return result.join();
+    return world.get(admin(world, 0).canStop(node));
   }
 
   @Test

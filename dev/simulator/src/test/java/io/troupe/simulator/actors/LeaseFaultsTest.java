@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -38,17 +37,17 @@ class LeaseFaultsTest {
     run(
         world -> {
           List<Optional<Throwable>> losses = new ArrayList<>();
-          assertThat(answer(world, lease(world, 0).acquire(losses::add))).isTrue();
+          assertThat(world.get(lease(world, 0).acquire(losses::add))).isTrue();
           long first = token(world, 0);
-          assertThat(answer(world, lease(world, 1).acquire())).isFalse();
+          assertThat(world.get(lease(world, 1).acquire())).isFalse();
           world.pass(Duration.ofSeconds(15));
-          assertThat(answer(world, lease(world, 1).acquire())).as("renewed meanwhile").isFalse();
+          assertThat(world.get(lease(world, 1).acquire())).as("renewed meanwhile").isFalse();
           assertThat(token(world, 0)).isEqualTo(first);
 
           world.all().get(0).pause();
           long pausedNanos = world.time().nowNanos();
           while (lease(world, 0).checkLease()) {
-            assertThat(answer(world, lease(world, 1).acquire())).isFalse();
+            assertThat(world.get(lease(world, 1).acquire())).isFalse();
             world.pass(Duration.ofMillis(200));
           }
           insist(world, 1);
@@ -60,8 +59,8 @@ class LeaseFaultsTest {
           world.pass(Duration.ofSeconds(3));
           assertThat(losses).hasSize(1);
           assertThat(losses.get(0).orElseThrow()).hasMessageContaining("billing", "is lost");
-          assertThat(answer(world, lease(world, 0).release())).isTrue();
-          assertThat(answer(world, lease(world, 0).acquire())).isFalse();
+          assertThat(world.get(lease(world, 0).release())).isTrue();
+          assertThat(world.get(lease(world, 0).acquire())).isFalse();
           assertThat(lease(world, 1).checkLease()).isTrue();
         });
   }
@@ -114,7 +113,7 @@ class LeaseFaultsTest {
 
           world.all().get(0).crash(Loss.NOTHING);
           world.pass(Duration.ofSeconds(12));
-          assertThat(answer(world, lease(world, 1).acquire())).isTrue();
+          assertThat(world.get(lease(world, 1).acquire())).isTrue();
           assertThat(token(world, 1)).isGreaterThan(token);
         });
   }
@@ -127,8 +126,7 @@ class LeaseFaultsTest {
   /** Asks under a name that has never asked before. */
   private static boolean tryOnce(StoreWorld world, int node) {
     String owner = "run-" + world.time().nowNanos();
-    return answer(
-        world,
+    return world.get(
         LeaseProvider.get(system(world, node))
             .getLease(NAME, ReplicatedLease.CONFIG_PATH, owner)
             .acquire());
@@ -154,7 +152,7 @@ class LeaseFaultsTest {
 
           assertThat(revision(world)).as("taken, and given back").isEqualTo(2);
           assertThat(lease(world, owner).checkLease()).isFalse();
-          assertThat(answer(world, lease(world, other).acquire())).isTrue();
+          assertThat(world.get(lease(world, other).acquire())).isTrue();
         });
   }
 
@@ -171,7 +169,7 @@ class LeaseFaultsTest {
 
           world.all().get(leader).crash(Loss.NOTHING);
           for (int i = 0; i < 60; i++) {
-            assertThat(answer(world, impatient.acquire())).isFalse();
+            assertThat(world.get(impatient.acquire())).isFalse();
             world.pass(Duration.ofMillis(250));
           }
 
@@ -188,9 +186,9 @@ class LeaseFaultsTest {
             long before = token(world, 0);
             lease(world, 0).release();
             world.pass(Duration.ofNanos(1_000L * micros));
-            assertThat(answer(world, lease(world, 0).acquire())).isTrue();
+            assertThat(world.get(lease(world, 0).acquire())).isTrue();
             world.pass(Duration.ofMillis(100));
-            assertThat(answer(world, lease(world, 1).acquire())).isFalse();
+            assertThat(world.get(lease(world, 1).acquire())).isFalse();
             assertThat(token(world, 0)).isGreaterThan(before);
           }
         });
@@ -262,19 +260,12 @@ class LeaseFaultsTest {
 
   private static long revision(StoreWorld world) {
     var store = StateWriter.storeAt(NodeProcess.of(world.all().get(0)));
-    return answer(world, store.getObject("troupe-lease|" + NAME)).revision();
+    return world.get(store.getObject("troupe-lease|" + NAME)).revision();
   }
 
   private static void insist(StoreWorld world, int node) {
-    for (int i = 0; i < 100 && !answer(world, lease(world, node).acquire()); i++) {
+    for (int i = 0; i < 100 && !world.get(lease(world, node).acquire()); i++) {
       world.pass(Duration.ofMillis(200));
     }
-  }
-
-  private static <T> T answer(StoreWorld world, CompletionStage<T> stage) {
-    CompletableFuture<T> answer = stage.toCompletableFuture();
-    world.runAll();
-    world.await("there is no answer", answer::isDone);
-    return answer.join();
   }
 }

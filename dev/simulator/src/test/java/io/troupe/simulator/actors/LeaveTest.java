@@ -44,16 +44,16 @@ class LeaveTest {
         world -> {
           Placement before = placement(world);
           for (int node : List.of(3, 4)) {
-            leave(world, node);
+            world.shutDown(node);
             awaitEnd(world, node);
             world.all().get(node).restart();
           }
           world.pass(Duration.ofSeconds(10));
           assertThat(placement(world)).isEqualTo(before);
 
-          leave(world, 4);
+          world.shutDown(4);
           world.pass(NO_WAIT);
-          leave(world, 3);
+          world.shutDown(3);
           world.pass(Duration.ofMillis(1_900));
           assertThat(admin(world, 3).health().orElseThrow().problems().toString())
               .contains(
@@ -75,7 +75,7 @@ class LeaveTest {
         world -> {
           Placement before = placement(world);
           for (int node = 0; node < 5; node++) {
-            leave(world, node);
+            world.shutDown(node);
             world.pass(Duration.ofMillis(300));
           }
           world.pass(NO_WAIT);
@@ -94,7 +94,7 @@ class LeaveTest {
         "",
         world -> {
           for (int node = 2; node >= 0; node--) {
-            leave(world, node);
+            world.shutDown(node);
             world.pass(NO_WAIT);
             assertThat(running(world)).hasSize(node);
           }
@@ -114,7 +114,7 @@ class LeaveTest {
           world.network().cut(link);
           world.pass(Duration.ofSeconds(5));
 
-          leave(world, 0);
+          world.shutDown(0);
           world.pass(Duration.ofSeconds(12));
           assertThat(running(world)).containsExactly(0, 1, 2);
           assertThat(admin(world, 0).health().orElseThrow().problems().toString())
@@ -134,8 +134,8 @@ class LeaveTest {
         3,
         PATIENT + ", leave-timeout = 40s",
         world -> {
-          leave(world, 1);
-          leave(world, 2);
+          world.shutDown(1);
+          world.shutDown(2);
           world.pass(Duration.ofSeconds(20));
           assertThat(running(world)).containsExactly(0, 2);
           requireWrites(world);
@@ -144,7 +144,7 @@ class LeaveTest {
           world.pass(Duration.ofSeconds(12));
           assertThat(running(world)).containsExactly(0, 1);
 
-          leave(world, 1);
+          world.shutDown(1);
           world.pass(Duration.ofSeconds(38));
           assertThat(running(world)).containsExactly(0, 1);
           world.pass(NO_WAIT);
@@ -159,7 +159,7 @@ class LeaveTest {
         5,
         "",
         world -> {
-          leave(world, 4);
+          world.shutDown(4);
           awaitEnd(world, 4);
           NodeId cutOff = world.nodes().get(3);
           SimulatedNetwork.Block block = isolating(cutOff);
@@ -167,7 +167,7 @@ class LeaveTest {
           world.node(cutOff).crash(Loss.NOTHING);
           world.node(cutOff).restart();
           world.pass(Duration.ofSeconds(1));
-          leave(world, 3);
+          world.shutDown(3);
           world.pass(Duration.ofSeconds(4));
           world.network().mend(block);
           awaitEnd(world, 3);
@@ -182,8 +182,8 @@ class LeaveTest {
         5,
         "moves-at-once = 1",
         world -> {
-          leave(world, 3);
-          leave(world, 4);
+          world.shutDown(3);
+          world.shutDown(4);
           world.await("no member is removed", () -> placement(world).members().size() == 3);
           world.all().get(2).crash(Loss.EVERYTHING);
           awaitEnd(world, 3);
@@ -201,7 +201,7 @@ class LeaveTest {
         world -> {
           List<Integer> voters =
               placement(world).ringVoters().stream().map(world.nodes()::indexOf).toList();
-          voters.forEach(node -> leave(world, node));
+          voters.forEach(node -> world.shutDown(node));
           voters.forEach(node -> awaitEnd(world, node));
           requireWrites(world);
           awaitHolders(world, 3);
@@ -215,7 +215,7 @@ class LeaveTest {
         3,
         "replicas = 1",
         world -> {
-          leave(world, 2);
+          world.shutDown(2);
           awaitEnd(world, 2);
           requireWrites(world);
         });
@@ -246,7 +246,7 @@ class LeaveTest {
                   CoordinatedShutdown.PhaseServiceStop(),
                   "slow",
                   () -> new CompletableFuture<Done>());
-          leave(world, 3);
+          world.shutDown(3);
           world.pass(Duration.ofSeconds(2));
 
           admin(world, 0).drain(world.nodes().get(2));
@@ -283,7 +283,7 @@ class LeaveTest {
             if (node == leaving.get(0) && random.nextInt(4) == 0) {
               world.all().get(node).crash(Loss.EVERYTHING);
             } else {
-              leave(world, node);
+              world.shutDown(node);
             }
             world.pass(upTo(List.of(10, 3_000, 9_000).get(random.nextInt(3)), random));
           }
@@ -322,19 +322,5 @@ class LeaveTest {
 
   private static String withShards(String settings) {
     return "troupe.sharding { shards = " + SHARDS + "\n" + settings + "\n}";
-  }
-
-  /** Begins a node's shutdown, at whose end the process is gone. */
-  private static void leave(StoreWorld world, int node) {
-    CoordinatedShutdown shutdown = CoordinatedShutdown.get(world.life(node).system());
-    shutdown.addTask(
-        CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
-        "end",
-        () -> {
-          world.all().get(node).crash(Loss.NOTHING);
-          return new CompletableFuture<Done>();
-        });
-    shutdown.runAll(CoordinatedShutdown.jvmExitReason());
-    world.runAll();
   }
 }

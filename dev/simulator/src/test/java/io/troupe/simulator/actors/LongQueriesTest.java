@@ -113,7 +113,7 @@ class LongQueriesTest {
           writeStates(world, 300, 2);
           changed.complete(true);
 
-          assertThat(Stores.get(world, count)).isEqualTo(300);
+          assertThat(world.get(count)).isEqualTo(300);
         });
   }
 
@@ -138,8 +138,7 @@ class LongQueriesTest {
   }
 
   private static void writeStates(StoreWorld world, int count, long revision) {
-    Stores.get(
-        world,
+    world.get(
         Stages.all(
             IntStream.range(0, count)
                 .mapToObj(
@@ -181,6 +180,6 @@ class LongQueriesTest {
           .setSerializerId(BYTE_ARRAY_SERIALIZER);
     }
     Command command = Command.newBuilder().setAppend(append).build();
-    assertThat(Stores.get(world, Stores.shards(world, 0).of(id).write(command)).hasDone()).isTrue();
+    assertThat(world.get(Stores.shards(world, 0).of(id).write(command)).hasDone()).isTrue();
   }
 }

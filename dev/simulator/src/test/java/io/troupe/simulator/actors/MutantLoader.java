@@ -7,27 +7,35 @@ import java.util.List;
 import java.util.Set;
 
 /** Loads Troupe once more, with a planted bug. */
-final class MutantLoader extends ClassLoader {
+public final class MutantLoader extends ClassLoader {
+  /** A change of one class. */
+  public interface Bug {
+    /** Returns the end of the class's binary name. */
+    String inClass();
+
+    byte[] plant(byte[] original);
+  }
+
   private static final String OURS = "io.troupe.";
 
-  private final List<OmittedCall> bug;
-  private final Set<OmittedCall> planted = new HashSet<>();
+  private final List<? extends Bug> bug;
+  private final Set<Bug> planted = new HashSet<>();
 
   /**
    * @param bug one call, or several if the code has more than one guard against it
    */
-  MutantLoader(List<OmittedCall> bug) {
+  public MutantLoader(List<? extends Bug> bug) {
     super(MutantLoader.class.getClassLoader());
     this.bug = bug;
   }
 
-  /** Returns what a method of {@link MutantRun} does with the bug. */
-  String violation(String method, long seed) throws ReflectiveOperationException {
+  /** Returns what {@link MutantRun#violation} finds with the bug. */
+  public String violation(String run, long seed) throws ReflectiveOperationException {
     String found =
         (String)
             loadClass(MutantRun.class.getName())
-                .getDeclaredMethod(method, long.class)
-                .invoke(null, seed);
+                .getDeclaredMethod("violation", String.class, long.class)
+                .invoke(null, run, seed);
     if (!found.isEmpty() && !planted.containsAll(bug)) {
       throw new IllegalStateException("there is no such call: " + bug + "; yet " + found);
     }
@@ -52,7 +60,7 @@ final class MutantLoader extends ClassLoader {
         throw new ClassNotFoundException(name);
       }
       byte[] code = in.readAllBytes();
-      for (OmittedCall call : bug) {
+      for (Bug call : bug) {
         if (name.endsWith("." + call.inClass())) {
           code = call.plant(code);
           planted.add(call);

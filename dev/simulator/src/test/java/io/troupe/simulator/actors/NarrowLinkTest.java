@@ -64,12 +64,12 @@ class NarrowLinkTest {
 
   private static void write(StoreWorld world, int node, String id, int bytes) {
     NodeProcess client = NodeProcess.of(world.all().get(node));
-    Stores.get(world, StateWriter.storeAt(client).upsertObject(id, 1, "x".repeat(bytes), ""));
+    world.get(StateWriter.storeAt(client).upsertObject(id, 1, "x".repeat(bytes), ""));
   }
 
   private static List<GroupStatus> statuses(StoreWorld world, int node) {
     return StoreNode.get(world.life(node).system()).shards().replicas().stream()
-        .map(replica -> Stores.get(world, replica.group().status()))
+        .map(replica -> world.get(replica.group().status()))
         .toList();
   }
 

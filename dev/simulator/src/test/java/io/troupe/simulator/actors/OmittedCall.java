@@ -17,13 +17,16 @@ import org.objectweb.asm.Type;
  * @param call the name of the method that is not called
  * @param instead "true", or a method without parameters of the same object, or nothing
  */
-record OmittedCall(String inClass, String inMethod, String call, String instead) {
-  OmittedCall(String inClass, String inMethod, String call) {
-    this(inClass, inMethod, call, "");
+record OmittedCall(String inClass, String inMethod, String call, String instead)
+    implements MutantLoader.Bug {
+  /** Reads {@code CLASS:METHOD:CALL} or {@code CLASS:METHOD:CALL:INSTEAD}. */
+  static OmittedCall parse(String text) {
+    String[] parts = (text + ":").split(":", -1);
+    return new OmittedCall(parts[0], parts[1], parts[2], parts[3]);
   }
 
-  /** Returns the class with the bug. */
-  byte[] plant(byte[] original) {
+  @Override
+  public byte[] plant(byte[] original) {
     ClassReader reader = new ClassReader(original);
     ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
     AtomicInteger omitted = new AtomicInteger();
@@ -92,11 +95,5 @@ record OmittedCall(String inClass, String inMethod, String call, String instead)
         }
       };
     }
-  }
-
-  @Override
-  public String toString() {
-    String otherwise = instead.isEmpty() ? "" : ", but has " + instead;
-    return inClass + "." + inMethod + " does not call " + call + otherwise;
   }
 }

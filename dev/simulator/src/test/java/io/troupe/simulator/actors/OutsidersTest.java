@@ -143,7 +143,7 @@ class OutsidersTest {
     assertThat(diaries.rows()).isEmpty();
     diaries.write("anna", "x");
     ShardingAdmin admin = ShardingAdmin.get(diaries.system(0));
-    assertThat(Stores.get(world, admin.backup(backups, true, progress -> {})))
+    assertThat(world.get(admin.backup(backups, true, progress -> {})))
         .isInstanceOf(AdminResult.Done.class);
 
     world.all().forEach(node -> node.crash(Loss.EVERYTHING));
@@ -276,13 +276,11 @@ class OutsidersTest {
   }
 
   private static AdminResult<?> leaveOut(StoreWorld world, Diaries diaries, String id) {
-    return Stores.get(
-        world, ShardingAdmin.get(diaries.system(1)).leaveOutOfView("texts", "Diary", id));
+    return world.get(ShardingAdmin.get(diaries.system(1)).leaveOutOfView("texts", "Diary", id));
   }
 
   private static StoredViews.Summary summary(StoreWorld world, Diaries diaries) {
-    return Stores.get(world, StoredViews.ofOpenStore(diaries.system(2)).orElseThrow().list())
-        .get(0);
+    return world.get(StoredViews.ofOpenStore(diaries.system(2)).orElseThrow().list()).get(0);
   }
 
   @Test

@@ -221,8 +221,8 @@ final class Payers {
   }
 
   List<StoredDelivery> stuck(DeliveryFilter filter) {
-    return Stores.get(
-            world,
+    return world
+        .get(
             StuckDeliveries.read(world.life(0).system(), filter, Optional.empty(), 100)
                 .orElseThrow())
         .items();

@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.Stores.get;
 import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,15 +55,15 @@ class PlacesTest {
   private void move(StoreWorld world) {
     ShardingAdmin admin = ShardingAdmin.get(world.life(1).system());
     world.await("n4 lacks its share", () -> heldBy(world, N4) >= SHARE);
-    assertThat(get(world, admin.drain(N4))).isInstanceOf(AdminResult.Done.class);
+    assertThat(world.get(admin.drain(N4))).isInstanceOf(AdminResult.Done.class);
     world.await("n4 holds a shard", () -> heldBy(world, N4) == 0);
     assertThat(counters.countAll(world, 0)).isTrue();
     Offset beforeMoves = events(world, 0, Offset.noOffset()).get(Counters.IDS.size() - 1).offset();
 
-    assertThat(get(world, admin.admit(N4))).isInstanceOf(AdminResult.Done.class);
+    assertThat(world.get(admin.admit(N4))).isInstanceOf(AdminResult.Done.class);
     world.await("n4 lacks its share", () -> heldBy(world, N4) >= SHARE);
     assertThat(counters.countAll(world, 3)).isTrue();
-    assertThat(get(world, admin.drain(N1))).isInstanceOf(AdminResult.Done.class);
+    assertThat(world.get(admin.drain(N1))).isInstanceOf(AdminResult.Done.class);
     world.await("n1 holds a shard", () -> heldBy(world, N1) == 0);
     assertThat(counters.countAll(world, 0)).isTrue();
     world.all().get(0).crash(Loss.NOTHING);
@@ -90,8 +89,7 @@ class PlacesTest {
 
   private static List<EventEnvelope<Long>> events(StoreWorld world, int node, Offset after) {
     ActorSystem<?> system = world.life(node).system();
-    return get(
-        world,
+    return world.get(
         PersistenceQuery.get(system)
             .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
             .<Long>currentEventsBySlices("Test", 0, 1023, after)

@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.Stores.get;
 import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -45,7 +44,7 @@ class RememberedIdsTest {
           Shard shard = shards(world, world.nodes().indexOf(starts.get(2))).of("Test|a");
           Remember.Builder late =
               Remember.newBuilder().setType("Test").addEntityIds("a").setForget(true).setTerm(1);
-          get(world, shard.write(Command.newBuilder().setRemember(late).build()));
+          world.get(shard.write(Command.newBuilder().setRemember(late).build()));
           assertThat(remembered(world, shard)).containsExactly("a");
         });
   }
@@ -79,7 +78,7 @@ class RememberedIdsTest {
   private static List<String> remembered(StoreWorld world, Shard shard) {
     Query query =
         Query.newBuilder().setRemembered(ReadRemembered.newBuilder().setType("Test")).build();
-    return get(world, shard.read(query)).getItemsList().stream()
+    return world.get(shard.read(query)).getItemsList().stream()
         .map(Item::getPersistenceId)
         .toList();
   }

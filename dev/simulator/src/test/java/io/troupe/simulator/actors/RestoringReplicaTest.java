@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.Stores.get;
 import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -180,7 +179,7 @@ class RestoringReplicaTest {
   }
 
   private static GroupStatus status(StoreWorld world, int node) {
-    return get(world, shard(world, node).group().status());
+    return world.get(shard(world, node).group().status());
   }
 
   private static void whileCutOff(StoreWorld world, int node, Runnable action) {

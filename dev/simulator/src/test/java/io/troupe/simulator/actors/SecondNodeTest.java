@@ -135,7 +135,7 @@ class SecondNodeTest {
   }
 
   private static <T> void requireDone(StoreWorld world, CompletionStage<AdminResult<T>> job) {
-    assertThat(Stores.get(world, job)).isInstanceOf(AdminResult.Done.class);
+    assertThat(world.get(job)).isInstanceOf(AdminResult.Done.class);
   }
 
   private static void leave(StoreWorld world, int node) {

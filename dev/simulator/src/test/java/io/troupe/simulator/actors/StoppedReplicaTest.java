@@ -30,8 +30,8 @@ class StoppedReplicaTest {
 
     assertThat(counters.countAll(world, 0)).isTrue();
     assertThat(
-            Stores.get(
-                    world,
+            world
+                .get(
                     Views.get(world.life(0).system())
                         .entities(
                             EntityTypeKey.create(String.class, "Test"), 100, Optional.empty()))

@@ -1,56 +1,40 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.ActorSimulations.CONNECTIONS;
-import static io.troupe.simulator.actors.ActorSimulations.STORE;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 import io.troupe.simulator.Coverage;
-import java.util.List;
+import io.troupe.simulator.Recipe;
+import io.troupe.simulator.hunt.Simulation;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
-/** The plugins of the sharded store through long outages. */
+/** The runs of {@code store-runs.txt}. One run takes seconds, so most are left to the hunt. */
 class StoreSimulationTest {
-
-  /** One run takes seconds, so the others are left to the hunt. */
-  private static final int SEED = 5;
-
-  @Test
-  void nothing_is_lost_and_all_goes_on_after_outages() {
-    Coverage coverage = STORE.run(SEED).coverage();
-
-    assertReached(
-        coverage,
-        List.of(
-            StoreCase.RECOVERED_FROM_SNAPSHOT,
-            StoreCase.RECOVERED_MANY_PAGES,
-            StoreCase.RECOVERED_AFTER_DELETING_ALL,
-            StoreCase.LARGE_OBJECT_READ,
-            StoreCase.EVENT_PROJECTED,
-            StoreCase.REQUEST_ARRIVED_LATE));
+  @TestFactory
+  Stream<DynamicTest> the_features_keep_their_promises_together() throws IOException {
+    return runsOf("verify");
   }
 
-  @Test
+  @TestFactory
   @Tag("ci")
-  void a_paused_node_fills_two_damaged_ones_whose_logs_reach_back_to_its_state() {
-    assertThatNoException().isThrownBy(() -> STORE.run(814545144));
+  Stream<DynamicTest> so_they_do_in_further_runs() throws IOException {
+    return runsOf("ci");
   }
 
-  @Test
-  @Tag("ci")
-  void all_goes_on_after_outages_that_leave_silent_connections() {
-    Coverage coverage = new Coverage();
-    for (int seed = 1;
-        seed <= 6 && !CONNECTIONS.missing(coverage.others().keySet()).isEmpty();
-        seed++) {
-      coverage.add(CONNECTIONS.run(seed).coverage());
-    }
-
-    assertThat(CONNECTIONS.missing(coverage.others().keySet())).isEmpty();
+  private static Stream<DynamicTest> runsOf(String suite) throws IOException {
+    return PlantedBugsTest.rows("/store-runs.txt")
+        .filter(it -> it[0].equals(suite))
+        .map(it -> DynamicTest.dynamicTest(it[1] + " " + it[2], () -> run(it)));
   }
 
-  private static void assertReached(Coverage coverage, List<StoreCase> cases) {
-    assertThat(cases).filteredOn(each -> coverage.of(each.name()) == 0).as("never seen").isEmpty();
+  private static void run(String[] row) {
+    Recipe recipe = Recipe.parse(row[1] + "/horizon=15000/with=" + row[2]);
+    Coverage coverage = StoreSimulations.STORE.run(recipe, Optional.empty()).coverage();
+
+    assertThat(Simulation.happened(coverage)).as("%s", recipe).contains(row[3].split(" "));
   }
 }

@@ -87,12 +87,6 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   }
 
   @Override
-  void begin() {}
-
-  @Override
-  void renew(ActorNode<ActorRef<ShardingEnvelope<String>>> node) {}
-
-  @Override
   void recover() {
     test.accept(this);
   }

@@ -6,8 +6,6 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.client.Shards;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 
 /** Asks the nodes of a {@link StoreWorld}. */
 final class Stores {
@@ -29,16 +27,6 @@ final class Stores {
         .getEventBuilder()
         .setSerializerId(BYTE_ARRAY_SERIALIZER);
     Command command = Command.newBuilder().setAppend(append).build();
-    assertThat(get(world, shards(world, node).of(id).write(command)).hasDone()).isTrue();
-  }
-
-  /** Lets time pass until a stage has its result. */
-  static <T> T get(StoreWorld world, CompletionStage<T> stage) {
-    // Without an executor, a stage that comes from Scala would take a thread of its own.
-    CompletableFuture<T> result =
-        stage.thenApplyAsync(value -> value, Runnable::run).toCompletableFuture();
-    world.runAll();
-    world.await("there is no answer", result::isDone);
-    return result.join();
+    assertThat(world.get(shards(world, node).of(id).write(command)).hasDone()).isTrue();
   }
 }

@@ -64,12 +64,13 @@ class TakingBackupsTest {
           CompletableFuture<AdminResult<Backup>> first = begin(0, progress -> {});
           world.pass(Duration.ofSeconds(1));
 
-          assertThat(List.of(await(begin(0, progress -> {})), await(begin(1, progress -> {}))))
+          assertThat(
+                  List.of(world.get(begin(0, progress -> {})), world.get(begin(1, progress -> {}))))
               .allMatch(it -> it instanceof AdminResult.Refused)
               .allMatch(it -> it.toString().contains("a backup is running on node n1"));
 
           world.all().get(0).crash(Loss.NOTHING);
-          assertThat(await(first)).isInstanceOf(AdminResult.Unknown.class);
+          assertThat(world.get(first)).isInstanceOf(AdminResult.Unknown.class);
           assertThat(listed()).isEmpty();
 
           world.pass(Duration.ofSeconds(5));
@@ -89,7 +90,7 @@ class TakingBackupsTest {
         () -> {
           CutStep.Builder hold =
               CutStep.newBuilder().setKind(CutStep.Kind.HOLD).setCut(1).setWaitMillis(50);
-          await(shards(0).of("id").write(Command.newBuilder().setCutStep(hold).build()));
+          world.get(shards(0).of("id").write(Command.newBuilder().setCutStep(hold).build()));
           long beganNanos = world.time().nowNanos();
 
           put(1, "id", 1);
@@ -116,7 +117,7 @@ class TakingBackupsTest {
           put(0, "id", 1);
           world.await("no problem shows", () -> problems(0).size() + problems(1).size() == 4);
           assertThat(problems(1).get(0)).contains("has failed", target.toString());
-          assertThat(await(begin(2, progress -> {})).toString()).contains(target.toString());
+          assertThat(world.get(begin(2, progress -> {})).toString()).contains(target.toString());
 
           assertThat(target.toFile().delete()).isTrue();
           world.await("the problem stays", () -> problems(0).isEmpty() && problems(1).isEmpty());
@@ -363,7 +364,7 @@ class TakingBackupsTest {
         3,
         "troupe.compatibility.max-level = 1",
         () ->
-            assertThat(await(begin(0, progress -> {})))
+            assertThat(world.get(begin(0, progress -> {})))
                 .isInstanceOf(AdminResult.Refused.class)
                 .asString()
                 .contains("troupe.compatibility.max-level"));
@@ -463,7 +464,7 @@ class TakingBackupsTest {
             .setChange(++changes)
             .setState(Serialized.newBuilder().setPayload(ByteString.copyFrom(new byte[bytes])));
     Command command = Command.newBuilder().setChangeState(change).build();
-    assertThat(await(shards(node).of(id).write(command)).hasDone()).isTrue();
+    assertThat(world.get(shards(node).of(id).write(command)).hasDone()).isTrue();
   }
 
   private CompletableFuture<AdminResult<Backup>> begin(int node, Consumer<Progress> progress) {
@@ -472,15 +473,8 @@ class TakingBackupsTest {
         .toCompletableFuture();
   }
 
-  private <T> T await(CompletionStage<T> stage) {
-    CompletableFuture<T> result = stage.toCompletableFuture();
-    world.runAll();
-    world.await("there is no result", result::isDone);
-    return result.join();
-  }
-
   private Backup done(CompletionStage<AdminResult<Backup>> backup) {
-    AdminResult<Backup> result = await(backup);
+    AdminResult<Backup> result = world.get(backup);
     assertThat(result).isInstanceOf(AdminResult.Done.class);
     return ((AdminResult.Done<Backup>) result).value();
   }
@@ -496,10 +490,6 @@ class TakingBackupsTest {
   }
 
   private BackupContent contentOf(Backup backup) {
-    try {
-      return BackupOperator.contentOf(target(), backup);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BackupOperator.contentOf(target(), backup);
   }
 }

@@ -19,8 +19,6 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -91,12 +89,6 @@ final class WideWorld extends ActorWorld<ShardingAdmin> {
   }
 
   @Override
-  void begin() {}
-
-  @Override
-  void renew(ActorNode<ShardingAdmin> node) {}
-
-  @Override
   void recover() {
     all().stream().skip(founders).forEach(node -> node.crash(Loss.NOTHING));
     test.accept(this);
@@ -121,13 +113,6 @@ final class WideWorld extends ActorWorld<ShardingAdmin> {
       assertThat(second).as("seconds until " + what).isLessThan(MAX_SECONDS);
       pass(Duration.ofSeconds(1));
     }
-  }
-
-  <T> T get(CompletionStage<T> stage) {
-    CompletableFuture<T> result = stage.toCompletableFuture();
-    runAll();
-    await("there is no answer", result::isDone);
-    return result.join();
   }
 
   /** Runs a phase, and prints and returns its traffic. Each message must fit a frame of Artery. */

@@ -111,6 +111,14 @@ final class Hunt {
       String notice =
           "FAILED %s %d: %s%n  report: %s%n  repeat: %s"
               .formatted(label, run.seed(), reason, report, run.simulation().command(run.seed()));
+      notice +=
+          failed
+              .output()
+              .lines()
+              .filter(it -> it.startsWith(Simulation.SHRUNK))
+              .findFirst()
+              .map("\n  "::concat)
+              .orElse("");
       out.println(notice);
       results.failed(run, nanos, notice);
       Files.createDirectories(reports);

@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -32,7 +33,15 @@ final class HuntCommand {
   }
 
   private static Callable<Boolean> parse(List<String> arguments, PrintStream out) {
-    if (arguments.indexOf("--repeat") != 0) {
+    if (arguments.indexOf("--changes") == 0) {
+      Iterator<String> words = arguments.listIterator(1);
+      return new ChangeHunt(
+              Options.number("SEED", words),
+              Options.number("COUNT", words),
+              Options.number("SECONDS", words),
+              out)
+          ::run;
+    } else if (arguments.indexOf("--repeat") != 0) {
       return new Hunt(Options.parse(arguments), () -> new WorkerJvm(Worker.class), REPORTS, out)
           ::run;
     } else if (arguments.size() < 3 || arguments.size() > 4) {

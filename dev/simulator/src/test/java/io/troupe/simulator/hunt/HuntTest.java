@@ -154,7 +154,7 @@ class HuntTest {
 
   /** A simulation has that name, or is a test that draws from a seed which it is given. */
   private static boolean isSimulation(JavaClass type) {
-    return type.getSimpleName().matches(".+Simulation")
+    return type.getSimpleName().matches("(?!Entity).+Simulation")
         || (type.getSimpleName().endsWith("Test")
             && type.getConstructorCallsFromSelf().stream()
                 .filter(

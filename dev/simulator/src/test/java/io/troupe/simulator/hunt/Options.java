@@ -25,6 +25,7 @@ record Options(
         --seeds N        end when each simulation has run N seeds
         --limit SECONDS  a run that takes longer has failed; default: 600
         --twice          run each seed in two JVMs, and fail if the runs differ
+      or:    dev/hunt --changes SEED COUNT SECONDS
       or:    dev/hunt --repeat NAME SCENARIO [TRACE_FILE]\
       """;
 
@@ -64,7 +65,7 @@ record Options(
     return words.next();
   }
 
-  private static int number(String option, Iterator<String> words) {
+  static int number(String option, Iterator<String> words) {
     String value = value(option, words);
     if (!value.matches("[1-9][0-9]{0,8}")) {
       throw new IllegalArgumentException(

@@ -3,6 +3,7 @@ package io.troupe.simulator.hunt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.simulator.actors.ActorSimulations;
+import io.troupe.simulator.actors.StoreSimulations;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -11,17 +12,11 @@ import org.junit.jupiter.api.Test;
 
 /** L5: a run depends on its seed alone. */
 class RepeatedSeedsTest {
-  private static final long SEED = 4;
+  private static final long SEED = 3;
 
   @Test
   void a_seed_of_a_group_gives_the_same_run_again() {
     requireSameRunAgain(ActorSimulations.GROUP);
-  }
-
-  @Test
-  @Tag("ci")
-  void a_seed_of_entities_gives_the_same_run_again() {
-    requireSameRunAgain(ActorSimulations.ENTITIES);
   }
 
   private static void requireSameRunAgain(Simulation simulation) {
@@ -38,8 +33,8 @@ class RepeatedSeedsTest {
 
   @Test
   @Tag("ci")
-  void so_do_projections_and_mends_with_their_backups_and_restores() throws IOException {
-    requireSameRuns(List.of(ActorSimulations.PROJECTIONS, ActorSimulations.MENDS));
+  void so_does_the_store() throws IOException {
+    requireSameRuns(List.of(StoreSimulations.STORE));
   }
 
   /** The other JVM runs the simulations in the opposite order. */

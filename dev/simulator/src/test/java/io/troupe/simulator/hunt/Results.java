@@ -44,7 +44,7 @@ final class Results {
     return rows.entrySet().stream()
         .filter(it -> it.getValue().begun < options.seeds())
         .filter(it -> it.getValue().failures.size() < MAX_FAILURES)
-        .min(Comparator.comparingDouble(it -> it.getValue().expectedNanos()))
+        .min(Comparator.comparingDouble(it -> it.getValue().expectedNanos() / it.getKey().shares()))
         .map(it -> new Run(it.getKey(), options.firstSeed() + it.getValue().begun++));
   }
 

@@ -5,6 +5,7 @@ import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.actors.ActorSimulations;
+import io.troupe.simulator.actors.StoreSimulations;
 import io.troupe.simulator.downing.DowningSimulations;
 import io.troupe.simulator.group.SimulationResult;
 import io.troupe.simulator.paxos.PaxosSimulations;
@@ -20,25 +21,31 @@ import java.util.stream.Stream;
 /** A kind of run that a seed determines. Each is a constant of one of the enums in {@link #all}. */
 public interface Simulation {
 
+  /** Begins the line of a report that has the command of the shrunk run. */
+  String SHRUNK = "shrunk: ";
+
   static List<Simulation> all() {
     return Stream.<Simulation[]>of(
             RaftSimulations.values(),
             PaxosSimulations.values(),
             DowningSimulations.values(),
-            ActorSimulations.values())
+            ActorSimulations.values(),
+            new Simulation[] {StoreSimulations.STORE})
         .flatMap(Stream::of)
         .toList();
   }
 
   static Simulation named(String label) {
-    return all().stream()
+    List<Simulation> known =
+        Stream.concat(all().stream(), Stream.of(StoreSimulations.values())).distinct().toList();
+    return known.stream()
         .filter(it -> it.label().equals(label))
         .findFirst()
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
                     "there is no simulation '%s': choose from %s"
-                        .formatted(label, all().stream().map(Simulation::label).toList())));
+                        .formatted(label, known.stream().map(Simulation::label).toList())));
   }
 
   /** Returns the name of the constant. */
@@ -66,6 +73,21 @@ public interface Simulation {
     } catch (AssertionError | RuntimeException failure) {
       throw new AssertionError(failure + "\nrepeat: " + command(seed), failure);
     }
+  }
+
+  /** Runs a recipe as it is, and returns what it finds. */
+  default Optional<InvariantViolation> violationOf(Recipe recipe) {
+    try {
+      run(recipe, Optional.empty());
+      return Optional.empty();
+    } catch (InvariantViolation found) {
+      return Optional.of(found);
+    }
+  }
+
+  /** Returns its shares of a hunt's time. */
+  default int shares() {
+    return 1;
   }
 
   /** Runs consecutive seeds, and returns what happened in all of them. */

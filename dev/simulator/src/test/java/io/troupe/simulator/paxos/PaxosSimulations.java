@@ -79,15 +79,6 @@ public enum PaxosSimulations implements Simulation {
     }
   }
 
-  private Optional<InvariantViolation> violationOf(Recipe recipe) {
-    try {
-      run(recipe, Optional.empty());
-      return Optional.empty();
-    } catch (InvariantViolation violation) {
-      return Optional.of(violation);
-    }
-  }
-
   @Override
   public List<String> missing(Set<String> happened) {
     return Simulation.missing(Stream.concat(EXPECTED.stream(), cases.stream()), happened);

@@ -1,0 +1,77 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.simulator.InvariantViolation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+
+/**
+ * Within ten seconds of the end of an outage, every shard must take writes from every node (L8),
+ * and all nodes must reach each other (L16). No process is restarted for that (L6).
+ */
+record ServiceCheck(StoreSimulation world) {
+  private static final Duration LIMIT = Duration.ofSeconds(10);
+
+  void run() {
+    long dueNanos = world.time().nowNanos() + LIMIT.toNanos();
+    Set<String> waiting = new TreeSet<>();
+    for (NodeProcess process : world.processes()) {
+      String unknown = "any shard at " + process.node();
+      waiting.add(unknown);
+      StoreNode.get(process.system())
+          .shards()
+          .open()
+          .thenAccept(
+              shards -> {
+                shards.all().forEach(shard -> probe(process, shards, shard.number(), waiting));
+                waiting.remove(unknown);
+              });
+    }
+    requireNone("L8", "no write is taken by ", () -> waiting, dueNanos);
+    requireNone("L16", "", this::strangers, dueNanos);
+    for (NodeProcess at : world.processes()) {
+      at.life()
+          .failure()
+          .ifPresent(why -> world.fail("L6", at.node() + " has stopped for good: " + why));
+    }
+  }
+
+  private void requireNone(
+      String invariant, String what, Supplier<Collection<String>> left, long dueNanos) {
+    world.await(
+        "time stands still", () -> left.get().isEmpty() || world.time().nowNanos() > dueNanos);
+    if (!left.get().isEmpty()) {
+      throw new InvariantViolation(
+          invariant, LIMIT.toSeconds() + " s after an outage, " + what + left.get());
+    }
+  }
+
+  private List<String> strangers() {
+    List<String> strangers = new ArrayList<>();
+    for (ActorNode<NodeId> node : world.all()) {
+      ReplicaHost host = ReplicaHost.get(NodeProcess.of(node).system());
+      for (NodeId peer : world.nodes()) {
+        if (!host.isReachable(peer) || world.connections().isStuck(node.id(), peer)) {
+          strangers.add(node.id() + " does not reach " + peer);
+        }
+      }
+    }
+    return strangers;
+  }
+
+  private void probe(NodeProcess process, Shards shards, int shard, Set<String> waiting) {
+
+    String what = "shard " + shard + " at " + process.node();
+    waiting.add(what);
+    StateWriter.writeTo(process, shards, shard, () -> "probe-" + world.nextId())
+        .thenRun(() -> waiting.remove(what));
+  }
+}

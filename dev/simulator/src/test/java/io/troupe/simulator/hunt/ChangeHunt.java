@@ -1,0 +1,94 @@
+package io.troupe.simulator.hunt;
+
+import io.troupe.simulator.Coverage;
+import io.troupe.simulator.actors.MutantLoader;
+import io.troupe.simulator.actors.StoreSimulations;
+import io.troupe.simulator.group.SimulationResult;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Draws {@link LineChange}s of the store's code, and gives the simulation some time for each. */
+record ChangeHunt(int seed, int count, int seconds, PrintStream out) {
+  private static final Path CLASSES =
+      Path.of("sharding/target/classes/io/troupe/sharding/internal");
+
+  /** The packages with the promises that the simulation checks. */
+  private static final String STORE =
+      "(shard|plugins|backup|lease|mend|entity\\.(delivery|hosting|link|once|routing|views))\\..*\\.class";
+
+  /** The program of a JVM with one change. */
+  public static void main(String[] arguments) throws IOException {
+    MutantLoader mutant =
+        new MutantLoader(
+            List.of(new LineChange(System.getProperty("class"), Integer.getInteger("place"))));
+    Worker.serve(
+        (label, seed) -> {
+          try {
+            String found = mutant.violation(label, seed);
+            if (!found.isEmpty()) {
+              throw new AssertionError(found);
+            }
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+          }
+          Coverage coverage = new Coverage();
+          coverage.count(LineChange.REACHED, Boolean.getBoolean(LineChange.REACHED) ? 1 : 0);
+          return new SimulationResult(0, 0, 0, coverage, 0);
+        });
+  }
+
+  boolean run() throws IOException {
+    List<Map.Entry<LineChange, String>> all = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(CLASSES)) {
+      for (Path file : files.sorted().toList()) {
+        String name = CLASSES.relativize(file).toString().replace(File.separatorChar, '.');
+        List<String> texts =
+            name.matches(STORE) ? LineChange.allIn(Files.readAllBytes(file)) : List.of();
+        IntStream.range(0, texts.size())
+            .forEach(
+                it ->
+                    all.add(
+                        Map.entry(new LineChange(name.replace(".class", ""), it), texts.get(it))));
+      }
+    }
+    Collections.shuffle(all, new Random(seed));
+    for (var change : all.subList(0, Math.min(count, all.size()))) {
+      out.printf(
+          "%s, %s: %s%n", change.getKey().inClass(), change.getValue(), hunt(change.getKey()));
+    }
+    return true;
+  }
+
+  private String hunt(LineChange change) throws IOException {
+    long endNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+    boolean isReached = false;
+    int runs = 0;
+    try (WorkerJvm jvm =
+        new WorkerJvm(
+            ChangeHunt.class,
+            "-XX:TieredStopAtLevel=1",
+            "-Dclass=" + change.inClass(),
+            "-Dplace=" + change.place())) {
+      while (System.nanoTime() - endNanos < 0) {
+        Outcome outcome =
+            jvm.run(StoreSimulations.STORE, ++runs, Duration.ofSeconds(Math.max(seconds, 120)));
+        if (outcome instanceof Outcome.Failed failed) {
+          return "FOUND by seed %d: %.200s".formatted(runs, failed.reason());
+        }
+        isReached |= ((Outcome.Passed) outcome).happened().contains(LineChange.REACHED);
+      }
+    }
+    return (isReached ? "SURVIVED " : "NOT REACHED in ") + runs + " runs";
+  }
+}
