@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  *
  * <p>The first node and the leader may be ready at the same moment. So a node first becomes a
  * {@linkplain #isCandidate candidate}, and then asks the other nodes again. Of two candidates, at
- * least one hears of the other, however slow they are. The first node then gives way.
+ * least one hears of the other. The one with the higher address then gives way.
  */
 final class Forming {
   /** The number of rounds for which an answer counts. */
@@ -50,7 +50,10 @@ final class Forming {
    */
   record Listed(Set<String> addresses, boolean isComplete) {}
 
-  /** The place of another node. A node of an earlier release is never a candidate. */
+  /**
+   * The place of a node. The names are sent to other nodes. A node of an earlier release is never a
+   * candidate.
+   */
   enum Standing {
     OUTSIDE,
     CANDIDATE,
@@ -59,6 +62,7 @@ final class Forming {
 
   private record Answer(Standing standing, long asked, long received) {}
 
+  private final String ownAddress;
   private final long roundsToWait;
   private final Map<String, Answer> answers = new HashMap<>();
   private long round;
@@ -70,7 +74,8 @@ final class Forming {
   /**
    * @param roundsToWait for silent nodes
    */
-  Forming(long roundsToWait) {
+  Forming(String ownAddress, long roundsToWait) {
+    this.ownAddress = ownAddress;
     this.roundsToWait = roundsToWait;
   }
 
@@ -85,15 +90,24 @@ final class Forming {
    * @param asked the round of the question
    */
   void onAnswer(String address, long asked, Standing standing) {
-    if (answers.put(address, new Answer(standing, asked, round)) == null) {
+    Answer earlier = answers.get(address);
+    if (earlier == null) {
       lastNewcomer = round;
+    }
+    // Answers take different numbers of messages, and so can overtake each other.
+    if (earlier == null || asked >= earlier.asked()) {
+      answers.put(address, new Answer(standing, asked, round));
     }
   }
 
   /** Returns the addresses that have just answered as members, sorted. */
   List<String> members() {
+    return addressesOf(Standing.MEMBER);
+  }
+
+  private List<String> addressesOf(Standing standing) {
     return answers.entrySet().stream()
-        .filter(answer -> answer.getValue().standing() == Standing.MEMBER)
+        .filter(answer -> answer.getValue().standing() == standing)
         .map(Map.Entry::getKey)
         .sorted()
         .toList();
@@ -107,9 +121,9 @@ final class Forming {
    */
   boolean decide(Nodes known, boolean isFirst, boolean leads) {
     boolean hasMembers = !members().isEmpty();
-    boolean hasRival =
-        answers.values().stream().anyMatch(it -> it.standing() == Standing.CANDIDATE);
-    if (hasMembers || hasRival || !isFirst || !areAllOutside(known)) {
+    List<String> rivals = addressesOf(Standing.CANDIDATE);
+    boolean givesWay = rivals.stream().anyMatch(rival -> rival.compareTo(ownAddress) < 0);
+    if (hasMembers || givesWay || !isFirst || !areAllOutside(known)) {
       lastNotFirstOfAll = round;
     }
     if (hasMembers || !leads || !isMajority(known, outsideAfter(0))) {
@@ -121,13 +135,21 @@ final class Forming {
 
     // A newcomer may be the last node that the first node has waited for.
     boolean isSettled = round - lastNewcomer > ANSWER_ROUNDS;
-    if (round <= leaderFrom || !isSettled || !areEnough(known, outsideAfter(leaderFrom))) {
+    if (givesWay
+        || round <= leaderFrom
+        || !isSettled
+        || !areEnough(known, outsideAfter(leaderFrom))) {
       lastNotReadyLeader = round;
     }
     // The questions of a round are asked before its decision.
     long candidateFrom = lastNotReadyLeader + 1;
-    return (round > firstFrom && areAll(known, outsideAfter(firstFrom)))
-        || (round > candidateFrom && !hasRival && areEnough(known, outsideAfter(candidateFrom)));
+    return rivals.isEmpty()
+        && (haveAllAnsweredAfter(firstFrom) || haveAllAnsweredAfter(candidateFrom));
+  }
+
+  /** A node that answers may be a candidate, even if the gateway does not hear it. */
+  private boolean haveAllAnsweredAfter(long earlierRound) {
+    return round > earlierRound && outsideAfter(earlierRound).containsAll(answers.keySet());
   }
 
   /** Returns whether other nodes must be told, before the next round, that this node may form. */

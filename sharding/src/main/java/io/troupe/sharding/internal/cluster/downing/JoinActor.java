@@ -25,10 +25,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorIdentity;
-import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Identify;
@@ -50,7 +51,6 @@ import scala.jdk.javaapi.CollectionConverters;
 final class JoinActor extends AbstractActorWithTimers {
   private static final Logger LOG = LoggerFactory.getLogger(JoinActor.class);
   private static final Duration ROUND = Duration.ofMillis(250);
-  private static final String DISPATCHER = "troupe.io-dispatcher";
   private static final String MAY_FORM = "pekko.management.cluster.bootstrap.new-cluster-enabled";
 
   /** The number of times Pekko's {@code seed-node-timeout} that a silent node is waited for. */
@@ -59,8 +59,11 @@ final class JoinActor extends AbstractActorWithTimers {
   /** Ends a question that asks a member for the mark of a possible stranger. */
   private static final String FOR_MARK = " mark";
 
-  /** The child that a candidate has. It also ends the question for that child. */
-  private static final String CANDIDATE = "candidate";
+  /** Ends a question for the {@link StandingActor}, which earlier releases lack. */
+  private static final String FOR_STANDING = " standing";
+
+  private static final Pattern STANDING =
+      Pattern.compile("(\\d{1,18}) (\\S+) (OUTSIDE|CANDIDATE|MEMBER)");
 
   private record Round() {}
 
@@ -77,11 +80,11 @@ final class JoinActor extends AbstractActorWithTimers {
       seeds.stream().filter(seed -> !seed.equals(ownAddress)).toList();
   private final boolean isFirstSeed = seeds.indexOf(ownAddress) == 0;
   private final long roundsToWait = millisToWait() / ROUND.toMillis();
-  private final Forming forming = new Forming(roundsToWait);
+  private final Forming forming = new Forming(ownAddress, roundsToWait);
   private List<String> joining = List.of();
   private boolean hasStartedStore;
   private boolean hasHandedBack;
-  private boolean isCandidate;
+  private volatile boolean isCandidate;
 
   /** Members that may be strangers. They are not joined, and keep this node from forming. */
   private final Set<String> doubtful = new HashSet<>();
@@ -91,7 +94,8 @@ final class JoinActor extends AbstractActorWithTimers {
   }
 
   static Props props(LocalStore store) {
-    return Props.create(JoinActor.class, () -> new JoinActor(store)).withDispatcher(DISPATCHER);
+    return Props.create(JoinActor.class, () -> new JoinActor(store))
+        .withDispatcher("troupe.io-dispatcher");
   }
 
   /** Returns whether Pekko must not join the seed nodes by itself. Reads no file. */
@@ -122,6 +126,7 @@ final class JoinActor extends AbstractActorWithTimers {
 
   @Override
   public void preStart() {
+    getContext().actorOf(StandingActor.props(this::standing), StandingActor.NAME);
     // A restored store must show its mark before this node is a member.
     Restores.strangers(getContext().getSystem());
     // When the answer comes, Pekko has begun with its seed nodes, and a new list replaces them.
@@ -134,6 +139,7 @@ final class JoinActor extends AbstractActorWithTimers {
         .match(CurrentClusterState.class, state -> begin())
         .match(Round.class, next -> onRound())
         .match(ActorIdentity.class, this::onAnswer)
+        .match(String.class, this::onStanding)
         .match(byte[].class, this::onIntroduction)
         .build();
   }
@@ -153,7 +159,7 @@ final class JoinActor extends AbstractActorWithTimers {
   }
 
   private void onRound() {
-    if (cluster.isTerminated() || !cluster.selfMember().status().equals(MemberStatus.removed())) {
+    if (cluster.isTerminated() || isMember()) {
       finish();
     } else {
       knownNodes().ifPresentOrElse(this::joinOrForm, this::handBack);
@@ -178,18 +184,10 @@ final class JoinActor extends AbstractActorWithTimers {
   /** Answers may still be on their way, and would be dead letters if the actor stopped. */
   private void finish() {
     getTimers().cancelAll();
-    // The child stays while this node is a member: another node may be between its two questions.
-    ActorSystem system = getContext().getSystem();
-    getContext()
-        .findChild(CANDIDATE)
-        .ifPresent(child -> cluster.registerOnMemberRemoved((Runnable) () -> system.stop(child)));
     getContext().become(receiveBuilder().matchAny(late -> {}).build());
   }
 
   private void joinOrForm(Forming.Nodes known) {
-    if (!isCandidate && getContext().findChild(CANDIDATE).isPresent()) {
-      return; // until the child has stopped, this node could not show that it is a candidate
-    }
     long round = forming.nextRound();
     if (round == 1 && (isFirstSeed || store.holdsSeedNodes()) && !seedsForPekko().isEmpty()) {
       join(otherSeeds);
@@ -202,7 +200,7 @@ final class JoinActor extends AbstractActorWithTimers {
     doubtful.retainAll(forming.members());
     List<String> members = forming.members().stream().filter(it -> !doubtful.contains(it)).toList();
     boolean forms = forming.decide(known, seeds.isEmpty() ? leads : isFirstSeed, leads);
-    setCandidate(forming.isCandidate());
+    isCandidate = forming.isCandidate();
     if (forms) {
       LOG.info("No node that answers is in a Pekko Cluster: node {} forms it", known.self());
       cluster.join(cluster.selfAddress());
@@ -215,13 +213,18 @@ final class JoinActor extends AbstractActorWithTimers {
     }
   }
 
-  private void setCandidate(boolean isNow) {
-    if (isNow && !isCandidate) {
-      getContext().actorOf(Props.empty().withDispatcher(DISPATCHER), CANDIDATE);
-    } else if (!isNow) {
-      getContext().findChild(CANDIDATE).ifPresent(getContext()::stop);
+  private boolean isMember() {
+    return !cluster.selfMember().status().equals(MemberStatus.removed());
+  }
+
+  /** Called on any thread. A node that has decided to form is a candidate until it is a member. */
+  private Standing standing() {
+    if (cluster.isTerminated()) {
+      return Standing.OUTSIDE;
+    } else if (isMember()) {
+      return Standing.MEMBER;
     }
-    isCandidate = isNow;
+    return isCandidate ? Standing.CANDIDATE : Standing.OUTSIDE;
   }
 
   private void onAnswer(ActorIdentity identity) {
@@ -230,26 +233,48 @@ final class JoinActor extends AbstractActorWithTimers {
       long round = Long.parseLong(words[0]);
       String address = words[1];
       boolean isFound = identity.getActorRef().isPresent();
-      if (question.endsWith(CANDIDATE)) {
-        forming.onAnswer(address, round, isFound ? Standing.CANDIDATE : Standing.OUTSIDE);
+      if (question.endsWith(FOR_STANDING)) {
+        identity
+            .getActorRef()
+            .ifPresentOrElse(
+                actor -> actor.tell(round + " " + address, getSelf()),
+                () -> forming.onAnswer(address, round, Standing.OUTSIDE));
       } else if (question.endsWith(FOR_MARK)) {
         onMember(address, round, /* mayBeStranger= */ isFound);
         if (isFound) {
           meet(address);
         }
       } else if (isFound) {
-        Restores.markOfStrangers(getContext().getSystem(), startsLate())
-            .ifPresentOrElse(
-                mark -> tell(address + mark, new Identify(question + FOR_MARK)),
-                () -> onMember(address, round, /* mayBeStranger= */ false));
-        // Until the mark is known, the member must keep this node from forming a cluster.
-        if (!forming.members().contains(address)) {
-          onMember(address, round, /* mayBeStranger= */ true);
-        }
+        askForMark(address, round);
       } else {
-        String path = getSelf().path().child(CANDIDATE).toStringWithoutAddress();
-        tell(address + path, new Identify(question + " " + CANDIDATE));
+        String path = getSelf().path().child(StandingActor.NAME).toStringWithoutAddress();
+        tell(address + path, new Identify(question + FOR_STANDING));
       }
+    }
+  }
+
+  private void onStanding(String text) {
+    Matcher answer = STANDING.matcher(text);
+    if (answer.matches()) {
+      long round = Long.parseLong(answer.group(1));
+      String address = answer.group(2);
+      Standing standing = Standing.valueOf(answer.group(3));
+      if (standing == Standing.MEMBER) {
+        askForMark(address, round);
+      } else {
+        forming.onAnswer(address, round, standing);
+      }
+    }
+  }
+
+  private void askForMark(String address, long round) {
+    Restores.markOfStrangers(getContext().getSystem(), startsLate())
+        .ifPresentOrElse(
+            mark -> tell(address + mark, new Identify(round + " " + address + FOR_MARK)),
+            () -> onMember(address, round, /* mayBeStranger= */ false));
+    // Until the mark is known, the member must keep this node from forming a cluster.
+    if (!forming.members().contains(address)) {
+      onMember(address, round, /* mayBeStranger= */ true);
     }
   }
 

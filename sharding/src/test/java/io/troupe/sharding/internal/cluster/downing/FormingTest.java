@@ -19,7 +19,7 @@ class FormingTest {
   private static final int WAIT = 60;
   private static final int SOON = 6;
 
-  private final Forming forming = new Forming(WAIT);
+  private final Forming forming = new Forming(address("a"), WAIT);
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -94,42 +94,86 @@ class FormingTest {
   }
 
   /**
-   * The first node a starts twice at the same address, or its link to c heals, at any moment of the
-   * wait of the leader b. A node needs a round to become a member.
+   * The first node starts twice at the same address, or its link to c heals, at any moment of the
+   * wait of the leader. A node needs a round to become a member.
    */
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void the_first_node_and_the_leader_never_both_form_a_cluster(boolean restarts) {
+  @CsvSource({"true, a", "false, a", "true, b", "false, b"})
+  void the_first_node_and_the_leader_never_both_form_a_cluster(boolean restarts, String first) {
     for (int start = WAIT - 2 * SOON; start < WAIT + 2 * SOON; start++) {
       Map<String, Forming> nodes =
-          new TreeMap<>(Map.of("a", new Forming(WAIT), "b", new Forming(WAIT)));
+          new TreeMap<>(
+              Map.of("a", new Forming(address("a"), WAIT), "b", new Forming(address("b"), WAIT)));
       Map<String, Integer> formed = new TreeMap<>();
       for (int now = 0; now < 2 * WAIT; now++) {
         if (restarts && now == start) {
-          nodes.put("a", new Forming(WAIT));
+          nodes.put(first, new Forming(address(first), WAIT));
         }
         for (String name : nodes.keySet()) {
           if (!formed.containsKey(name)) {
-            boolean isFirst = name.equals("a");
-            String other = isFirst ? "b" : "a";
+            boolean isFirst = name.equals(first);
+            String other = name.equals("a") ? "b" : "a";
             Forming own = nodes.get(name);
             long round = own.nextRound();
             if (own.decide(knownTo(name, "abc", other + "c", other + "c"), isFirst, !isFirst)) {
               formed.put(name, now);
             }
             boolean isMember = formed.getOrDefault(other, now) < now;
-            Standing before =
-                nodes.get(other).isCandidate() ? Standing.CANDIDATE : Standing.OUTSIDE;
             own.onAnswer(
-                Stores.address(new NodeId(other)), round, isMember ? Standing.MEMBER : before);
+                address(other), round, isMember ? Standing.MEMBER : standing(nodes.get(other)));
             if (!isFirst || now >= start) {
-              own.onAnswer(Stores.address(new NodeId("c")), round, Standing.OUTSIDE);
+              own.onAnswer(address("c"), round, Standing.OUTSIDE);
             }
           }
         }
       }
       assertThat(formed).as("from round %d", start).hasSize(1);
     }
+  }
+
+  @Test
+  void a_late_answer_to_an_earlier_question_does_not_hide_a_member() {
+    forming.onAnswer("member", 2, Standing.MEMBER);
+    forming.onAnswer("member", 1, Standing.OUTSIDE);
+
+    assertThat(forming.members()).containsExactly("member");
+  }
+
+  /** The gateway does not hear c, which may be the first node. */
+  @Test
+  void the_leader_waits_for_the_last_answer_of_a_node_that_is_no_peer() {
+    Forming.Nodes known = known("abc", "bc", "b");
+    assertThat(formsWithin(WAIT, known, "bc", "leader")).isFalse();
+
+    assertThat(formsWithin(Forming.ANSWER_ROUNDS, known, "b", "leader")).isFalse();
+    assertThat(formsWithin(SOON, known, "b", "leader")).isTrue();
+  }
+
+  /** Each names itself as the first seed node, or they lead two stores with the same seed nodes. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void one_of_two_candidates_of_the_same_kind_goes_on(boolean areFirst) {
+    Forming other = new Forming(address("b"), WAIT);
+    boolean forms = false;
+    for (int round = 1; round < 2 * WAIT && !forms; round++) {
+      forming.nextRound();
+      other.nextRound();
+      forms = forming.decide(known("abc", "bc", "bc"), areFirst, !areFirst);
+      assertThat(other.decide(knownTo("b", "abc", "ac", "ac"), areFirst, !areFirst)).isFalse();
+      forming.onAnswer(address("b"), round, standing(other));
+      other.onAnswer(address("a"), round, standing(forming));
+      forming.onAnswer(address("c"), round, Standing.OUTSIDE);
+      other.onAnswer(address("c"), round, Standing.OUTSIDE);
+    }
+    assertThat(forms).isTrue();
+  }
+
+  private static Standing standing(Forming node) {
+    return node.isCandidate() ? Standing.CANDIDATE : Standing.OUTSIDE;
+  }
+
+  private static String address(String name) {
+    return Stores.address(new NodeId(name));
   }
 
   private boolean formsWithin(int rounds, Forming.Nodes known, String outside, String role) {
