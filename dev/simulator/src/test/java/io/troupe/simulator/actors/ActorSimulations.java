@@ -32,8 +32,8 @@ public enum ActorSimulations implements Simulation {
       case OLD_COPIES -> new OldCopySimulation(recipe, trace);
       case REPAIRS -> new RepairSimulation(new RepairScenario(recipe), trace);
       case STOPS -> new StopSimulation(recipe, trace);
-      case LEAVES -> LeaveTest.leavingAtRandom(seed, trace);
-      case REPLICA_FAULTS -> ReplicaCountTest.interruptedAtRandom(seed, trace);
+      case LEAVES -> new LeaveTest().leavingAtRandom(seed, trace);
+      case REPLICA_FAULTS -> new ReplicaCountTest().interruptedAtRandom(seed, trace);
     };
   }
 

@@ -8,8 +8,6 @@ import io.troupe.sharding.AskFailure;
 import io.troupe.sharding.AskRefusedException;
 import io.troupe.sharding.CommandFailedException;
 import io.troupe.sharding.KeyReusedException;
-import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Tellers.Command;
 import io.troupe.simulator.actors.Tellers.Ignore;
 import io.troupe.simulator.actors.Tellers.Note;
@@ -22,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
@@ -34,59 +31,57 @@ import org.junit.jupiter.api.Test;
 
 /** An asker gets only its own answer, and hears of "no effect" only if that is certain. */
 @Tag("ci")
-class AskOutcomesTest {
+@Steps.Given(nodes = 1, settings = Tellers.SETTINGS)
+class AskOutcomesTest extends StoreSteps {
   private static final Duration TIMEOUT = ofSeconds(20);
 
-  private StoreWorld world;
+  private final Tellers tellers = new Tellers();
   private ActorRef<ShardingEnvelope<Command>> region;
+
+  @Override
+  void prepare() {
+    tellers.init(world.system(0));
+  }
 
   @Test
   void a_command_whose_work_a_later_message_stores_is_not_said_to_have_no_effect() {
-    Tellers.run(
-        (started, tellers) -> {
-          world = started;
-          String id = Tellers.SUPERVISED;
-          Function<ActorRef<Object>, Command> pay =
-              replyTo -> new PutOff(new Note("paid", replyTo), false);
-          assertThat(end(once(id, "1").ask(pay, TIMEOUT))).isCompletedWithValue("paid");
+    String id = Tellers.SUPERVISED;
+    Function<ActorRef<Object>, Command> pay =
+        replyTo -> new PutOff(new Note("paid", replyTo), false);
+    assertThat(end(once(id, "1").ask(pay, TIMEOUT))).isCompletedWithValue("paid");
 
-          Throwable repeat = failureOf(once(id, "1"), pay);
-          Throwable thrown =
-              failureOf(once(id, "2"), replyTo -> new PutOff(new Note("paid too", null), true));
-          Throwable passedOn =
-              failureOf(
-                  sharding().entityRefFor(Tellers.TYPE, id),
-                  replyTo -> new PassOn(new AskRefusedException("of another ask"), replyTo));
-          world.pass(ofSeconds(1));
+    Throwable repeat = failureOf(once(id, "1"), pay);
+    Throwable thrown =
+        failureOf(once(id, "2"), replyTo -> new PutOff(new Note("paid too", null), true));
+    Throwable passedOn =
+        failureOf(
+            world.sharding(0).entityRefFor(Tellers.TYPE, id),
+            replyTo -> new PassOn(new AskRefusedException("of another ask"), replyTo));
+    world.pass(ofSeconds(1));
 
-          assertThat(tellers.notesOf(id)).containsExactly("paid", "paid too");
-          assertThat(repeat).isInstanceOf(AlreadyHandledException.class);
-          assertThat(thrown).isInstanceOf(CommandFailedException.class);
-          assertThat(List.of(repeat, thrown, passedOn))
-              .extracting(it -> AskFailure.of(it).effect())
-              .containsOnly(AskFailure.Effect.UNKNOWN);
-          assertThat(failureOf(once(id, "1"), Ignore::new)).isInstanceOf(KeyReusedException.class);
-        });
+    assertThat(tellers.notesOf(id)).containsExactly("paid", "paid too");
+    assertThat(repeat).isInstanceOf(AlreadyHandledException.class);
+    assertThat(thrown).isInstanceOf(CommandFailedException.class);
+    assertThat(List.of(repeat, thrown, passedOn))
+        .extracting(it -> AskFailure.of(it).effect())
+        .containsOnly(AskFailure.Effect.UNKNOWN);
+    assertThat(failureOf(once(id, "1"), Ignore::new)).isInstanceOf(KeyReusedException.class);
   }
 
   @Test
   void an_answer_that_a_timer_gives_after_a_restart_reaches_no_later_asker() {
-    Tellers.run(
-        (started, tellers) -> {
-          world = started;
-          restart(tellers);
-          askInBothWays(replyTo -> new Schedule(ofSeconds(10), new Note("for anna", replyTo)));
-          world.pass(ofSeconds(5));
+    restart();
+    askInBothWays(replyTo -> new Schedule(ofSeconds(10), new Note("for anna", replyTo)));
+    world.pass(ofSeconds(5));
 
-          restart(tellers);
-          List<CompletionStage<Object>> ofBen = askInBothWays(Ignore::new);
-          world.await("a timer has not fired", () -> !tellers.notesOf("a").isEmpty());
-          world.await("a timer has not fired", () -> !tellers.notesOf("b").isEmpty());
-          world.pass(ofSeconds(1));
+    restart();
+    List<CompletionStage<Object>> ofBen = askInBothWays(Ignore::new);
+    world.await("a timer has not fired", () -> !tellers.notesOf("a").isEmpty());
+    world.await("a timer has not fired", () -> !tellers.notesOf("b").isEmpty());
+    world.pass(ofSeconds(1));
 
-          SoftAssertions.assertSoftly(
-              each -> ofBen.forEach(ask -> each.assertThat(ask.toCompletableFuture()).isNotDone()));
-        });
+    SoftAssertions.assertSoftly(
+        each -> ofBen.forEach(ask -> each.assertThat(ask.toCompletableFuture()).isNotDone()));
   }
 
   private List<CompletionStage<Object>> askInBothWays(Function<ActorRef<Object>, Command> command) {
@@ -97,7 +92,7 @@ class AskOutcomesTest {
           return command.apply(replyTo);
         };
     List<CompletionStage<Object>> asks = new ArrayList<>();
-    asks.add(sharding().entityRefFor(Tellers.TYPE, "a").ask(named, TIMEOUT));
+    asks.add(world.sharding(0).entityRefFor(Tellers.TYPE, "a").ask(named, TIMEOUT));
     asks.add(
         Patterns.askWithReplyTo(
             Adapter.toClassic(region),
@@ -106,10 +101,9 @@ class AskOutcomesTest {
     return asks;
   }
 
-  private void restart(Tellers tellers) {
-    world.all().get(0).crash(Loss.NOTHING);
-    world.all().get(0).restart();
-    region = tellers.init(system());
+  private void restart() {
+    world.restart(0);
+    region = tellers.init(world.system(0));
   }
 
   private Throwable failureOf(
@@ -124,14 +118,6 @@ class AskOutcomesTest {
   }
 
   private EntityRef<Command> once(String id, String key) {
-    return sharding().entityRefOnce(Tellers.TYPE, id, key);
-  }
-
-  private ReplicatedSharding sharding() {
-    return ReplicatedSharding.get(system());
-  }
-
-  private ActorSystem<?> system() {
-    return world.life(0).system();
+    return world.sharding(0).entityRefOnce(Tellers.TYPE, id, key);
   }
 }

@@ -8,7 +8,6 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
@@ -22,12 +21,12 @@ import org.junit.jupiter.api.Test;
 
 /** The keys of the calls that timers, sends and other calls cause, in virtual time. */
 @Tag("ci")
-class CallKeysTest {
+class CallKeysTest extends CallSteps {
   private static final CallPolicy POLICY =
       CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).timeout(ofSeconds(2));
 
   /** A timer charges twice and sends. The send sets a timer, which asks an entity that charges. */
-  private static void beginChain(Payers payers) {
+  private void beginChain() {
     Order ask = out -> out.call(ASK, "bank");
     Order wait = out -> out.schedule("later", ofSeconds(1), ask);
     Order renew =
@@ -37,11 +36,11 @@ class CallKeysTest {
           out.send(Payers.TYPE, "ben", wait);
         };
     payers.order("anna", out -> out.schedule("renew", ofSeconds(8), renew));
-    payers.world.pass(ofSeconds(1));
+    world.pass(ofSeconds(1));
   }
 
   /** Each outcome of a charge causes a mail. */
-  private static void start(Payers payers) {
+  private void start() {
     payers.serveAsks(POLICY);
     payers.serve(0, POLICY);
     payers.init(
@@ -53,18 +52,18 @@ class CallKeysTest {
                 Payers.Outcome::new));
   }
 
-  private static List<String> keysOfChain(Payers payers) {
-    payers.world.pass(ofSeconds(15));
+  private List<String> keysOfChain() {
+    world.pass(ofSeconds(15));
     List<String> keys = payers.attempts.stream().map(Attempt::key).sorted().toList();
     payers.attempts.clear();
     assertThat(keys).hasSize(6).doesNotHaveDuplicates();
     return keys;
   }
 
-  private static void restore(Payers payers, URI backup, int shards) {
-    var node = payers.world.all().get(0);
+  private void restore(URI backup, int shards) {
+    var node = world.all().get(0);
     node.crash(Loss.EVERYTHING);
-    payers.world.forgetTerms();
+    world.forgetTerms();
     node.wipe();
     node.configure(
         ConfigFactory.parseString(
@@ -72,47 +71,38 @@ class CallKeysTest {
                 + shards
                 + " }"));
     node.restart();
-    start(payers);
-    SteppedRestore.run(payers.world, NodeProcess.of(node), backup, Integer.MAX_VALUE);
+    start();
+    SteppedRestore.run(world, NodeProcess.of(node), backup, Integer.MAX_VALUE);
   }
 
-  private static URI backUpChain(Payers payers) {
-    start(payers);
-    beginChain(payers);
-    return backUp(payers, "backups");
+  private URI backUpChain() {
+    start();
+    beginChain();
+    return backUp("backups");
   }
 
   @Test
   void a_chain_has_the_same_keys_after_a_restore_and_other_keys_after_an_erasure() {
-    Payers.run(
-        1,
-        "",
-        payers -> {
-          URI backup = backUpChain(payers);
-          List<String> keys = keysOfChain(payers);
+    URI backup = backUpChain();
+    List<String> keys = keysOfChain();
 
-          restore(payers, backup, 3);
-          assertThat(keysOfChain(payers)).isEqualTo(keys);
+    restore(backup, 3);
+    assertThat(keysOfChain()).isEqualTo(keys);
 
-          payers.world.get(payers.admin().erase("Payer", "anna", any -> {}));
-          beginChain(payers);
-          assertThat(keysOfChain(payers)).doesNotContainAnyElementsOf(keys);
-        });
+    world.get(payers.admin().erase("Payer", "anna", any -> {}));
+    beginChain();
+    assertThat(keysOfChain()).doesNotContainAnyElementsOf(keys);
   }
 
   @Test
+  @Given(settings = "troupe.compatibility.max-level = 5")
   void a_timer_of_an_earlier_level_causes_the_same_keys_in_each_restore() {
-    Payers.run(
-        1,
-        "troupe.compatibility.max-level = 5",
-        payers -> {
-          URI backup = backUpChain(payers);
-          restore(payers, backup, 2);
-          List<String> keys = keysOfChain(payers);
+    URI backup = backUpChain();
+    restore(backup, 2);
+    List<String> keys = keysOfChain();
 
-          restore(payers, backup, 3);
-          assertThat(keysOfChain(payers)).isEqualTo(keys);
-        });
+    restore(backup, 3);
+    assertThat(keysOfChain()).isEqualTo(keys);
   }
 
   @Test
@@ -125,20 +115,16 @@ class CallKeysTest {
           out.send(Payers.TYPE, "fee-" + payment, charge);
           out.schedule(payment, ofSeconds(1), charge);
         };
-    Payers.run(
-        1,
-        "",
-        payers -> {
-          start(payers);
-          payers.order("anna", out -> out.schedule("renew", ofSeconds(8), renew));
-          payers.world.pass(ofSeconds(1));
-          URI backup = backUp(payers, "backups");
-          List<String> keys = keysOfChain(payers);
 
-          restore(payers, backup, 3);
+    start();
+    payers.order("anna", out -> out.schedule("renew", ofSeconds(8), renew));
+    world.pass(ofSeconds(1));
+    URI backup = backUp("backups");
+    List<String> keys = keysOfChain();
 
-          assertThat(keysOfChain(payers)).isEqualTo(keys);
-        });
+    restore(backup, 3);
+
+    assertThat(keysOfChain()).isEqualTo(keys);
   }
 
   private static Order monthly(int months) {
@@ -150,50 +136,40 @@ class CallKeysTest {
     };
   }
 
-  private static URI backUp(Payers payers, String folder) {
-    URI target = payers.world.path(folder).toUri();
-    assertThat(payers.world.get(payers.admin().backup(target, true, any -> {})))
-        .isInstanceOf(AdminResult.Done.class);
+  private URI backUp(String folder) {
+    URI target = world.path(folder).toUri();
+    requireDone(payers.admin().backup(target, true, any -> {}));
     return target;
   }
 
   @Test
   void a_periodic_timer_has_a_key_for_each_round_also_in_a_restore_of_a_restore() {
-    Payers.run(
-        1,
-        "",
-        payers -> {
-          start(payers);
-          payers.order("anna", out -> out.schedule("renew", ofSeconds(8), monthly(3)));
-          payers.world.pass(ofSeconds(1));
-          URI first = backUp(payers, "first");
-          restore(payers, first, 3);
-          payers.world.pass(ofSeconds(2));
-          URI second = backUp(payers, "second");
-          List<String> keys = keysOfChain(payers);
+    start();
+    payers.order("anna", out -> out.schedule("renew", ofSeconds(8), monthly(3)));
+    world.pass(ofSeconds(1));
+    URI first = backUp("first");
+    restore(first, 3);
+    world.pass(ofSeconds(2));
+    URI second = backUp("second");
+    List<String> keys = keysOfChain();
 
-          restore(payers, second, 2);
-          assertThat(keysOfChain(payers)).isEqualTo(keys);
-        });
+    restore(second, 2);
+    assertThat(keysOfChain()).isEqualTo(keys);
   }
 
   @Test
+  @Given(settings = "troupe.compatibility.max-level = 5")
   void calls_of_an_earlier_level_keep_their_keys_and_cause_different_ones() {
-    Payers.run(
-        1,
-        "troupe.compatibility.max-level = 5",
-        payers -> {
-          start(payers);
-          payers.provider = request -> new CompletableFuture<>();
-          payers.callOften("anna", CHARGE, "card", 3);
-          payers.world.pass(ofSeconds(1));
-          URI backup = backUp(payers, "backups");
-          List<String> begun = payers.attempts.stream().map(Attempt::key).toList();
-          payers.attempts.clear();
-          payers.provider = CompletableFuture::completedFuture;
+    start();
+    payers.provider = request -> new CompletableFuture<>();
+    payers.callOften("anna", CHARGE, "card", 3);
+    world.pass(ofSeconds(1));
+    URI backup = backUp("backups");
+    List<String> begun = payers.attempts.stream().map(Attempt::key).toList();
+    payers.attempts.clear();
+    payers.provider = CompletableFuture::completedFuture;
 
-          restore(payers, backup, 3);
-          assertThat(keysOfChain(payers)).containsAll(begun);
-        });
+    restore(backup, 3);
+    assertThat(keysOfChain()).containsAll(begun);
   }
 }

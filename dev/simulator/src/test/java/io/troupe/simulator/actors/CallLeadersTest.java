@@ -6,17 +6,13 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CallPolicy;
-import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
-import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,36 +21,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls while the leaders of their shards change, on three nodes in virtual time. */
 @Tag("ci")
-class CallLeadersTest {
+@Steps.Given(nodes = 3, settings = "troupe.sharding.shards = 3")
+class CallLeadersTest extends CallSteps {
   private static final CallPolicy POLICY = CallPolicy.backoff(ofSeconds(1), ofSeconds(4));
   private static final List<String> IDS = IntStream.range(0, 12).mapToObj(i -> "p" + i).toList();
 
   private final CompletableFuture<Object> answer = new CompletableFuture<>();
 
   /** Runs a test while each entity has a call under way, some of them on the first node. */
-  private void whileCallsRun(Consumer<Payers> test) {
-    Payers.run(
-        3,
-        "troupe.sharding.shards = 3",
-        payers -> {
-          payers.start(POLICY);
-          payers.world.pass(ofSeconds(3));
-          payers.world.await("leaders are not spread", () -> payers.world.areLeadersSpread(2));
-          payers.provider = request -> answer;
-          IDS.forEach(id -> payers.charge(id, id));
-          payers.world.pass(ofSeconds(1));
-          assertThat(payers.attempts).hasSameSizeAs(IDS).anyMatch(it -> it.node() == 0);
-          test.accept(payers);
-          assertThat(IDS)
-              .allSatisfy(id -> assertThat(payers.notesOf(id)).containsExactly(id + ": paid"));
-          assertThat(payers.attempts.stream().map(Attempt::key).distinct()).hasSameSizeAs(IDS);
-        });
+  private void whileCallsRun(Runnable test) {
+    startAndSpread(POLICY);
+    payers.provider = request -> answer;
+    IDS.forEach(id -> payers.charge(id, id));
+    world.pass(ofSeconds(1));
+    assertThat(payers.attempts).hasSameSizeAs(IDS).anyMatch(it -> it.node() == 0);
+    test.run();
+    assertThat(IDS).allSatisfy(id -> assertThat(payers.notesOf(id)).containsExactly(id + ": paid"));
+    assertThat(payers.attempts.stream().map(Attempt::key).distinct()).hasSameSizeAs(IDS);
   }
 
-  private static Shard handOver(Payers payers) {
-    List<NodeId> nodes = payers.world.nodes();
+  private Shard handOver() {
+    List<NodeId> nodes = world.nodes();
     Shard shard =
-        payers.world.shardsAt(0).stream()
+        world.shardsAt(0).stream()
             .filter(it -> it.leader().equals(Optional.of(nodes.get(0))))
             .findFirst()
             .orElseThrow();
@@ -65,15 +54,15 @@ class CallLeadersTest {
   @Test
   void a_hand_over_waits_for_running_attempts_so_that_none_is_repeated() {
     whileCallsRun(
-        payers -> {
-          Shard shard = handOver(payers);
-          payers.world.pass(ofMillis(1_500));
-          assertThat(shard.leader()).hasValue(payers.world.nodes().get(0));
+        () -> {
+          Shard shard = handOver();
+          world.pass(ofMillis(1_500));
+          assertThat(shard.leader()).hasValue(world.nodes().get(0));
 
           answer.complete("paid");
-          payers.world.pass(ofMillis(400));
-          assertThat(shard.leader()).hasValue(payers.world.nodes().get(1));
-          payers.world.pass(ofSeconds(5));
+          world.pass(ofMillis(400));
+          assertThat(shard.leader()).hasValue(world.nodes().get(1));
+          world.pass(ofSeconds(5));
           assertThat(payers.attempts).hasSameSizeAs(IDS);
         });
   }
@@ -81,154 +70,132 @@ class CallLeadersTest {
   @Test
   void an_attempt_that_takes_longer_overlaps_with_the_next_and_the_entity_gets_one_outcome() {
     whileCallsRun(
-        payers -> {
-          Shard shard = handOver(payers);
-          payers.world.pass(ofMillis(2_500));
-          assertThat(shard.leader()).hasValue(payers.world.nodes().get(1));
+        () -> {
+          Shard shard = handOver();
+          world.pass(ofMillis(2_500));
+          assertThat(shard.leader()).hasValue(world.nodes().get(1));
           assertThat(payers.attempts).hasSizeGreaterThan(IDS.size());
 
           answer.complete("paid");
-          payers.world.pass(ofSeconds(10));
+          world.pass(ofSeconds(10));
         });
   }
 
   @Test
   void after_a_crash_the_next_leader_makes_the_calls_with_their_keys() {
     whileCallsRun(
-        payers -> {
-          payers.world.all().get(0).crash(Loss.NOTHING);
+        () -> {
+          world.kill(0);
           payers.provider = request -> completedFuture("paid");
-          payers.world.pass(ofSeconds(3));
+          world.pass(ofSeconds(3));
           answer.complete("paid");
-          payers.world.pass(ofSeconds(3));
+          world.pass(ofSeconds(3));
         });
   }
 
   @Test
+  @Given(settings = "troupe.sharding.shards = 2")
   void a_leader_that_applies_its_log_again_makes_no_call_that_has_ended() {
-    Payers.run(
-        3,
-        "",
-        payers -> {
-          payers.start(POLICY);
-          payers.world.pass(ofSeconds(3));
-          for (int round = 0; round < 30; round++) {
-            IDS.forEach(id -> payers.charge(id, id));
-            payers.world.pass(ofMillis(100));
-          }
-          payers.world.pass(ofSeconds(2));
-          assertThat(payers.waiting()).isZero();
-          payers.attempts.clear();
+    payers.start(POLICY);
+    world.pass(ofSeconds(3));
+    for (int round = 0; round < 30; round++) {
+      IDS.forEach(id -> payers.charge(id, id));
+      world.pass(ofMillis(100));
+    }
+    world.pass(ofSeconds(2));
+    assertThat(payers.waiting()).isZero();
+    payers.attempts.clear();
 
-          payers.world.all().forEach(node -> node.crash(Loss.EVERYTHING));
-          payers.world.all().forEach(ActorNode::restart);
-          payers.start(POLICY);
-          payers.world.pass(ofSeconds(10));
+    world.restartAll(Loss.EVERYTHING);
+    payers.start(POLICY);
+    world.pass(ofSeconds(10));
 
-          assertThat(payers.attempts).isEmpty();
-        });
+    assertThat(payers.attempts).isEmpty();
   }
 
   @Test
   void a_pause_holds_on_a_node_that_was_away_and_after_all_have_lost_power() {
-    Payers.run(
-        3,
-        "troupe.sharding.shards = 3",
-        payers -> {
-          payers.start(POLICY);
-          payers.world.pass(ofSeconds(3));
-          payers.provider = request -> CompletableFuture.failedFuture(new IOException("500"));
-          IDS.forEach(id -> payers.charge(id, id));
-          payers.world.pass(ofSeconds(2));
-          payers.world.all().get(0).crash(Loss.NOTHING);
-          payers.world.pass(ofSeconds(3));
+    payers.start(POLICY);
+    world.pass(ofSeconds(3));
+    payers.provider = CallSteps::down;
+    IDS.forEach(id -> payers.charge(id, id));
+    world.pass(ofSeconds(2));
+    world.kill(0);
+    world.pass(ofSeconds(3));
 
-          assertThat(payers.world.get(admin(payers).pauseCalls("charge")))
-              .isInstanceOf(AdminResult.Done.class);
-          payers.attempts.clear();
-          payers.provider = request -> completedFuture("paid");
-          payers.world.all().get(0).restart();
-          payers.start(0, POLICY);
-          payers.world.await("leaders are not spread", () -> payers.world.areLeadersSpread(2));
-          payers.world.pass(ofSeconds(6));
-          payers.world.all().forEach(node -> node.crash(Loss.EVERYTHING));
-          payers.world.all().forEach(ActorNode::restart);
-          payers.start(POLICY);
-          payers.order("mailer", out -> out.call(Payers.MAIL, "letter"));
-          payers.world.pass(ofSeconds(10));
-          assertThat(payers.attempts).extracting(Attempt::request).containsExactly("letter");
+    requireDone(payers.admin().pauseCalls("charge"));
+    payers.attempts.clear();
+    payers.provider = request -> completedFuture("paid");
+    world.node(0).restart();
+    payers.start(0, POLICY);
+    world.awaitSpreadLeaders(2);
+    world.pass(ofSeconds(6));
+    world.restartAll(Loss.EVERYTHING);
+    payers.start(POLICY);
+    payers.order("mailer", out -> out.call(Payers.MAIL, "letter"));
+    world.pass(ofSeconds(10));
+    assertThat(payers.attempts).extracting(Attempt::request).containsExactly("letter");
 
-          payers.world.get(admin(payers).resumeAllCalls());
-          payers.world.pass(ofSeconds(1));
-          assertThat(IDS)
-              .allSatisfy(id -> assertThat(payers.notesOf(id)).containsExactly(id + ": paid"));
-        });
-  }
-
-  private static ShardingAdmin admin(Payers payers) {
-    return ShardingAdmin.get(payers.world.life(2).system());
+    world.get(payers.admin().resumeAllCalls());
+    world.pass(ofSeconds(1));
+    assertThat(IDS).allSatisfy(id -> assertThat(payers.notesOf(id)).containsExactly(id + ": paid"));
   }
 
   @Test
+  @Given(settings = "troupe.sharding.shards = 2")
   void shards_move_to_the_only_node_that_serves_a_call() {
-    Payers.run(
-        3,
-        "",
-        payers -> {
-          IntStream.range(0, 3).forEach(payers::init);
-          payers.world.pass(ofSeconds(35));
-          payers.serve(2, POLICY);
-          IDS.forEach(id -> payers.charge(id, id));
-          payers.world.pass(ofSeconds(20));
+    IntStream.range(0, 3).forEach(payers::init);
+    world.pass(ofSeconds(35));
+    payers.serve(2, POLICY);
+    IDS.forEach(id -> payers.charge(id, id));
+    world.pass(ofSeconds(20));
 
-          assertThat(payers.attempts).hasSameSizeAs(IDS).allMatch(it -> it.node() == 2);
-          assertThat(payers.waiting()).isZero();
-        });
+    assertThat(payers.attempts).hasSameSizeAs(IDS).allMatch(it -> it.node() == 2);
+    assertThat(payers.waiting()).isZero();
   }
 
   @Test
   void an_orderly_stop_waits_for_running_attempts() {
     whileCallsRun(
-        payers -> {
-          payers.world.shutDown(0);
-          payers.world.pass(ofSeconds(8));
+        () -> {
+          world.shutDown(0);
+          world.pass(ofSeconds(8));
           answer.complete("paid");
-          payers.world.pass(ofSeconds(3));
+          world.pass(ofSeconds(3));
 
-          assertThat(payers.world.all().get(0).life()).isNull();
+          assertThat(world.all().get(0).life()).isNull();
           assertThat(payers.attempts).hasSameSizeAs(IDS);
         });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"on", "off"})
+  @OwnWorld
   void a_leader_that_wakes_after_its_term_makes_no_call_and_handles_no_timer_or_send(
       String leases) {
-    Payers.run(
+    run(
         3,
-        "troupe.sharding { shards = 3, raft.leases = " + leases + " }",
-        payers -> {
-          payers.start(POLICY);
-          payers.world.pass(ofSeconds(3));
-          payers.world.await("leaders are not spread", () -> payers.world.areLeadersSpread(2));
-          payers.provider = request -> CompletableFuture.failedFuture(new IOException("500"));
+        "troupe.sharding.raft.leases = " + leases,
+        () -> {
+          startAndSpread(POLICY);
+          payers.provider = CallSteps::down;
           Payers.Order send =
               out -> out.send(Payers.TYPE, out.entityId(), new Payers.Note("sent", null));
           for (String id : IDS) {
             payers.charge(id, id);
             payers.order(id, out -> out.schedule("timer", ofSeconds(1), send));
           }
-          payers.world.pass(ofMillis(500));
+          world.pass(ofMillis(500));
           assertThat(payers.attempts).anyMatch(it -> it.node() == 0);
-          payers.world.all().get(0).pause();
-          payers.world.isolate(0);
-          payers.world.pass(ofSeconds(5));
-          payers.world.get(admin(payers).pauseCalls("charge"));
+          world.node(0).pause();
+          world.isolate(0);
+          world.pass(ofSeconds(5));
+          world.get(payers.admin().pauseCalls("charge"));
           payers.attempts.clear();
           int handled = payers.handled;
 
-          payers.world.all().get(0).resume();
-          payers.world.pass(ofSeconds(3));
+          world.node(0).resume();
+          world.pass(ofSeconds(3));
           assertThat(payers.handled).isEqualTo(handled);
           assertThat(payers.attempts).isEmpty();
         });

@@ -1,6 +1,5 @@
 package io.troupe.simulator.actors;
 
-import io.troupe.sharding.ReplicatedSharding;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,8 +28,7 @@ final class Callers {
 
   Callers startTypeOn(int... nodes) {
     for (int node : nodes) {
-      ReplicatedSharding.get(world.life(node).system())
-          .init(Entity.of(type, entity -> behavior(entity.getEntityId())));
+      world.sharding(node).init(Entity.of(type, entity -> behavior(entity.getEntityId())));
     }
     return this;
   }
@@ -58,9 +56,7 @@ final class Callers {
       for (int entity = 0; entity < ENTITIES; entity++) {
         String message = String.valueOf(++lastNumber);
         sentNanos.put(message, world.time().nowNanos());
-        ReplicatedSharding.get(world.life(node).system())
-            .entityRefFor(type, String.valueOf(entity))
-            .tell(message);
+        world.sharding(node).entityRefFor(type, String.valueOf(entity)).tell(message);
       }
       world.time().after(INTERVAL_NANOS, () -> send(node));
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower was away for so long that it needs a snapshot. */
-class CatchUpTest {
+class CatchUpTest extends GroupSteps {
   private static final long SECOND = Duration.ofSeconds(1).toNanos();
   private static final NetworkProfile FAR_APART =
       new NetworkProfile(0, 0, 0, 0, SECOND / 100, SECOND / 1000, 0, 0, 0);
@@ -26,6 +26,7 @@ class CatchUpTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   @Tag("ci")
+  @OwnWorld
   void a_follower_that_needs_a_snapshot_catches_up_while_the_group_is_written_to(int seed) {
     StringBuilder trace = new StringBuilder();
     FaultPlan calm = FaultPlan.calm();
@@ -60,29 +61,26 @@ class CatchUpTest {
   }
 
   @Test
+  @Given(
+      settings =
+          "raft { snapshot-after-bytes = 8KiB, retained-bytes = 1KiB, max-log-bytes = 24KiB,"
+              + " snapshot-chunk-bytes = 1KiB }, preferred-leader = n1")
   void a_node_that_was_down_while_the_log_was_compacted_gets_the_snapshot_in_chunks() {
-    String small =
-        "raft { snapshot-after-bytes = 8KiB, retained-bytes = 1KiB, max-log-bytes = 24KiB,"
-            + " snapshot-chunk-bytes = 1KiB }, preferred-leader = n1";
     int commands = 400; // each takes 8 bytes in the snapshot
-    GroupWorld.run(
-        small,
-        world -> {
-          world.write("n1");
-          world.kill("n3");
-          for (int i = 1; i < commands; i++) {
-            world.committed(world.group("n1").write("0".repeat(100) + world.nextCommand()));
-          }
-          for (String node : List.of("n1", "n2")) {
-            world.until("compaction", () -> world.status(node).snapshotIndex() > commands / 2);
-          }
+    world.write("n1");
+    world.kill("n3");
+    for (int i = 1; i < commands; i++) {
+      world.committed(world.group("n1").write("0".repeat(100) + world.nextCommand()));
+    }
+    for (String node : List.of("n1", "n2")) {
+      world.until("compaction", () -> world.status(node).snapshotIndex() > commands / 2);
+    }
 
-          world.restart("n3");
+    world.restart("n3");
 
-          assertThat(world.count("n3")).isEqualTo(commands);
-          world.awaitApplied(world.group("n3"), commands);
-          assertThat(world.status("n3").snapshotIndex()).isGreaterThan(commands / 2);
-        });
+    assertThat(world.count("n3")).isEqualTo(commands);
+    world.awaitApplied(world.group("n3"), commands);
+    assertThat(world.status("n3").snapshotIndex()).isGreaterThan(commands / 2);
   }
 
   private static long lastChunkNanos(CharSequence trace) {

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -64,7 +63,7 @@ final class Counters {
    */
   boolean countAll(StoreWorld world, int node) {
     answered.clear();
-    IDS.forEach(id -> world.life(node).part().tell(new ShardingEnvelope<>(id, "count")));
+    IDS.forEach(id -> world.tellFrom(node, id, "count"));
     world.runAll();
     for (int step = 0; step < STEPS_FOR_AN_ANSWER && answered.size() < IDS.size(); step++) {
       world.pass(STEP);

@@ -9,8 +9,6 @@ import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
-import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.simulator.NetworkFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
@@ -31,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends, timers, a view and live queries at both ends of a link that is cut while they work. */
 @Tag("ci")
-class CutLinkEffectsTest {
+class CutLinkEffectsTest extends StoreSteps {
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Relay");
   private static final View<String> VIEW = View.of("letters", String.class);
   private static final String TAG = "letter";
@@ -40,28 +37,25 @@ class CutLinkEffectsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1, n2, n3", "n1, n2, n3, n4, n5"})
+  @OwnWorld
   void each_takes_effect_once_while_the_link_is_still_cut(String founders) {
-    new StoreWorld(
-            founders.split(",", -1).length,
-            "ring",
-            "troupe.sharding { shards = 7, founding-nodes = [%s] }".formatted(founders),
-            new Counters()::entity,
-            CutLinkEffectsTest::relayAcrossCut)
-        .run();
+    run(
+        founders.split(",", -1).length,
+        "troupe.sharding { shards = 7, founding-nodes = [%s] }".formatted(founders),
+        this::relayAcrossCut);
   }
 
-  private static void relayAcrossCut(StoreWorld world) {
-    IntStream.range(0, world.nodes().size()).forEach(node -> init(world.life(node).system()));
-    List<ActorSystem<?>> ends = List.of(world.life(0).system(), world.life(1).system());
-    List<List<Object>> events = ends.stream().map(CutLinkEffectsTest::follow).toList();
+  private void relayAcrossCut() {
+    IntStream.range(0, world.nodes().size()).forEach(node -> init(world.system(node)));
+    List<ActorSystem<?>> ends = List.of(world.system(0), world.system(1));
+    List<List<Object>> events = List.of(follow(0), follow(1));
     world.pass(ofSeconds(10));
     for (int id = 0; id < RELAYS; id++) {
       ReplicatedSharding.get(ends.get(0)).entityRefFor(TYPE, String.valueOf(id)).tell("a");
     }
     world.pass(TIMER.minusMillis(100));
 
-    new NetworkFault.CutLink(0, 1, ofSeconds(60).toNanos()).strike(world);
-    new NetworkFault.CutLink(1, 0, ofSeconds(60).toNanos()).strike(world);
+    world.cut(0, 1, ofSeconds(60));
     world.pass(ofSeconds(10));
 
     assertThat(events).allSatisfy(seen -> assertThat(seen).hasSize(4 * RELAYS));
@@ -72,12 +66,12 @@ class CutLinkEffectsTest {
     }
   }
 
-  private static List<Object> follow(ActorSystem<?> system) {
+  private List<Object> follow(int node) {
     List<Object> events = new ArrayList<>();
-    PersistenceQuery.get(system)
-        .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+    world
+        .journal(node)
         .eventsByTag(TAG, Offset.noOffset())
-        .runForeach(envelope -> events.add(envelope.event()), system);
+        .runForeach(envelope -> events.add(envelope.event()), world.system(node));
     return events;
   }
 

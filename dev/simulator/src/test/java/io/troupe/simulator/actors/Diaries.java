@@ -1,7 +1,6 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.sharding.DurableEffects;
-import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
@@ -16,7 +15,6 @@ import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -54,17 +52,14 @@ final class Diaries {
     this.world = world;
   }
 
-  ActorSystem<?> system(int node) {
-    return world.life(node).system();
-  }
-
   /** Starts the type on all nodes. */
   Diaries start(boolean hasView) {
     for (int node = 0; node < world.all().size(); node++) {
       Entity<String, ?> entity =
           Entity.of(TYPE, it -> Behaviors.setup(actor -> new Diary(it.getEntityId(), actor)));
       if (hasView) {
-        ReplicatedSharding.get(system(node))
+        world
+            .sharding(node)
             .init(
                 entity,
                 DurableEffects.ofEvents(TYPE, String.class, String.class)
@@ -76,7 +71,7 @@ final class Diaries {
                           }
                         }));
       } else {
-        ReplicatedSharding.get(system(node)).init(entity);
+        world.sharding(node).init(entity);
       }
     }
     world.pass(Duration.ofSeconds(3));
@@ -97,7 +92,7 @@ final class Diaries {
    */
   boolean write(String id, String text) {
     stored.clear();
-    ReplicatedSharding.get(system(0)).entityRefFor(TYPE, id).tell(text);
+    world.sharding(0).entityRefFor(TYPE, id).tell(text);
     settle();
     return stored.contains(id);
   }
@@ -111,7 +106,7 @@ final class Diaries {
   Map<String, String> rows() {
     Map<String, String> rows = new TreeMap<>();
     world
-        .get(Views.get(system(0)).read(VIEW.all()))
+        .get(Views.get(world.system(0)).read(VIEW.all()))
         .rows()
         .forEach(row -> rows.put(row.entityId(), row.value()));
     return rows;
@@ -128,7 +123,7 @@ final class Diaries {
     ActorRef actor = startOutsider(node, id, state, action);
     String recovered = world.get(state);
     settle();
-    Adapter.toClassic(system(node)).stop(actor);
+    Adapter.toClassic(world.system(node)).stop(actor);
     return recovered;
   }
 
@@ -157,7 +152,7 @@ final class Diaries {
 
   private ActorRef startOutsider(
       int node, String id, CompletableFuture<String> state, Consumer<Outsider> action) {
-    return ((ExtendedActorSystem) Adapter.toClassic(system(node)))
+    return ((ExtendedActorSystem) Adapter.toClassic(world.system(node)))
         .systemActorOf(
             Props.create(Outsider.class, () -> new Outsider(id, state, action)),
             "outsider-" + ++lastNumber);

@@ -10,32 +10,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
 /** A script that calls {@code recover} at the moment at which two of three nodes have died. */
-class EarlyRecoveryTest {
-
-  @Test
-  void a_leader_that_still_reads_under_its_lease_is_not_taken_for_a_majority() {
-    new StoreWorld(
-            3,
-            "ring",
-            "troupe.sharding.shards = 3, troupe.gateway.lease = 3s",
-            entity -> Behaviors.empty(),
-            EarlyRecoveryTest::recover)
-        .run();
-  }
+class EarlyRecoveryTest extends StoreSteps {
 
   /**
    * The survivor leads a shard. It does not lead the ring group, which is thus continued at once.
    */
-  private static void recover(StoreWorld world) {
+  @Test
+  @Given(settings = "troupe.sharding.shards = 3, troupe.gateway.lease = 3s")
+  void a_leader_that_still_reads_under_its_lease_is_not_taken_for_a_majority() {
     world.pass(Duration.ofSeconds(10));
     int survivor = (world.leader().orElseThrow() + 1) % 3;
-    ShardingAdmin admin = ShardingAdmin.get(world.life(survivor).system());
+    ShardingAdmin admin = world.admin(survivor);
     for (int lost : List.of((survivor + 1) % 3, (survivor + 2) % 3)) {
-      world.all().get(lost).crash(Loss.EVERYTHING);
+      world.node(lost).crash(Loss.EVERYTHING);
       world.hintUnreachable(survivor, lost);
     }
     world.pass(Duration.ofMillis(100));

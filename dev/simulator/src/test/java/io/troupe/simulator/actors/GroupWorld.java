@@ -22,7 +22,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
@@ -33,7 +32,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
  * and n3. Time passes while the test waits with {@link #get} or {@link #until}.
  */
 final class GroupWorld extends ActorWorld<Group<String, String, String>> {
-  private static final int VOTERS = 3;
+  static final int VOTERS = 3;
   private static final Duration POLL = Duration.ofMillis(20);
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -49,25 +48,13 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
 
   private final AppliedOrder order = new AppliedOrder();
   private final List<Further> further;
-  private final Consumer<GroupWorld> test;
+  private final Runnable test;
   private long lastCommand;
 
   /**
    * @param settings of the group
    */
-  GroupWorld(String settings, Consumer<GroupWorld> test) {
-    this(List.of(), settings, Optional.empty(), test);
-  }
-
-  GroupWorld(String settings, Appendable trace, Consumer<GroupWorld> test) {
-    this(List.of(), settings, Optional.of(trace), test);
-  }
-
-  private GroupWorld(
-      List<Further> further,
-      String settings,
-      Optional<Appendable> trace,
-      Consumer<GroupWorld> test) {
+  GroupWorld(List<Further> further, String settings, Optional<Appendable> trace, Runnable test) {
     super(
         new Setup(
             Recipe.of(1),
@@ -84,16 +71,6 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
     all().stream()
         .filter(node -> is(node.id(), Further.GUEST))
         .forEach(guest -> guest.configure(ConfigFactory.parseString("troupe.node-id = \"\"")));
-  }
-
-  /** Runs a test on the three voters. */
-  static void run(String settings, Consumer<GroupWorld> test) {
-    run(List.of(), settings, test);
-  }
-
-  /** Runs a test on the three voters and further nodes. */
-  static void run(List<Further> further, String settings, Consumer<GroupWorld> test) {
-    new GroupWorld(further, settings, Optional.empty(), test).run();
   }
 
   private boolean is(NodeId node, Further part) {
@@ -119,7 +96,7 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
 
   @Override
   void recover() {
-    test.accept(this);
+    test.run();
   }
 
   Group<String, String, String> groupAt(int node) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Leadership goes round among the nodes while clients at all of them write and read. */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
-class HandOverTest {
+class HandOverTest extends GroupSteps {
   private static final long MILLI = Duration.ofMillis(1).toNanos();
   private static final long FIRST = 2_000 * MILLI;
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -32,6 +32,7 @@ class HandOverTest {
 
   /** A hand-over takes about 10 ms here; the ticks on which requests are tried again, 50 ms. */
   @Test
+  @OwnWorld
   void whoever_was_refused_by_the_last_leader_is_served_by_the_next_at_once() {
     FaultPlan calm = FaultPlan.calm();
     List<FaultPlan.Timed> handOvers =
@@ -61,48 +62,38 @@ class HandOverTest {
 
   @Test
   void a_user_that_begins_while_others_finish_is_waited_for_too() {
-    new GroupWorld(
-            "",
-            world -> {
-              int leader = world.leader().orElseThrow();
-              CompletableFuture<Done> first = beginHandOver(world, leader);
-              CompletableFuture<Done> late = new CompletableFuture<>();
-              world.groupAt(leader).beforeHandOver(mayRefuse -> late);
+    int leader = world.leader().orElseThrow();
+    CompletableFuture<Done> first = beginHandOver(leader);
+    CompletableFuture<Done> late = new CompletableFuture<>();
+    world.groupAt(leader).beforeHandOver(mayRefuse -> late);
 
-              first.complete(Done.getInstance());
-              world.pass(SECOND);
-              assertThat(world.leader()).hasValue(leader);
+    first.complete(Done.getInstance());
+    world.pass(SECOND);
+    assertThat(world.leader()).hasValue(leader);
 
-              late.complete(Done.getInstance());
-              world.pass(SECOND);
-              assertThat(world.leader()).hasValue((leader + 1) % 3);
-            })
-        .run();
+    late.complete(Done.getInstance());
+    world.pass(SECOND);
+    assertThat(world.leader()).hasValue((leader + 1) % 3);
   }
 
   @Test
   void users_that_were_asked_in_an_earlier_term_do_not_let_go_of_this_one() {
-    new GroupWorld(
-            "",
-            world -> {
-              int leader = world.leader().orElseThrow();
-              CompletableFuture<Done> finished = beginHandOver(world, leader);
-              new NetworkFault.Isolate(Target.node(leader), 2 * SECOND.toNanos()).strike(world);
-              world.pass(SECOND.multipliedBy(4));
-              assertThat(world.leader().orElseThrow()).isNotEqualTo(leader);
-              world.transferLeadership(world.leader().orElseThrow(), leader);
-              world.pass(SECOND);
+    int leader = world.leader().orElseThrow();
+    CompletableFuture<Done> finished = beginHandOver(leader);
+    new NetworkFault.Isolate(Target.node(leader), 2 * SECOND.toNanos()).strike(world);
+    world.pass(SECOND.multipliedBy(4));
+    assertThat(world.leader().orElseThrow()).isNotEqualTo(leader);
+    world.transferLeadership(world.leader().orElseThrow(), leader);
+    world.pass(SECOND);
 
-              finished.complete(Done.getInstance());
-              world.pass(SECOND);
+    finished.complete(Done.getInstance());
+    world.pass(SECOND);
 
-              assertThat(world.leader()).hasValue(leader);
-            })
-        .run();
+    assertThat(world.leader()).hasValue(leader);
   }
 
   /** Returns what the hand-over to the next node waits for. */
-  private static CompletableFuture<Done> beginHandOver(GroupWorld world, int leader) {
+  private CompletableFuture<Done> beginHandOver(int leader) {
     CompletableFuture<Done> finished = new CompletableFuture<>();
     world.groupAt(leader).beforeHandOver(mayRefuse -> finished);
     world.transferLeadership(leader, (leader + 1) % 3);

@@ -1,25 +1,21 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Test;
 
 /** A live query does not write to idle shards for each event, and still skips none (I34). */
-class IdleShardsTest {
-  private static final int SHARDS = 7;
+@Steps.Given(settings = "troupe.sharding.shards = " + IdleShardsTest.SHARDS)
+class IdleShardsTest extends StoreSteps {
+  static final int SHARDS = 7;
   private static final int READER = 0;
   private static final int WRITER = 1;
   private static final String TAG = "red";
@@ -32,138 +28,120 @@ class IdleShardsTest {
   private Offset offset = Offset.noOffset();
   private int ids;
 
-  @Test
-  void events_cost_no_writes_to_other_shards() {
-    run(4, "", world -> assertThat(writesOfReaderFor(20, world)).isLessThan(2 * SHARDS));
+  @Override
+  void prepare() {
+    world.pass(Duration.ofSeconds(10));
+    follow();
   }
 
   @Test
+  @Given(nodes = 4)
+  void events_cost_no_writes_to_other_shards() {
+    assertThat(writesOfReaderFor(20)).isLessThan(2 * SHARDS);
+  }
+
+  @Test
+  @Given(settings = "troupe.compatibility.max-level = 2")
   void a_cluster_at_level_2_passes_offsets_by_writes() {
-    run(
-        3,
-        "troupe.compatibility.max-level = 2",
-        world -> {
-          world.lose(
-              parcel -> {
-                assertThat(parcel.kind()).isNotEqualTo("byte[]");
-                return false;
-              });
-          assertThat(writesOfReaderFor(3, world)).isGreaterThanOrEqualTo(3 * (SHARDS - 1));
+    world.lose(
+        parcel -> {
+          assertThat(parcel.kind()).isNotEqualTo("byte[]");
+          return false;
         });
+    assertThat(writesOfReaderFor(3)).isGreaterThanOrEqualTo(3 * (SHARDS - 1));
   }
 
   @Test
   void late_events_are_not_skipped_through_lost_promises_failovers_and_restarts() {
-    run(
-        3,
-        "",
-        world -> {
-          lateEventsAfter(world, () -> {});
-          lateEventsAfter(world, () -> world.all().get(2).pause());
-          world.all().get(2).resume();
-          lateEventsAfter(
-              world,
-              () -> {
-                world.all().forEach(node -> node.crash(Loss.NOTHING));
-                world.all().forEach(ActorNode::restart);
-                world.pass(Duration.ofSeconds(3));
-                follow(world);
-              });
-          lateEventsAfter(world, () -> world.lose(parcel -> parcel.kind().equals("byte[]")));
+    lateEventsAfter(() -> {});
+    lateEventsAfter(() -> world.node(2).pause());
+    world.node(2).resume();
+    lateEventsAfter(
+        () -> {
+          world.restartAll(Loss.NOTHING);
+          world.pass(Duration.ofSeconds(3));
+          follow();
         });
+    lateEventsAfter(() -> world.lose(parcel -> parcel.kind().equals("byte[]")));
   }
 
   @Test
+  @Given(nodes = 5)
   void the_writes_of_a_node_keep_their_order_when_some_shards_get_a_new_leader() {
-    run(5, "", world -> writesKeepTheirOrder(world, Duration.ZERO, WRITER));
+    writesKeepTheirOrder(Duration.ZERO, WRITER);
   }
 
   /** A node's clock for offsets is late by the time that the node needs to hear of a write. */
   @Test
   void the_writes_of_several_nodes_keep_their_order_if_they_are_some_milliseconds_apart() {
-    run(3, "", world -> writesKeepTheirOrder(world, Duration.ofMillis(10), WRITER, READER));
+    writesKeepTheirOrder(Duration.ofMillis(10), WRITER, READER);
   }
 
-  private void writesKeepTheirOrder(StoreWorld world, Duration gap, int... writers) {
-    writeAndDeliver(world, 2);
-    world.all().get(2).pause();
+  private void writesKeepTheirOrder(Duration gap, int... writers) {
+    writeAndDeliver(2);
+    world.node(2).pause();
     for (int event = 0; event < 4 * SHARDS; event++) {
       int writer = event < SHARDS ? WRITER : writers[event % writers.length];
       world.pass(gap);
-      write(world, writer, event * 3 % SHARDS, timeOf(world, writer));
+      write(writer, event * 3 % SHARDS, timeOf(writer));
     }
-    awaitDelivery(world);
+    awaitDelivery();
     assertThat(delivered).isEqualTo(written);
   }
 
-  private static long timeOf(StoreWorld world, int node) {
-    return StoreNode.get(world.life(node).system()).run().currentMicros();
-  }
-
-  private void run(int nodes, String settings, Consumer<StoreWorld> test) {
-    new StoreWorld(
-            nodes,
-            "ring",
-            "troupe.sharding.shards = " + SHARDS + "\n" + settings,
-            new Counters()::entity,
-            world -> {
-              world.pass(Duration.ofSeconds(10));
-              follow(world);
-              test.accept(world);
-            })
-        .run();
+  private long timeOf(int node) {
+    return world.store(node).run().currentMicros();
   }
 
   /** Lets all shards promise, strikes, and has each shard store an event as early as it can. */
-  private void lateEventsAfter(StoreWorld world, Runnable fault) {
+  private void lateEventsAfter(Runnable fault) {
     world.pass(Duration.ofSeconds(12));
-    assertThat(writesOfReaderFor(4, world)).isLessThan(2 * SHARDS);
+    assertThat(writesOfReaderFor(4)).isLessThan(2 * SHARDS);
     fault.run();
     for (int shard = 0; shard < SHARDS; shard++) {
-      write(world, WRITER, shard, LATE_CLOCK);
+      write(WRITER, shard, LATE_CLOCK);
     }
-    awaitDelivery(world);
+    awaitDelivery();
   }
 
   /**
    * Has each shard reserve offsets, and counts the writes for the events after that. A few of these
    * writes compare digests.
    */
-  private long writesOfReaderFor(int events, StoreWorld world) {
-    writeAndDeliver(world, 2);
-    LongSupplier writes =
-        () -> shards(world, READER).all().stream().mapToLong(Shard::writeCount).sum();
+  private long writesOfReaderFor(int events) {
+    writeAndDeliver(2);
+    LongSupplier writes = () -> world.shardsAt(READER).stream().mapToLong(Shard::writeCount).sum();
     long before = writes.getAsLong();
-    writeAndDeliver(world, events);
+    writeAndDeliver(events);
     return writes.getAsLong() - before;
   }
 
-  private void writeAndDeliver(StoreWorld world, int events) {
-    List<Shard> near = shards(world, READER).all().stream().filter(Shard::isHere).toList();
+  private void writeAndDeliver(int events) {
+    List<Shard> near = world.shardsAt(READER).stream().filter(Shard::isHere).toList();
     for (int event = 0; event < events; event++) {
-      write(world, WRITER, near.get(event % near.size()).number(), timeOf(world, WRITER));
-      awaitDelivery(world);
+      write(WRITER, near.get(event % near.size()).number(), timeOf(WRITER));
+      awaitDelivery();
     }
   }
 
-  private void awaitDelivery(StoreWorld world) {
+  private void awaitDelivery() {
     world.await("I34: an event is skipped", () -> delivered.size() >= written.size());
     assertThat(delivered).containsExactlyInAnyOrderElementsOf(written);
   }
 
-  private void write(StoreWorld world, int node, int shard, long clock) {
+  private void write(int node, int shard, long clock) {
     String id;
     do {
       id = "id" + ids++;
-    } while (shards(world, WRITER).numberOf(id) != shard);
-    Stores.writeFirstEvent(world, node, id, TAG, clock);
+    } while (world.shards(WRITER).numberOf(id) != shard);
+    world.writeEvents(node, id, TAG, clock, 0, 1);
     written.add(id);
   }
 
-  private void follow(StoreWorld world) {
-    ActorSystem<?> system = world.life(READER).system();
-    PersistenceQuery.get(system)
-        .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+  private void follow() {
+    ActorSystem<?> system = world.system(READER);
+    world
+        .journal(READER)
         .eventsByTag(TAG, offset)
         .runForeach(
             event -> {

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Tellers.Command;
 import io.troupe.simulator.actors.Tellers.Ignore;
 import java.time.Duration;
@@ -32,58 +30,44 @@ import org.junit.jupiter.api.Test;
 import scala.reflect.ClassTag;
 
 /** The asks that Pekko makes to an entity whose node dies. */
-class InterruptedAsksTest {
+@Steps.Given(settings = StoreSteps.JAVA_SERIALIZATION)
+class InterruptedAsksTest extends StoreSteps {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final Map<String, CompletableFuture<Object>> asks = new TreeMap<>();
   private final Map<String, Throwable> failures = new TreeMap<>();
 
   @Test
+  @OwnWorld
   void they_fail_at_the_failover_unless_another_actor_was_asked() {
-    run("");
+    run(3, "", this::askAndKillHost);
 
     assertThat(failures()).containsOnlyKeys("context", "entity", "region", "classic");
     assertThat(failures.values()).hasOnlyElementsOfType(AskInterruptedException.class);
   }
 
   @Test
+  @OwnWorld
   void they_wait_for_their_timeout_if_the_setting_says_so() {
-    run("troupe.sharding.entities.interrupt-asks = off");
+    run(3, "troupe.sharding.entities.interrupt-asks = off", this::askAndKillHost);
 
     assertThat(failures()).isEmpty();
   }
 
-  private void run(String settings) {
-    StoreSteps.run(
-        3,
-        "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }\n"
-            + settings,
-        world -> {
-          List<ActorRef<ShardingEnvelope<Command>>> regions = new ArrayList<>();
-          IntStream.range(0, 3)
-              .forEach(node -> regions.add(new Tellers().init(world.life(node).system())));
-          world.pass(Duration.ofSeconds(10));
-          ActorSystem<?> any = world.life(0).system();
-          int host =
-              world
-                  .nodes()
-                  .indexOf(
-                      StoreNode.get(any)
-                          .shards()
-                          .placedNow()
-                          .orElseThrow()
-                          .of("Teller|a b")
-                          .leader()
-                          .orElseThrow());
-          int asker = (host + 1) % 3;
+  private void askAndKillHost() {
+    awaitHolders(3);
+    List<ActorRef<ShardingEnvelope<Command>>> regions = new ArrayList<>();
+    IntStream.range(0, 3).forEach(node -> regions.add(new Tellers().init(world.system(node))));
+    world.pass(Duration.ofSeconds(10));
+    int host = world.leaderOfPersistenceId("Teller|a b");
+    int asker = (host + 1) % 3;
 
-          askInAllWays(world.life(asker).system(), regions.get(asker));
-          world.pass(Duration.ofSeconds(2));
-          assertThat(failures()).isEmpty();
+    askInAllWays(world.system(asker), regions.get(asker));
+    world.pass(Duration.ofSeconds(2));
+    assertThat(failures()).isEmpty();
 
-          world.all().get(host).crash(Loss.NOTHING);
-          world.pass(Duration.ofSeconds(10));
-        });
+    world.kill(host);
+    world.pass(Duration.ofSeconds(10));
   }
 
   private void askInAllWays(ActorSystem<?> system, ActorRef<ShardingEnvelope<Command>> region) {

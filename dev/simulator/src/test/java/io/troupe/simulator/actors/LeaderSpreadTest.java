@@ -2,36 +2,24 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.simulator.Loss;
 import java.time.Duration;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Test;
 
-class LeaderSpreadTest {
+class LeaderSpreadTest extends StoreSteps {
   @Test
+  @Given(settings = "troupe.sharding.shards = 7")
   void leaders_are_spread_as_the_table_prefers_also_after_a_node_was_away() {
-    new StoreWorld(
-            3,
-            "ring",
-            "troupe.sharding.shards = 7",
-            place -> Behaviors.ignore(),
-            world -> {
-              assertSpread(world);
+    assertSpread();
 
-              world.all().get(1).crash(Loss.NOTHING);
-              world.pass(Duration.ofSeconds(3));
-              world.all().get(1).restart();
-              world.pass(Duration.ofSeconds(10));
+    world.restartAfter(1, Duration.ofSeconds(3));
+    world.pass(Duration.ofSeconds(10));
 
-              assertSpread(world);
-            })
-        .run();
+    assertSpread();
   }
 
-  private static void assertSpread(StoreWorld world) {
+  private void assertSpread() {
     for (int node = 0; node < 3; node++) {
-      assertThat(StoreNode.get(world.life(node).system()).shards().placedNow().orElseThrow().all())
+      assertThat(world.shardsAt(node))
           .hasSize(7)
           .allSatisfy(shard -> assertThat(shard.leader()).contains(shard.preferredLeader()));
     }

@@ -16,107 +16,91 @@ import org.junit.jupiter.api.Test;
 
 /** Who leads a group, and who is told so. */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
-class LeadershipTest {
+class LeadershipTest extends GroupSteps {
 
   @Test
+  @Given(settings = "preferred-leader = n3")
   void the_preferred_leader_leads_again_when_it_is_back() {
-    GroupWorld.run(
-        "preferred-leader = n3",
-        world -> {
-          world.write("n1");
-          world.until("n3 as the leader", () -> world.status("n3").role() == LEADER);
-          world.kill("n3");
-          assertThat(world.awaitLeader()).isNotEqualTo("n3");
-          world.write("n1");
+    world.write("n1");
+    world.until("n3 as the leader", () -> world.status("n3").role() == LEADER);
+    world.kill("n3");
+    assertThat(world.awaitLeader()).isNotEqualTo("n3");
+    world.write("n1");
 
-          world.restart("n3");
+    world.restart("n3");
 
-          world.until("n3 as the leader", () -> world.status("n3").role() == LEADER);
-          assertThat(world.count("n3")).isEqualTo(2);
-        });
+    world.until("n3 as the leader", () -> world.status("n3").role() == LEADER);
+    assertThat(world.count("n3")).isEqualTo(2);
   }
 
   @Test
   void who_leads_is_told_and_only_the_leader_of_the_term_is_confirmed() {
-    GroupWorld.run(
-        "",
-        world -> {
-          String first = world.awaitLeader();
-          String second = voterBut(first);
-          List<Leadership> seen = new ArrayList<>();
-          world.group(first).watchLeader(LeadershipTest::fail); // harms nobody
-          world.group(first).watchLeader(seen::add);
-          Leadership before = seen.get(0);
-          assertThat(before.isOf(new NodeId(first))).isTrue();
-          assertThat(isConfirmed(world, first, before.term())).isTrue();
-          assertThat(isConfirmed(world, second, before.term())).isFalse();
+    String first = world.awaitLeader();
+    String second = voterBut(first);
+    List<Leadership> seen = new ArrayList<>();
+    world.group(first).watchLeader(LeadershipTest::fail); // harms nobody
+    world.group(first).watchLeader(seen::add);
+    Leadership before = seen.get(0);
+    assertThat(before.isOf(new NodeId(first))).isTrue();
+    assertThat(isConfirmed(first, before.term())).isTrue();
+    assertThat(isConfirmed(second, before.term())).isFalse();
 
-          world.group(first).transferLeadership(Optional.of(new NodeId(second)));
-          world.until(
-              "news of " + second, () -> seen.get(seen.size() - 1).isOf(new NodeId(second)));
+    world.group(first).transferLeadership(Optional.of(new NodeId(second)));
+    world.until("news of " + second, () -> seen.get(seen.size() - 1).isOf(new NodeId(second)));
 
-          long after = seen.get(seen.size() - 1).term();
-          assertThat(after).isGreaterThan(before.term());
-          assertThat(isConfirmed(world, first, before.term())).isFalse();
-          assertThat(isConfirmed(world, second, before.term())).isFalse();
-          assertThat(isConfirmed(world, second, after)).isTrue();
-        });
+    long after = seen.get(seen.size() - 1).term();
+    assertThat(after).isGreaterThan(before.term());
+    assertThat(isConfirmed(first, before.term())).isFalse();
+    assertThat(isConfirmed(second, before.term())).isFalse();
+    assertThat(isConfirmed(second, after)).isTrue();
   }
 
   private static void fail(Leadership news) {
     throw new IllegalStateException("a clumsy watcher of " + news);
   }
 
-  private static boolean isConfirmed(GroupWorld world, String node, long term) {
+  private boolean isConfirmed(String node, long term) {
     return world.get(world.group(node).confirmLeader(term)).leads();
   }
 
   @Test
   void who_uses_a_leader_may_refuse_an_offer_to_another_but_not_a_transfer() {
-    GroupWorld.run(
-        "",
-        world -> {
-          String first = world.awaitLeader();
-          String second = voterBut(first);
-          world.write(first);
-          long term = world.status(first).term();
-          List<Boolean> asked = new ArrayList<>();
-          world
-              .group(first)
-              .beforeHandOver(
-                  mayRefuse -> {
-                    asked.add(mayRefuse);
-                    return mayRefuse
-                        ? CompletableFuture.failedStage(new IllegalStateException("at work"))
-                        : CompletableFuture.completedStage(Done.getInstance());
-                  });
+    String first = world.awaitLeader();
+    String second = voterBut(first);
+    world.write(first);
+    long term = world.status(first).term();
+    List<Boolean> asked = new ArrayList<>();
+    world
+        .group(first)
+        .beforeHandOver(
+            mayRefuse -> {
+              asked.add(mayRefuse);
+              return mayRefuse
+                  ? CompletableFuture.failedStage(new IllegalStateException("at work"))
+                  : CompletableFuture.completedStage(Done.getInstance());
+            });
 
-          world.until(
-              "an offer that is refused",
-              () -> {
-                world.group(first).offerLeadership(new NodeId(second));
-                return !asked.isEmpty();
-              });
-          assertThat(asked).containsOnly(true);
-          assertThat(world.count(first)).isOne();
-          assertThat(world.status(first).term()).isEqualTo(term);
-
-          world.group(first).transferLeadership(Optional.of(new NodeId(second)));
-          world.until("the transfer to " + second, () -> world.status(second).role() == LEADER);
-          assertThat(asked).contains(false);
+    world.until(
+        "an offer that is refused",
+        () -> {
+          world.group(first).offerLeadership(new NodeId(second));
+          return !asked.isEmpty();
         });
+    assertThat(asked).containsOnly(true);
+    assertThat(world.count(first)).isOne();
+    assertThat(world.status(first).term()).isEqualTo(term);
+
+    world.group(first).transferLeadership(Optional.of(new NodeId(second)));
+    world.until("the transfer to " + second, () -> world.status(second).role() == LEADER);
+    assertThat(asked).contains(false);
   }
 
   @Test
   void a_leader_without_a_quorum_is_not_confirmed() {
-    GroupWorld.run(
-        "",
-        world -> {
-          String leader = world.awaitLeader();
-          long term = world.status(leader).term();
-          Stream.of("n1", "n2", "n3").filter(node -> !node.equals(leader)).forEach(world::kill);
+    String leader = world.awaitLeader();
+    long term = world.status(leader).term();
+    Stream.of("n1", "n2", "n3").filter(node -> !node.equals(leader)).forEach(world::kill);
 
-          assertThat(isConfirmed(world, leader, term)).isFalse();
-        });
+    assertThat(isConfirmed(leader, term)).isFalse();
   }
 }

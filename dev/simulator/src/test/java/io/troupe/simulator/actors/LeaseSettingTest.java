@@ -15,7 +15,6 @@ import io.troupe.simulator.SimulatedNetwork;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * I17 among real actors whose leases differ, and are changed node by node. Node 0 leads. A node
  * with the default lease sends the same bytes as one of an earlier release.
  */
-class LeaseSettingTest {
+@Steps.Given(settings = "raft.leases = on, preferred-leader = n1")
+class LeaseSettingTest extends GroupSteps {
   private static final int DEFAULT = 600;
   private static final int LONG = 3_000;
   private static final Duration STEP = Duration.ofMillis(10);
@@ -44,39 +44,30 @@ class LeaseSettingTest {
     "5000, 3000, 3000"
   })
   void a_leader_relies_on_the_lease_that_its_followers_keep(int leader, int followers, int agreed) {
-    run(
-        leader,
-        followers,
-        world -> {
-          raiseLevel(world);
+    setLeases(leader, followers);
+    raiseLevel();
 
-          Failover failover = cutOffLeader(world, follower -> {});
+    Failover failover = cutOffLeader(follower -> {});
 
-          assertThat(failover.leaseEnd()).isBetween(agreed / 3L, agreed * 4L / 5);
-          assertThat(failover.firstWrite()).isBetween(failover.leaseEnd(), agreed + 1_500L);
-        });
+    assertThat(failover.leaseEnd()).isBetween(agreed / 3L, agreed * 4L / 5);
+    assertThat(failover.firstWrite()).isBetween(failover.leaseEnd(), agreed + 1_500L);
   }
 
   @Test
   void followers_that_restart_twice_with_a_shorter_lease_keep_their_earlier_promise() {
-    run(
-        LONG,
-        LONG,
-        world -> {
-          raiseLevel(world);
+    setLeases(LONG, LONG);
+    raiseLevel();
 
-          Failover failover =
-              cutOffLeader(
-                  world,
-                  follower -> {
-                    restart(world, follower, DEFAULT);
-                    restart(world, follower, DEFAULT);
-                  });
+    Failover failover =
+        cutOffLeader(
+            follower -> {
+              restart(follower, DEFAULT);
+              restart(follower, DEFAULT);
+            });
 
-          assertThat(failover.leaseEnd()).isGreaterThan(DEFAULT).isLessThan(failover.firstWrite());
-          restart(world, 1, DEFAULT);
-          assertThat(leaseFile(world, 1)).doesNotExist();
-        });
+    assertThat(failover.leaseEnd()).isGreaterThan(DEFAULT).isLessThan(failover.firstWrite());
+    restart(1, DEFAULT);
+    assertThat(leaseFile(1)).doesNotExist();
   }
 
   /** The second case shows the fault, which only a release that refuses level 3 could commit. */
@@ -84,26 +75,19 @@ class LeaseSettingTest {
   @CsvSource({"false, true", "true, false"})
   void followers_may_be_rolled_back_to_a_release_that_forgets_long_leases_only_below_level_3(
       boolean isLevelRaised, boolean isSafe) {
-    run(
-        LONG,
-        LONG,
-        world -> {
-          if (isLevelRaised) {
-            raiseLevel(world);
-          }
+    setLeases(LONG, LONG);
+    if (isLevelRaised) {
+      raiseLevel();
+    }
 
-          Failover failover =
-              cutOffLeader(
-                  world,
-                  follower -> {
-                    assertThat(leaseFile(world, follower).toFile().delete()).isTrue();
-                    restart(world, follower, DEFAULT);
-                  });
+    Failover failover =
+        cutOffLeader(
+            follower -> {
+              assertThat(leaseFile(follower).toFile().delete()).isTrue();
+              restart(follower, DEFAULT);
+            });
 
-          assertThat(failover.leaseEnd() < failover.firstWrite())
-              .as("%s", failover)
-              .isEqualTo(isSafe);
-        });
+    assertThat(failover.leaseEnd() < failover.firstWrite()).as("%s", failover).isEqualTo(isSafe);
   }
 
   /** The long pause also outlasts the greetings after which a silent node counts as lost. */
@@ -111,39 +95,29 @@ class LeaseSettingTest {
   @CsvSource({"600, 2000, false", "3000, 2000, true", "8000, 5000, true"})
   void a_leader_stays_through_a_pause_that_is_shorter_than_the_lease(
       int lease, int pause, boolean stays) {
-    run(
-        lease,
-        lease,
-        world -> {
-          long term = termOf(world);
+    setLeases(lease, lease);
+    long term = termOf();
 
-          world.node(0).pause();
-          world.pass(Duration.ofMillis(pause));
-          world.node(0).resume();
-          world.pass(Duration.ofSeconds(3));
+    world.node(0).pause();
+    world.pass(Duration.ofMillis(pause));
+    world.node(0).resume();
+    world.pass(Duration.ofSeconds(3));
 
-          assertThat(termOf(world) == term).isEqualTo(stays);
-        });
+    assertThat(termOf() == term).isEqualTo(stays);
   }
 
   /** Gives the nodes their leases one by one, and has node 0 lead. */
-  private static void run(int leader, int followers, Consumer<GroupWorld> test) {
-    new GroupWorld(
-            "raft.leases = on, preferred-leader = n1",
-            world -> {
-              assertThat(leaseFile(world, 0)).doesNotExist();
-              for (int node = 0; node < 3; node++) {
-                restart(world, node, node == 0 ? leader : followers);
-                world.pass(Duration.ofSeconds(5));
-              }
-              world.await("node 0 does not lead", () -> world.leader().orElse(-1) == 0);
-              world.pass(Duration.ofSeconds(10));
-              test.accept(world);
-            })
-        .run();
+  private void setLeases(int leader, int followers) {
+    assertThat(leaseFile(0)).doesNotExist();
+    for (int node = 0; node < 3; node++) {
+      restart(node, node == 0 ? leader : followers);
+      world.pass(Duration.ofSeconds(5));
+    }
+    world.await("node 0 does not lead", () -> world.leader().orElse(-1) == 0);
+    world.pass(Duration.ofSeconds(10));
   }
 
-  private static void restart(GroupWorld world, int node, int leaseMillis) {
+  private void restart(int node, int leaseMillis) {
     String timing =
         "troupe.gateway { lease = %dms, beat-interval = %dms }"
             .formatted(leaseMillis, leaseMillis / 6);
@@ -153,7 +127,7 @@ class LeaseSettingTest {
     world.runAll();
   }
 
-  private static void raiseLevel(GroupWorld world) {
+  private void raiseLevel() {
     world
         .all()
         .forEach(
@@ -164,19 +138,19 @@ class LeaseSettingTest {
     world.pass(Duration.ofSeconds(2));
   }
 
-  private static Path leaseFile(GroupWorld world, int node) {
+  private Path leaseFile(int node) {
     return world.path(world.nodes().get(node).value()).resolve("lease");
   }
 
-  private static long termOf(GroupWorld world) {
+  private long termOf() {
     CompletableFuture<GroupStatus> status = world.groupAt(0).status().toCompletableFuture();
     world.runAll();
     return status.getNow(null).term();
   }
 
   /** The old leader claims its lease all the time, while a follower writes. */
-  private static Failover cutOffLeader(GroupWorld world, IntConsumer toEachFollower) {
-    long term = termOf(world);
+  private Failover cutOffLeader(IntConsumer toEachFollower) {
+    long term = termOf();
     NodeId old = world.nodes().get(0);
     world
         .network()

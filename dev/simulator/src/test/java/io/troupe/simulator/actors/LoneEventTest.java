@@ -11,7 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.dispatch.MailboxType;
 import org.apache.pekko.dispatch.MessageQueue;
@@ -25,7 +26,7 @@ import scala.Option;
  * Counts what one event costs on three nodes. The simulator has no cycles and no direct
  * connections, so its gateways get messages that real ones do not; and its journal is another.
  */
-class LoneEventTest {
+class LoneEventTest extends StoreSteps {
   private static final ThreadLocal<List<String>> SEEN = ThreadLocal.withInitial(ArrayList::new);
 
   /** The simulated network, and what Pekko does by itself. */
@@ -71,18 +72,24 @@ class LoneEventTest {
     SEEN.remove();
   }
 
+  @Override
+  Behavior<String> entity(EntityContext<String> place) {
+    return counters.entity(place);
+  }
+
   @Test
+  @OwnWorld
   void one_event_takes_these_messages_and_no_others() {
-    new StoreWorld(3, "shard-0", SETTINGS, counters::entity, this::count).run();
+    run(3, SETTINGS, this::count);
   }
 
   @Test
+  @OwnWorld
   void replicas_at_rest_are_not_asked_each_second_for_their_members_or_the_placement() {
-    new StoreWorld(3, "shard-0", SETTINGS, counters::entity, LoneEventTest::countMinuteAtRest)
-        .run();
+    run(3, SETTINGS, this::countMinuteAtRest);
   }
 
-  private static void countMinuteAtRest(StoreWorld world) {
+  private void countMinuteAtRest() {
     world.pass(Duration.ofSeconds(20));
     SEEN.get().clear();
     world.pass(Duration.ofMinutes(1));
@@ -94,13 +101,13 @@ class LoneEventTest {
   /**
    * Timers and heartbeats fall into some of the turns, so the least count of each kind is taken.
    */
-  private void count(StoreWorld world) {
+  private void count() {
     world.pass(Duration.ofSeconds(20));
     assertThat(counters.countAll(world, 0)).isTrue();
     int leader = world.leaderOf("c0");
-    Map<String, Long> least = new TreeMap<>(storeOne(world, leader));
+    Map<String, Long> least = new TreeMap<>(storeOne(leader));
     for (int turn = 0; turn < 20; turn++) {
-      Map<String, Long> counts = storeOne(world, leader);
+      Map<String, Long> counts = storeOne(leader);
       least.keySet().retainAll(counts.keySet());
       least.replaceAll((kind, count) -> Math.min(count, counts.getOrDefault(kind, 0L)));
     }
@@ -129,9 +136,9 @@ class LoneEventTest {
             "troupe.sharding.journal WriteMessages=1");
   }
 
-  private static Map<String, Long> storeOne(StoreWorld world, int node) {
+  private Map<String, Long> storeOne(int node) {
     SEEN.get().clear();
-    world.life(node).part().tell(new ShardingEnvelope<>("c0", "count"));
+    world.tellFrom(node, "c0", "count");
     world.runAll();
     world.pass(Duration.ofMillis(37));
     return SEEN.get().stream()

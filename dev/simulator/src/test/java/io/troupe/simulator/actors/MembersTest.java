@@ -1,7 +1,6 @@
 package io.troupe.simulator.actors;
 
 import static io.troupe.simulator.actors.GroupWorld.Further.CALLER;
-import static io.troupe.simulator.actors.GroupWorld.Further.SPARE;
 import static io.troupe.simulator.actors.GroupWorld.voterBut;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -27,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups live longer than their nodes. */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
-class MembersTest {
+class MembersTest extends GroupSteps {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 
   private static List<NodeId> nodes(String... names) {
@@ -35,12 +34,12 @@ class MembersTest {
   }
 
   /** Asks a node for a change, and waits until all new members know that it is over. */
-  private static void change(GroupWorld world, String asked, String... names) {
+  private void change(String asked, String... names) {
     world.get(world.group(asked).changeMembers(nodes(names)));
-    awaitMembers(world, names);
+    awaitMembers(names);
   }
 
-  private static void awaitMembers(GroupWorld world, String... names) {
+  private void awaitMembers(String... names) {
     for (String node : names) {
       world.until(
           "members " + List.of(names) + " at " + node,
@@ -53,110 +52,93 @@ class MembersTest {
   }
 
   /** Kills nodes, and lets the others notice. */
-  private static void lose(GroupWorld world, String... names) {
+  private void lose(String... names) {
     Stream.of(names).forEach(world::kill);
     world.pass(Duration.ofSeconds(3));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
+  @Given(nodes = 4)
   void a_change_that_starts_from_an_old_list_removes_no_member(int level) {
-    GroupWorld.run(
-        List.of(SPARE),
-        "",
-        world -> {
-          VOTERS.forEach(
-              node -> ReplicaHost.get(world.system(node)).compatibility().require(level));
-          world.write("n4");
-          change(world, "n1", "n1", "n2", "n3", "n4");
-          String leader = world.awaitLeader();
-          Group<?, ?, ?> follower = world.group(voterBut(leader));
-          List<NodeId> old = nodes("n1", "n2", "n3");
+    VOTERS.forEach(node -> ReplicaHost.get(world.system(node)).compatibility().require(level));
+    world.write("n4");
+    change("n1", "n1", "n2", "n3", "n4");
+    String leader = world.awaitLeader();
+    Group<?, ?, ?> follower = world.group(voterBut(leader));
+    List<NodeId> old = nodes("n1", "n2", "n3");
 
-          for (Group<?, ?, ?> asked : List.of(world.group(leader), follower)) {
-            assertThatThrownBy(() -> world.get(asked.changeMembers(old, old.subList(0, 2))))
-                .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-                .hasMessageContaining("n1,n2,n3,n4");
-            assertThatThrownBy(() -> world.get(asked.changeMembers(old, old)))
-                .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
-          }
+    for (Group<?, ?, ?> asked : List.of(world.group(leader), follower)) {
+      assertThatThrownBy(() -> world.get(asked.changeMembers(old, old.subList(0, 2))))
+          .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
+          .hasMessageContaining("n1,n2,n3,n4");
+      assertThatThrownBy(() -> world.get(asked.changeMembers(old, old)))
+          .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
+    }
 
-          List<NodeId> present = nodes("n4", "n3", "n2", "n1");
-          assertThat(world.get(follower.changeMembers(present, present)).next())
-              .containsExactlyInAnyOrderElementsOf(present);
-          assertThat(world.get(follower.changeMembers(present, old)).next()).isEqualTo(old);
-        });
+    List<NodeId> present = nodes("n4", "n3", "n2", "n1");
+    assertThat(world.get(follower.changeMembers(present, present)).next())
+        .containsExactlyInAnyOrderElementsOf(present);
+    assertThat(world.get(follower.changeMembers(present, old)).next()).isEqualTo(old);
   }
 
   @Test
   void a_node_that_lost_its_disk_is_taken_in_again_and_counts() {
-    GroupWorld.run(
-        "",
-        world -> {
-          world.write("n1");
-          String leader = world.awaitLeader();
-          String lost = voterBut(leader);
-          world.kill(lost);
-          world.node(lost).wipe();
-          world.restart(lost);
-          long log = world.status(leader).members().logOf(new NodeId(lost));
+    world.write("n1");
+    String leader = world.awaitLeader();
+    String lost = voterBut(leader);
+    world.kill(lost);
+    world.node(lost).wipe();
+    world.restart(lost);
+    long log = world.status(leader).members().logOf(new NodeId(lost));
 
-          world.get(world.group(leader).renewMember(new NodeId(lost)));
+    world.get(world.group(leader).renewMember(new NodeId(lost)));
 
-          awaitMembers(world, "n1", "n2", "n3");
-          assertThat(world.status(leader).members().logOf(new NodeId(lost))).isNotEqualTo(log);
-          lose(world, voterBut(leader, lost));
-          world.write(lost);
-          assertThat(world.count(lost)).isEqualTo(2);
-        });
+    awaitMembers("n1", "n2", "n3");
+    assertThat(world.status(leader).members().logOf(new NodeId(lost))).isNotEqualTo(log);
+    lose(voterBut(leader, lost));
+    world.write(lost);
+    assertThat(world.count(lost)).isEqualTo(2);
   }
 
   @Test
+  @Given(nodes = 6)
   void a_group_moves_to_other_nodes_and_every_node_can_call_it_all_the_time() {
-    GroupWorld.run(
-        List.of(SPARE, SPARE, SPARE),
-        "",
-        world -> {
-          world.write("n1");
-          world.write("n6");
+    world.write("n1");
+    world.write("n6");
 
-          change(world, "n6", "n4", "n5", "n6");
+    change("n6", "n4", "n5", "n6");
 
-          world.write("n1");
-          lose(world, "n1", "n2", "n3");
-          world.write("n5");
-          assertThat(world.count("n6")).isEqualTo(4);
-        });
+    world.write("n1");
+    lose("n1", "n2", "n3");
+    world.write("n5");
+    assertThat(world.count("n6")).isEqualTo(4);
   }
 
   @Test
   void with_a_majority_of_the_disks_lost_people_may_have_the_group_go_on_from_one_that_is_left() {
-    GroupWorld.run(
-        "",
-        world -> {
-          world.write("n1");
-          assertThat(world.count("n3")).isOne();
-          assertThatThrownBy(() -> world.get(world.group("n3").goOnAlone()))
-              .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-              .hasMessageContaining("the group has a leader");
-          for (String lost : List.of("n1", "n2")) {
-            world.kill(lost);
-            world.node(lost).wipe();
-          }
-          world.until("silence of the old leader", () -> world.status("n3").leader().isEmpty());
+    world.write("n1");
+    assertThat(world.count("n3")).isOne();
+    assertThatThrownBy(() -> world.get(world.group("n3").goOnAlone()))
+        .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
+        .hasMessageContaining("the group has a leader");
+    for (String lost : List.of("n1", "n2")) {
+      world.kill(lost);
+      world.node(lost).wipe();
+    }
+    world.until("silence of the old leader", () -> world.status("n3").leader().isEmpty());
 
-          world.get(world.group("n3").goOnAlone());
-          world.write("n3");
-          world.restart("n1");
-          world.restart("n2");
-          change(world, "n3", "n1", "n2", "n3");
-          lose(world, "n3");
-          world.write("n1");
-          assertThat(world.count("n2")).isEqualTo(3);
-        });
+    world.get(world.group("n3").goOnAlone());
+    world.write("n3");
+    world.restart("n1");
+    world.restart("n2");
+    change("n3", "n1", "n2", "n3");
+    lose("n3");
+    world.write("n1");
+    assertThat(world.count("n2")).isEqualTo(3);
   }
 
-  private static void awaitDeletion(GroupWorld world, String node, Config others) {
+  private void awaitDeletion(String node, Config others) {
     Troupe troupe = Troupe.get(world.system(node));
     GroupId group = world.group(node).id();
     world.until(
@@ -167,11 +149,12 @@ class MembersTest {
   }
 
   @Test
+  @OwnWorld
   void a_node_takes_a_replica_and_gives_it_up_while_its_handle_stays() {
-    GroupWorld.run(
+    run(
         List.of(CALLER),
         "",
-        world -> {
+        () -> {
           world.write("n1");
           GroupId group = world.group("n4").id();
           Troupe troupe = Troupe.get(world.system("n4"));
@@ -179,11 +162,11 @@ class MembersTest {
           Config begun = others.withFallback(ConfigFactory.parseString("raft.begin-groups = off"));
 
           world.get(troupe.startReplica(group, begun));
-          change(world, "n4", "n2", "n3", "n4");
+          change("n4", "n2", "n3", "n4");
           assertThatThrownBy(() -> world.get(troupe.deleteReplica(group, others)))
               .hasRootCauseInstanceOf(MembersChangeException.class);
-          change(world, "n4", "n1", "n2", "n3");
-          awaitDeletion(world, "n4", others);
+          change("n4", "n1", "n2", "n3");
+          awaitDeletion("n4", others);
 
           world.write("n4");
           assertThat(world.count("n1")).isEqualTo(2);
@@ -191,69 +174,56 @@ class MembersTest {
   }
 
   @Test
+  @Given(nodes = 6)
   void a_node_that_was_away_while_the_group_moved_finds_it_and_can_delete_its_replica() {
-    GroupWorld.run(
-        List.of(SPARE, SPARE, SPARE),
-        "",
-        world -> {
-          world.write("n1");
-          lose(world, "n1");
-          change(world, "n2", "n4", "n5", "n6");
+    world.write("n1");
+    lose("n1");
+    change("n2", "n4", "n5", "n6");
 
-          world.restart("n1");
+    world.restart("n1");
 
-          world.write("n1");
-          assertThat(world.count("n5")).isEqualTo(2);
-          Troupe troupe = Troupe.get(world.system("n1"));
-          GroupId group = world.group("n1").id();
-          assertThat(troupe.hasReplica(group)).isTrue();
-          awaitDeletion(world, "n1", ConfigFactory.parseString("voters = [n4, n5, n6]"));
-          assertThat(troupe.hasReplica(group)).isFalse();
-        });
+    world.write("n1");
+    assertThat(world.count("n5")).isEqualTo(2);
+    Troupe troupe = Troupe.get(world.system("n1"));
+    GroupId group = world.group("n1").id();
+    assertThat(troupe.hasReplica(group)).isTrue();
+    awaitDeletion("n1", ConfigFactory.parseString("voters = [n4, n5, n6]"));
+    assertThat(troupe.hasReplica(group)).isFalse();
   }
 
   @Test
   void a_group_is_closed_on_one_node_and_started_again_while_the_others_go_on() {
-    GroupWorld.run(
-        "",
-        world -> {
-          world.write("n1");
-          String leader = world.awaitLeader();
-          Troupe troupe = Troupe.get(world.system(leader));
-          Group<String, String, String> closed = world.group(leader);
+    world.write("n1");
+    String leader = world.awaitLeader();
+    Troupe troupe = Troupe.get(world.system(leader));
+    Group<String, String, String> closed = world.group(leader);
 
-          world.get(troupe.close(closed.id()));
+    world.get(troupe.close(closed.id()));
 
-          assertThat(world.get(closed.write(world.nextCommand()))).isInstanceOf(Rejected.class);
-          world.write(voterBut(leader));
-          world.awaitApplied(troupe.start(world.description(leader)), 2);
-          assertThatThrownBy(() -> troupe.close(new GroupId("other")))
-              .hasMessage("group other is not started on this node");
-        });
+    assertThat(world.get(closed.write(world.nextCommand()))).isInstanceOf(Rejected.class);
+    world.write(voterBut(leader));
+    world.awaitApplied(troupe.start(world.description(leader)), 2);
+    assertThatThrownBy(() -> troupe.close(new GroupId("other")))
+        .hasMessage("group other is not started on this node");
   }
 
   @Test
   void a_destroyed_group_leaves_no_state_and_its_name_is_not_free() {
-    GroupWorld.run(
-        "",
-        world -> {
-          world.write("n1");
-          lose(world, "n3");
+    world.write("n1");
+    lose("n3");
 
-          world.get(world.group("n2").destroy());
-          world.restart("n3");
+    world.get(world.group("n2").destroy());
+    world.restart("n3");
 
-          VOTERS.forEach(
-              node -> world.until("the end at " + node, () -> isGone(world.status(node))));
-          world.kill("n1");
-          world.restart("n1");
-          world.until("memory of the end", () -> world.status("n1").members().isDestroyed());
-          assertThat(world.get(world.group("n1").write(world.nextCommand())))
-              .isEqualTo(new Rejected<>(Reason.DESTROYED, "the group was destroyed"));
-          assertThatThrownBy(() -> world.get(world.group("n2").destroy()))
-              .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-              .hasRootCauseMessage("group simulated: the group was destroyed");
-        });
+    VOTERS.forEach(node -> world.until("the end at " + node, () -> isGone(world.status(node))));
+    world.kill("n1");
+    world.restart("n1");
+    world.until("memory of the end", () -> world.status("n1").members().isDestroyed());
+    assertThat(world.get(world.group("n1").write(world.nextCommand())))
+        .isEqualTo(new Rejected<>(Reason.DESTROYED, "the group was destroyed"));
+    assertThatThrownBy(() -> world.get(world.group("n2").destroy()))
+        .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
+        .hasRootCauseMessage("group simulated: the group was destroyed");
   }
 
   /** Returns whether a replica keeps nothing but that the group was destroyed. */
@@ -262,42 +232,35 @@ class MembersTest {
   }
 
   @Test
+  @Given(settings = "client.request-timeout = 1s, raft.disk-stall-timeout = 60s")
   void a_change_that_a_leader_has_begun_without_a_quorum_is_unknown_and_a_later_one_refused() {
-    GroupWorld.run(
-        "client.request-timeout = 1s, raft.disk-stall-timeout = 60s",
-        world -> {
-          String leader = world.awaitLeader();
-          Group<?, ?, ?> leading = world.group(leader);
-          world.write(leader);
-          VOTERS.stream()
-              .filter(node -> !node.equals(leader))
-              .forEach(node -> world.get(Troupe.get(world.system(node)).close(leading.id())));
+    String leader = world.awaitLeader();
+    Group<?, ?, ?> leading = world.group(leader);
+    world.write(leader);
+    VOTERS.stream()
+        .filter(node -> !node.equals(leader))
+        .forEach(node -> world.get(Troupe.get(world.system(node)).close(leading.id())));
 
-          assertThatThrownBy(() -> world.get(leading.changeMembers(nodes(leader))))
-              .hasRootCauseInstanceOf(MembersChangeException.Unknown.class);
-          assertThatThrownBy(() -> world.get(leading.destroy()))
-              .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
-        });
+    assertThatThrownBy(() -> world.get(leading.changeMembers(nodes(leader))))
+        .hasRootCauseInstanceOf(MembersChangeException.Unknown.class);
+    assertThatThrownBy(() -> world.get(leading.destroy()))
+        .hasRootCauseInstanceOf(MembersChangeException.Refused.class);
   }
 
   @Test
   void a_change_that_cannot_be_is_refused_with_the_reason() {
-    GroupWorld.run(
-        "",
-        world -> {
-          String leader = world.awaitLeader();
-          Group<?, ?, ?> leading = world.group(leader);
-          Group<?, ?, ?> other = world.group(voterBut(leader));
+    String leader = world.awaitLeader();
+    Group<?, ?, ?> leading = world.group(leader);
+    Group<?, ?, ?> other = world.group(voterBut(leader));
 
-          assertThatThrownBy(() -> world.get(other.changeMembers(nodes("n3", "n2", "n1"))))
-              .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-              .hasRootCauseMessage("group simulated: the members are n1,n2,n3 already");
-          assertThatThrownBy(() -> world.get(leading.renewMember(new NodeId(leader))))
-              .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
-              .hasRootCauseMessage(
-                  "group simulated: only another voter can be renewed; the members are n1,n2,n3");
-          assertThatThrownBy(() -> leading.changeMembers(nodes()))
-              .isInstanceOf(IllegalArgumentException.class);
-        });
+    assertThatThrownBy(() -> world.get(other.changeMembers(nodes("n3", "n2", "n1"))))
+        .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
+        .hasRootCauseMessage("group simulated: the members are n1,n2,n3 already");
+    assertThatThrownBy(() -> world.get(leading.renewMember(new NodeId(leader))))
+        .hasRootCauseInstanceOf(MembersChangeException.Refused.class)
+        .hasRootCauseMessage(
+            "group simulated: only another voter can be renewed; the members are n1,n2,n3");
+    assertThatThrownBy(() -> leading.changeMembers(nodes()))
+        .isInstanceOf(IllegalArgumentException.class);
   }
 }

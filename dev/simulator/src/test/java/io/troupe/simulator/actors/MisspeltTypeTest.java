@@ -9,13 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class MisspeltTypeTest {
+@Steps.Given(nodes = 1, settings = Tellers.SETTINGS)
+class MisspeltTypeTest extends StoreSteps {
   @Test
   void a_projection_warns_once_of_a_type_that_is_neither_started_nor_stored() {
     List<String> logged =
-        Warnings.of(
-            "io.troupe.sharding.internal.plugins.projection",
-            soFar -> Tellers.run((world, tellers) -> project(world)));
+        Warnings.of("io.troupe.sharding.internal.plugins.projection", soFar -> project());
 
     assertThat(logged)
         .filteredOn(line -> line.contains("spelling-test"))
@@ -24,9 +23,10 @@ class MisspeltTypeTest {
         .contains("the entity type Teler, which no node has started", "[Teller, Test]");
   }
 
-  private static void project(StoreWorld world) {
+  private void project() {
+    new Tellers().init(world.system(0));
     StateWriter.storeAt(NodeProcess.of(world.all().get(0))).upsertObject("Plain|a", 1, "", "");
-    StoredProjections store = new StoredProjections(world.life(0).system());
+    StoredProjections store = new StoredProjections(world.system(0));
     int key = 0;
     for (String type : List.of("Teler", "Teler", "Teller", "Plain")) {
       ProjectionFeed feed = new ProjectionFeed(false, type, 0, 1023, false);

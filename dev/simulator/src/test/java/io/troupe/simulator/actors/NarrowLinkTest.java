@@ -3,8 +3,6 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.GroupStatus;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -12,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The third node has missed 8 MB, and returns behind a link of 20 Mbit/s. */
-class NarrowLinkTest {
+class NarrowLinkTest extends StoreSteps {
   private static final int STATES = 200;
   private static final int STATE_BYTES = 40_000;
   private static final long MISSED_BYTES = STATES * STATE_BYTES;
@@ -25,30 +23,32 @@ class NarrowLinkTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @OwnWorld
   void a_copy_fills_the_link_and_nothing_waits_long_behind_it(boolean needsSnapshots) {
-    StoreSteps.run(
+    run(
         3,
         SETTINGS.formatted(needsSnapshots ? "64KiB" : "64MiB"),
-        world -> {
-          world.all().get(2).crash(Loss.NOTHING);
+        () -> {
+          awaitHolders(3);
+          world.kill(2);
           world.pass(Duration.ofSeconds(40)); // so that no log is kept for it
           for (int state = 0; state < STATES; state++) {
-            write(world, 0, "missed-" + state, STATE_BYTES);
+            write(0, "missed-" + state, STATE_BYTES);
           }
           world.pass(Duration.ofSeconds(10));
-          List<GroupStatus> missed = statuses(world, 0);
+          List<GroupStatus> missed = statuses(0);
           assertThat(missed).allMatch(shard -> (shard.snapshotIndex() > 0) == needsSnapshots);
 
           NarrowLink link = world.narrow(2, BYTES_PER_SECOND);
-          world.all().get(2).restart();
+          world.node(2).restart();
           world.runAll();
           world.await("no copy begins", () -> link.carriedBytes() > STATE_BYTES);
           long began = world.time().nowNanos();
           long slowestNanos = 0;
-          for (int call = 0; !hasAll(statuses(world, 2), missed); call++) {
+          for (int call = 0; !hasAll(statuses(2), missed); call++) {
             assertThat(call).as("calls until the node is filled").isLessThan(1_000);
             long asked = world.time().nowNanos();
-            write(world, 2, "new-" + call, 10);
+            write(2, "new-" + call, 10);
             slowestNanos = Math.max(slowestNanos, world.time().nowNanos() - asked);
           }
 
@@ -62,13 +62,13 @@ class NarrowLinkTest {
         });
   }
 
-  private static void write(StoreWorld world, int node, String id, int bytes) {
+  private void write(int node, String id, int bytes) {
     NodeProcess client = NodeProcess.of(world.all().get(node));
     world.get(StateWriter.storeAt(client).upsertObject(id, 1, "x".repeat(bytes), ""));
   }
 
-  private static List<GroupStatus> statuses(StoreWorld world, int node) {
-    return StoreNode.get(world.life(node).system()).shards().replicas().stream()
+  private List<GroupStatus> statuses(int node) {
+    return world.store(node).shards().replicas().stream()
         .map(replica -> world.get(replica.group().status()))
         .toList();
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The answers that callers get while two of three voters are down. */
-class NoQuorumTest {
+class NoQuorumTest extends GroupSteps {
   private static final String TIMEOUT = "client.request-timeout = 2s";
 
   /** The timeout, and the time until the next look for late requests. */
@@ -25,17 +25,19 @@ class NoQuorumTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"n1", "n2"})
+  @OwnWorld
   void nothing_is_promised_and_all_is_answered_in_time(String firstLeader) {
-    GroupWorld.run(
+    run(
+        3,
         TIMEOUT + ", preferred-leader = " + firstLeader,
-        world -> {
+        () -> {
           world.write(firstLeader);
           world.awaitApplied(world.group("n2"), 1);
           world.kill("n1");
           world.kill("n3");
 
           assertThat(world.committed(world.group("n2").readLocal("all"))).isEqualTo("1");
-          assertAnsweredInTimeWithoutPromise(world, "n2");
+          assertAnsweredInTimeWithoutPromise("n2");
 
           world.restart("n3");
           world.write("n2");
@@ -45,22 +47,23 @@ class NoQuorumTest {
   }
 
   @Test
+  @OwnWorld
   void a_guest_is_answered_in_time_also_when_no_voter_is_left() {
-    GroupWorld.run(
+    run(
         List.of(GUEST),
         TIMEOUT,
-        world -> {
+        () -> {
           world.write("n4");
           world.kill("n1");
           world.kill("n3");
 
-          assertAnsweredInTimeWithoutPromise(world, "n4");
+          assertAnsweredInTimeWithoutPromise("n4");
           world.kill("n2");
-          assertAnsweredInTimeWithoutPromise(world, "n4");
+          assertAnsweredInTimeWithoutPromise("n4");
         });
   }
 
-  private static void assertAnsweredInTimeWithoutPromise(GroupWorld world, String node) {
+  private void assertAnsweredInTimeWithoutPromise(String node) {
     long askedNanos = world.time().nowNanos();
     CompletionStage<Outcome<String>> write = world.group(node).write(world.nextCommand());
     CompletionStage<Outcome<String>> read = world.group(node).read("all");
@@ -71,24 +74,20 @@ class NoQuorumTest {
   }
 
   @Test
+  @Given(settings = TIMEOUT)
   void a_read_that_may_be_old_needs_no_leader_and_no_other_does() {
-    GroupWorld.run(
-        TIMEOUT,
-        world -> {
-          String leader = world.awaitLeader();
-          String asked = voterBut(leader);
-          Group<String, String, String> alone = world.group(asked);
-          world.write(asked);
-          // A replica that is behind would leave the read to the leader, and learn nothing from it.
-          world.awaitApplied(alone, 1);
-          assertThat(world.count(asked)).isOne();
-          world.kill(leader);
-          world.kill(voterBut(leader, asked));
-          world.pass(Duration.ofSeconds(1));
+    String leader = world.awaitLeader();
+    String asked = voterBut(leader);
+    Group<String, String, String> alone = world.group(asked);
+    world.write(asked);
+    // A replica that is behind would leave the read to the leader, and learn nothing from it.
+    world.awaitApplied(alone, 1);
+    assertThat(world.count(asked)).isOne();
+    world.kill(leader);
+    world.kill(voterBut(leader, asked));
+    world.pass(Duration.ofSeconds(1));
 
-          assertThat(world.committed(alone.read("all", Duration.ofHours(1)))).isEqualTo("1");
-          assertThat(world.get(alone.read("all", Duration.ofMillis(1))))
-              .isNotInstanceOf(Committed.class);
-        });
+    assertThat(world.committed(alone.read("all", Duration.ofHours(1)))).isEqualTo("1");
+    assertThat(world.get(alone.read("all", Duration.ofMillis(1)))).isNotInstanceOf(Committed.class);
   }
 }

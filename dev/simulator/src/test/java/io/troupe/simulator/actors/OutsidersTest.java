@@ -16,135 +16,105 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entities and their view, beside unusual ids and other actors with the same persistence ids. */
-class OutsidersTest {
+class OutsidersTest extends StoreSteps {
   private static final List<String> PIECES =
       List.of("a", "|", "%7C", " ", "+", "/", "\0", "é", "😀", "$");
 
-  private static void run(BiConsumer<StoreWorld, Diaries> test) {
-    run("", test);
-  }
+  private Diaries diaries;
 
-  private static void run(String settings, BiConsumer<StoreWorld, Diaries> test) {
-    new StoreWorld(
-            3,
-            "ring",
-            settings,
-            entity -> Behaviors.empty(),
-            world -> test.accept(world, new Diaries(world)))
-        .run();
+  @Override
+  void prepare() {
+    diaries = new Diaries(world);
   }
 
   @Test
   void a_read_on_any_node_costs_the_entity_no_write() {
-    run(
-        (world, diaries) -> {
-          diaries.start(false).write("anna", "a");
-          for (int node = 0; node < 3; node++) {
-            assertThat(diaries.read(node, "anna")).isEqualTo("a" + "b".repeat(node));
-            assertThat(diaries.write("anna", "b"))
-                .as("stored after a read on node %d", node)
-                .isTrue();
-          }
-        });
+    diaries.start(false).write("anna", "a");
+    for (int node = 0; node < 3; node++) {
+      assertThat(diaries.read(node, "anna")).isEqualTo("a" + "b".repeat(node));
+      assertThat(diaries.write("anna", "b")).as("stored after a read on node %d", node).isTrue();
+    }
   }
 
   @Test
   void the_rows_go_when_another_actor_deletes_all_snapshots_and_events() {
-    run(
-        (world, diaries) -> {
-          diaries.start(true);
-          for (int node = 0; node < 3; node++) {
-            Stream.of("a", "n", "n", "a", "s", "stop").forEach(text -> diaries.write("anna", text));
-            assertThat(diaries.rows()).isEqualTo(Map.of("anna", "annas"));
+    diaries.start(true);
+    for (int node = 0; node < 3; node++) {
+      Stream.of("a", "n", "n", "a", "s", "stop").forEach(text -> diaries.write("anna", text));
+      assertThat(diaries.rows()).isEqualTo(Map.of("anna", "annas"));
 
-            diaries.fromOutside(node, "anna", Diaries.Outsider::deleteAll);
+      diaries.fromOutside(node, "anna", Diaries.Outsider::deleteAll);
 
-            assertThat(diaries.rows()).isEmpty();
-          }
-        });
+      assertThat(diaries.rows()).isEmpty();
+    }
   }
 
   @Test
   void an_entity_whose_child_has_deleted_its_history_writes_and_brings_no_old_row_back() {
-    run(
-        (world, diaries) -> {
-          diaries.start(true);
-          Stream.of("a", "n", "child deletes", "child reads")
-              .forEach(text -> diaries.write("anna", text));
-          assertThat(diaries.rows()).isEmpty();
+    diaries.start(true);
+    Stream.of("a", "n", "child deletes", "child reads")
+        .forEach(text -> diaries.write("anna", text));
+    assertThat(diaries.rows()).isEmpty();
 
-          assertThat(diaries.write("anna", "x")).isTrue();
-          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
+    assertThat(diaries.write("anna", "x")).isTrue();
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
 
-          // Its next snapshot stores the state that it has in memory.
-          assertThat(diaries.write("anna", "y")).isTrue();
-          assertThat(diaries.rows()).isEqualTo(Map.of("anna", diaries.read(1, "anna")));
-        });
+    // Its next snapshot stores the state that it has in memory.
+    assertThat(diaries.write("anna", "y")).isTrue();
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", diaries.read(1, "anna")));
   }
 
   @Test
   void a_running_entity_and_its_row_follow_the_snapshot_of_another_actor() {
-    run(
-        (world, diaries) -> {
-          diaries.start(true);
-          for (int node = 0; node < 3; node++) {
-            String id = "anna" + node;
-            Stream.of("a", "n").forEach(text -> diaries.write(id, text));
+    diaries.start(true);
+    for (int node = 0; node < 3; node++) {
+      String id = "anna" + node;
+      Stream.of("a", "n").forEach(text -> diaries.write(id, text));
 
-            diaries.fromOutside(node, id, it -> it.saveSnapshot("other"));
+      diaries.fromOutside(node, id, it -> it.saveSnapshot("other"));
 
-            assertThat(diaries.rows()).containsEntry(id, "other");
-            assertThat(diaries.write(id, "s")).isTrue();
-            assertThat(diaries.rows()).containsEntry(id, "others");
-            assertThat(diaries.write(id, "!")).isTrue();
-            assertThat(diaries.read(node, id)).isEqualTo("others!");
-          }
-        });
+      assertThat(diaries.rows()).containsEntry(id, "other");
+      assertThat(diaries.write(id, "s")).isTrue();
+      assertThat(diaries.rows()).containsEntry(id, "others");
+      assertThat(diaries.write(id, "!")).isTrue();
+      assertThat(diaries.read(node, id)).isEqualTo("others!");
+    }
   }
 
   @Test
   @Tag("ci")
   void a_view_opens_after_the_restore_of_an_id_that_was_cleaned_up_and_used_again(
       @TempDir Path backups) {
-    run(
-        (world, diaries) -> {
-          cleanUpAndRestore(world, diaries, backups.toUri());
+    cleanUpAndRestore(backups.toUri());
 
-          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
-        });
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "x"));
   }
 
   @Test
   @Tag("ci")
+  @Given(settings = "pekko.persistence.snapshot-store.plugin = pekko.persistence.no-snapshot-store")
   void a_restore_names_such_an_entity_if_its_snapshots_are_in_another_plugin(
       @TempDir Path backups) {
-    run(
-        "pekko.persistence.snapshot-store.plugin = pekko.persistence.no-snapshot-store",
-        (world, diaries) -> {
-          cleanUpAndRestore(world, diaries, backups.toUri());
+    cleanUpAndRestore(backups.toUri());
 
-          assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|anna", "no snapshot");
-        });
+    assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|anna", "no snapshot");
   }
 
-  private static void cleanUpAndRestore(StoreWorld world, Diaries diaries, URI backups) {
+  private void cleanUpAndRestore(URI backups) {
     diaries.start(true);
     Stream.of("a", "n", "stop").forEach(text -> diaries.write("anna", text));
     diaries.fromOutside(1, "anna", Diaries.Outsider::deleteAll);
     assertThat(diaries.rows()).isEmpty();
     diaries.write("anna", "x");
-    ShardingAdmin admin = ShardingAdmin.get(diaries.system(0));
-    assertThat(world.get(admin.backup(backups, true, progress -> {})))
-        .isInstanceOf(AdminResult.Done.class);
+    ShardingAdmin admin = world.admin(0);
+    requireDone(admin.backup(backups, true, progress -> {}));
 
     world.all().forEach(node -> node.crash(Loss.EVERYTHING));
     world.pass(Duration.ofSeconds(10));
@@ -161,126 +131,105 @@ class OutsidersTest {
 
   @Test
   void a_reader_cannot_write_on_the_state_that_the_entity_has_changed_since() {
-    run(
-        (world, diaries) -> {
-          diaries.start(false).write("anna", "a");
-          for (int node = 0; node < 3; node++) {
-            Runnable lateWrite = diaries.readAndWriteLater(node, "anna", "late");
-            assertThat(diaries.write("anna", "b")).isTrue();
+    diaries.start(false).write("anna", "a");
+    for (int node = 0; node < 3; node++) {
+      Runnable lateWrite = diaries.readAndWriteLater(node, "anna", "late");
+      assertThat(diaries.write("anna", "b")).isTrue();
 
-            lateWrite.run();
+      lateWrite.run();
 
-            assertThat(diaries.write("anna", "c")).isTrue();
-            assertThat(diaries.read(node, "anna")).isEqualTo("a" + "bc".repeat(node + 1));
-          }
-        });
+      assertThat(diaries.write("anna", "c")).isTrue();
+      assertThat(diaries.read(node, "anna")).isEqualTo("a" + "bc".repeat(node + 1));
+    }
   }
 
   @Test
   void an_id_with_a_bar_gets_its_row_and_goes_on_writing() {
-    run(
-        (world, diaries) -> {
-          diaries.start(false).write("sso|4711", "a");
-          diaries.upgrade();
+    diaries.start(false).write("sso|4711", "a");
+    diaries.upgrade();
 
-          assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "a"));
-          assertThat(diaries.write("sso|4711", "b")).isTrue();
-          assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "ab"));
-        });
+    assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "a"));
+    assertThat(diaries.write("sso|4711", "b")).isTrue();
+    assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "ab"));
   }
 
   @Test
   @Tag("ci")
   void an_entity_whose_id_is_too_long_for_rows_is_left_out_and_goes_on_working() {
-    run(
-        (world, diaries) -> {
-          String id = "long" + "x".repeat(1_116);
-          diaries.start(false).write(id, "a");
-          diaries.write("anna", "a");
-          diaries.upgrade();
+    String id = "long" + "x".repeat(1_116);
+    diaries.start(false).write(id, "a");
+    diaries.write("anna", "a");
+    diaries.upgrade();
 
-          for (String text : List.of("b", "c", "d")) {
-            assertThat(diaries.write(id, text)).isTrue();
-            assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
-          }
-          assertThat(diaries.read(0, id)).isEqualTo("abcd");
-          assertThat(summary(world, diaries).leftOutIds())
-              .singleElement()
-              .asString()
-              .startsWith("Diary|longxxx");
-          String shown = summary(world, diaries).leftOutIds().get(0).substring("Diary|".length());
-          assertThat(leaveOut(world, diaries, id)).isInstanceOf(AdminResult.Done.class);
-          assertThat(leaveOut(world, diaries, shown)).isInstanceOf(AdminResult.Done.class);
-          assertThat(leaveOut(world, diaries, "long...")).isInstanceOf(AdminResult.Refused.class);
-          assertThat(problems(world)).contains("the view texts is read without");
-        });
+    for (String text : List.of("b", "c", "d")) {
+      assertThat(diaries.write(id, text)).isTrue();
+      assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
+    }
+    assertThat(diaries.read(0, id)).isEqualTo("abcd");
+    assertThat(summary().leftOutIds()).singleElement().asString().startsWith("Diary|longxxx");
+    String shown = summary().leftOutIds().get(0).substring("Diary|".length());
+    assertThat(leaveOut(id)).isInstanceOf(AdminResult.Done.class);
+    assertThat(leaveOut(shown)).isInstanceOf(AdminResult.Done.class);
+    assertThat(leaveOut("long...")).isInstanceOf(AdminResult.Refused.class);
+    assertThat(problems()).contains("the view texts is read without");
   }
 
   @Test
   @Tag("ci")
+  @Given(settings = "troupe.compatibility.max-level = 4")
   void a_view_that_lacks_a_long_id_at_level_4_stays_open_at_level_5_and_names_it() {
-    run(
-        "troupe.compatibility.max-level = 4",
-        (world, diaries) -> {
-          diaries.start(false).write("long" + "x".repeat(2_000), "a");
-          diaries.write("sso|4711", "b");
-          diaries.upgrade();
-          assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "b"));
+    diaries.start(false).write("long" + "x".repeat(2_000), "a");
+    diaries.write("sso|4711", "b");
+    diaries.upgrade();
+    assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "b"));
 
-          Config raised = ConfigFactory.parseString("troupe.compatibility.max-level = 5");
-          world.all().forEach(node -> node.configure(raised));
-          diaries.upgrade();
-          world.pass(Duration.ofSeconds(10));
+    Config raised = ConfigFactory.parseString("troupe.compatibility.max-level = 5");
+    world.all().forEach(node -> node.configure(raised));
+    diaries.upgrade();
+    world.pass(Duration.ofSeconds(10));
 
-          assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "b"));
-          assertThat(summary(world, diaries).leftOutIds())
-              .singleElement()
-              .asString()
-              .startsWith("Diary|longxxx");
-          assertThat(problems(world)).contains("the view texts is read without");
-        });
+    assertThat(diaries.rows()).isEqualTo(Map.of("sso|4711", "b"));
+    assertThat(summary().leftOutIds()).singleElement().asString().startsWith("Diary|longxxx");
+    assertThat(problems()).contains("the view texts is read without");
   }
 
   @Test
   void an_operator_opens_a_view_without_an_entity_until_that_entity_can_recover() {
-    run(
-        (world, diaries) -> {
-          diaries.start(false).write("anna", "a");
-          diaries.write("ben", Diaries.BAD);
-          diaries.isBroken = true;
-          diaries.upgrade();
-          assertThatThrownBy(diaries::rows)
-              .hasCauseInstanceOf(ViewNotReadyException.class)
-              .hasMessageContainingAll("Diary|ben", "troupe views leave-out");
+    diaries.start(false).write("anna", "a");
+    diaries.write("ben", Diaries.BAD);
+    diaries.isBroken = true;
+    diaries.upgrade();
+    assertThatThrownBy(diaries::rows)
+        .hasCauseInstanceOf(ViewNotReadyException.class)
+        .hasMessageContainingAll("Diary|ben", "troupe views leave-out");
 
-          assertThat(leaveOut(world, diaries, "anna")).isInstanceOf(AdminResult.Refused.class);
-          assertThat(leaveOut(world, diaries, "ben")).isInstanceOf(AdminResult.Done.class);
-          world.pass(Duration.ofSeconds(2));
+    assertThat(leaveOut("anna")).isInstanceOf(AdminResult.Refused.class);
+    assertThat(leaveOut("ben")).isInstanceOf(AdminResult.Done.class);
+    world.pass(Duration.ofSeconds(2));
 
-          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
-          assertThat(summary(world, diaries).leftOutIds()).containsExactly("Diary|ben");
-          assertThat(summary(world, diaries).failure()).isEmpty();
-          assertThat(problems(world))
-              .contains("the view texts is read without some entities of type Diary")
-              .doesNotContain("Diary|ben");
-          diaries.isBroken = false;
-          world.pass(Duration.ofSeconds(62));
-          assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a", "ben", Diaries.BAD));
-          assertThat(summary(world, diaries).leftOut()).isZero();
-          assertThat(problems(world)).doesNotContain("the view texts");
-        });
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
+    assertThat(summary().leftOutIds()).containsExactly("Diary|ben");
+    assertThat(summary().failure()).isEmpty();
+    assertThat(problems())
+        .contains("the view texts is read without some entities of type Diary")
+        .doesNotContain("Diary|ben");
+    diaries.isBroken = false;
+    world.pass(Duration.ofSeconds(62));
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a", "ben", Diaries.BAD));
+    assertThat(summary().leftOut()).isZero();
+    assertThat(problems()).doesNotContain("the view texts");
   }
 
-  private static String problems(StoreWorld world) {
+  private String problems() {
     return Stream.of(0, 1, 2).map(world::problemsAt).toList().toString();
   }
 
-  private static AdminResult<?> leaveOut(StoreWorld world, Diaries diaries, String id) {
-    return world.get(ShardingAdmin.get(diaries.system(1)).leaveOutOfView("texts", "Diary", id));
+  private AdminResult<?> leaveOut(String id) {
+    return world.get(world.admin(1).leaveOutOfView("texts", "Diary", id));
   }
 
-  private static StoredViews.Summary summary(StoreWorld world, Diaries diaries) {
-    return world.get(StoredViews.ofOpenStore(diaries.system(2)).orElseThrow().list()).get(0);
+  private StoredViews.Summary summary() {
+    return world.get(StoredViews.ofOpenStore(world.system(2)).orElseThrow().list()).get(0);
   }
 
   @Test
@@ -290,19 +239,17 @@ class OutsidersTest {
     System.out.println("OutsidersTest: -Dseed=" + seed);
     Random random = new Random(seed);
     List<String> ids = Stream.generate(() -> anyId(random)).distinct().limit(4).toList();
-    run(
-        (world, diaries) -> {
-          diaries.start(false);
-          ids.forEach(id -> assertThat(diaries.write(id, "0")).as("seed %d", seed).isTrue());
-          diaries.upgrade();
-          for (int step = 0; step < 120; step++) {
-            String id = ids.get(random.nextInt(ids.size()));
-            change(diaries, id, random);
-            assertThat(diaries.rows().getOrDefault(id, ""))
-                .as("the row of %s in step %d of seed %d", id, step, seed)
-                .isEqualTo(diaries.read(random.nextInt(3), id));
-          }
-        });
+
+    diaries.start(false);
+    ids.forEach(id -> assertThat(diaries.write(id, "0")).as("seed %d", seed).isTrue());
+    diaries.upgrade();
+    for (int step = 0; step < 120; step++) {
+      String id = ids.get(random.nextInt(ids.size()));
+      change(id, random);
+      assertThat(diaries.rows().getOrDefault(id, ""))
+          .as("the row of %s in step %d of seed %d", id, step, seed)
+          .isEqualTo(diaries.read(random.nextInt(3), id));
+    }
   }
 
   private static String anyId(Random random) {
@@ -310,7 +257,7 @@ class OutsidersTest {
         "", random.ints(1 + random.nextInt(4), 0, PIECES.size()).mapToObj(PIECES::get).toList());
   }
 
-  private static void change(Diaries diaries, String id, Random random) {
+  private void change(String id, Random random) {
     String text = Character.toString('a' + random.nextInt(26));
     int node = random.nextInt(3);
     int kept = random.nextInt(3);

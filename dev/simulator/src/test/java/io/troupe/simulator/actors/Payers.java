@@ -5,24 +5,20 @@ import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.DurableCall;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
-import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.DeliveryFilter;
 import io.troupe.sharding.spi.StoredDelivery;
-import io.troupe.sharding.spi.StuckDeliveries;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -69,7 +65,6 @@ final class Payers {
 
   record Attempt(int node, String request, String key, long millis) {}
 
-  final StoreWorld world;
   final List<Attempt> attempts = new ArrayList<>();
   Function<String, CompletableFuture<Object>> provider =
       request -> CompletableFuture.completedFuture("paid");
@@ -78,28 +73,11 @@ final class Payers {
   /** The commands that any handler has got. */
   int handled;
 
+  private final StoreWorld world;
   private final Map<String, List<String>> notes = new HashMap<>();
 
-  private Payers(StoreWorld world) {
+  Payers(StoreWorld world) {
     this.world = world;
-  }
-
-  /** Runs a test on a store of one or three nodes, which have started no type and serve no call. */
-  static void run(int nodes, String settings, Consumer<Payers> test) {
-    new StoreWorld(
-            nodes,
-            "ring",
-            (nodes == 1 ? "troupe.sharding { founding-nodes = [n1], replicas = 1 }\n" : "")
-                + "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage ="
-                + " off }\n"
-                + settings,
-            entity -> Behaviors.ignore(),
-            world -> test.accept(new Payers(world)))
-        .run();
-  }
-
-  ReplicatedSharding sharding(int node) {
-    return ReplicatedSharding.get(world.life(node).system());
   }
 
   /** Has all nodes serve both calls, and start the type. */
@@ -113,14 +91,16 @@ final class Payers {
   }
 
   void serve(int node, CallPolicy policy) {
-    sharding(node).serve(CHARGE, (request, key) -> attempt(node, request, key), policy);
-    sharding(node)
+    world.sharding(node).serve(CHARGE, (request, key) -> attempt(node, request, key), policy);
+    world
+        .sharding(node)
         .serve(MAIL, (request, key) -> attempt(node, request, key).thenApply(any -> null), policy);
   }
 
   void serveAsks(CallPolicy policy) {
     for (int node = 0; node < world.nodes().size(); node++) {
-      sharding(node)
+      world
+          .sharding(node)
           .serveAsk(
               ASK,
               TYPE,
@@ -131,16 +111,10 @@ final class Payers {
     }
   }
 
-  /** Runs a test on one node, which has started the type and serves all calls. */
-  static void run(CallPolicy policy, Consumer<Payers> test) {
-    run(
-        1,
-        "",
-        payers -> {
-          payers.serveAsks(policy);
-          payers.start(policy);
-          test.accept(payers);
-        });
+  /** Has all nodes serve all three calls, and start the type. */
+  void startWithAsks(CallPolicy policy) {
+    serveAsks(policy);
+    start(policy);
   }
 
   void callOften(String id, DurableCall<String, ?> call, String request, int times) {
@@ -153,7 +127,7 @@ final class Payers {
   }
 
   ShardingAdmin admin() {
-    return ShardingAdmin.get(world.life(world.nodes().size() - 1).system());
+    return world.admin(world.nodes().size() - 1);
   }
 
   List<DeliveryName> namesOfStuck() {
@@ -177,7 +151,7 @@ final class Payers {
   }
 
   void init(int node, DurableEffects<Command, Command, String> effects) {
-    sharding(node).init(Entity.of(TYPE, it -> new Payer(it.getEntityId())), effects);
+    world.sharding(node).init(Entity.of(TYPE, it -> new Payer(it.getEntityId())), effects);
     world.runAll();
   }
 
@@ -197,7 +171,7 @@ final class Payers {
 
   /** Sends from the last node, which no test stops. */
   void tell(String id, Command command) {
-    sharding(world.nodes().size() - 1).entityRefFor(TYPE, id).tell(command);
+    world.sharding(world.nodes().size() - 1).entityRefFor(TYPE, id).tell(command);
     world.runAll();
   }
 
@@ -217,15 +191,7 @@ final class Payers {
   }
 
   List<StoredDelivery> stuck() {
-    return stuck(DeliveryFilter.ALL);
-  }
-
-  List<StoredDelivery> stuck(DeliveryFilter filter) {
-    return world
-        .get(
-            StuckDeliveries.read(world.life(0).system(), filter, Optional.empty(), 100)
-                .orElseThrow())
-        .items();
+    return world.stuck(DeliveryFilter.ALL);
   }
 
   private final class Payer extends EventSourcedBehavior<Command, Command, String> {

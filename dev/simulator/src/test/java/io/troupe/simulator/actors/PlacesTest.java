@@ -1,25 +1,23 @@
 package io.troupe.simulator.actors;
 
-import static io.troupe.simulator.actors.Stores.shards;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.Test;
 
 /** Shards lie where the founders want them, and then follow the nodes that come and leave. */
-class PlacesTest {
+class PlacesTest extends StoreSteps {
   private static final int SHARDS = 7;
   private static final int SHARE = SHARDS * 3 / 4;
   private static final NodeId N1 = new NodeId("n1");
@@ -27,17 +25,22 @@ class PlacesTest {
 
   private final Counters counters = new Counters();
 
+  @Override
+  Behavior<String> entity(EntityContext<String> place) {
+    return counters.entity(place);
+  }
+
   @Test
+  @OwnWorld
   void one_node_with_a_mistake_does_not_decide_how_the_cluster_is_founded() {
     StoreWorld store =
-        new StoreWorld(
+        newWorld(
             3,
-            "ring",
             "troupe.sharding.shards = 3",
-            counters::entity,
-            world -> {
+            Optional.empty(),
+            () -> {
               for (int node = 0; node < 3; node++) {
-                assertThat(shards(world, node).all()).hasSize(3);
+                assertThat(world.shardsAt(node)).hasSize(3);
               }
             });
     store.all().get(0).configure(ConfigFactory.parseString("troupe.sharding.shards = 11"));
@@ -45,34 +48,30 @@ class PlacesTest {
     store.run();
   }
 
-  @Test
-  void a_node_that_comes_gets_its_share_and_one_that_leaves_gives_up_all() {
-    new StoreWorld(4, "ring", "troupe.sharding.shards = " + SHARDS, counters::entity, this::move)
-        .run();
-  }
-
   /** The node n4 is no founder. It comes twice: to an empty store, and to one with events. */
-  private void move(StoreWorld world) {
-    ShardingAdmin admin = ShardingAdmin.get(world.life(1).system());
-    world.await("n4 lacks its share", () -> heldBy(world, N4) >= SHARE);
-    assertThat(world.get(admin.drain(N4))).isInstanceOf(AdminResult.Done.class);
-    world.await("n4 holds a shard", () -> heldBy(world, N4) == 0);
+  @Test
+  @Given(nodes = 4, settings = "troupe.sharding.shards = " + SHARDS)
+  void a_node_that_comes_gets_its_share_and_one_that_leaves_gives_up_all() {
+    ShardingAdmin admin = world.admin(1);
+    world.await("n4 lacks its share", () -> heldBy(N4) >= SHARE);
+    requireDone(admin.drain(N4));
+    world.await("n4 holds a shard", () -> heldBy(N4) == 0);
     assertThat(counters.countAll(world, 0)).isTrue();
-    Offset beforeMoves = events(world, 0, Offset.noOffset()).get(Counters.IDS.size() - 1).offset();
+    Offset beforeMoves = events(0, Offset.noOffset()).get(Counters.IDS.size() - 1).offset();
 
-    assertThat(world.get(admin.admit(N4))).isInstanceOf(AdminResult.Done.class);
-    world.await("n4 lacks its share", () -> heldBy(world, N4) >= SHARE);
+    requireDone(admin.admit(N4));
+    world.await("n4 lacks its share", () -> heldBy(N4) >= SHARE);
     assertThat(counters.countAll(world, 3)).isTrue();
-    assertThat(world.get(admin.drain(N1))).isInstanceOf(AdminResult.Done.class);
-    world.await("n1 holds a shard", () -> heldBy(world, N1) == 0);
+    requireDone(admin.drain(N1));
+    world.await("n1 holds a shard", () -> heldBy(N1) == 0);
     assertThat(counters.countAll(world, 0)).isTrue();
-    world.all().get(0).crash(Loss.NOTHING);
+    world.kill(0);
     world.pass(Duration.ofSeconds(2));
 
-    assertThat(shards(world, 3).all().stream().flatMap(shard -> shard.nodes().stream()).distinct())
+    assertThat(world.shardsAt(3).stream().flatMap(shard -> shard.nodes().stream()).distinct())
         .hasSize(3)
         .doesNotContain(N1);
-    assertThat(events(world, 3, beforeMoves))
+    assertThat(events(3, beforeMoves))
         .as("W9: the events behind an offset that another node gave out before the moves")
         .extracting(EventEnvelope::sequenceNr)
         .hasSize(2 * Counters.IDS.size())
@@ -83,15 +82,15 @@ class PlacesTest {
     }
   }
 
-  private static long heldBy(StoreWorld world, NodeId node) {
-    return shards(world, 3).all().stream().filter(shard -> shard.nodes().contains(node)).count();
+  private long heldBy(NodeId node) {
+    return world.shardsAt(3).stream().filter(shard -> shard.nodes().contains(node)).count();
   }
 
-  private static List<EventEnvelope<Long>> events(StoreWorld world, int node, Offset after) {
-    ActorSystem<?> system = world.life(node).system();
+  private List<EventEnvelope<Long>> events(int node, Offset after) {
+    ActorSystem<?> system = world.system(node);
     return world.get(
-        PersistenceQuery.get(system)
-            .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
+        world
+            .journal(node)
             .<Long>currentEventsBySlices("Test", 0, 1023, after)
             .runWith(Sink.seq(), system));
   }

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -17,7 +16,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With remembered entities, those that run are exactly those that the next leader starts. */
-class RememberedTest {
+@Steps.Given(
+    settings = "pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 100ms }")
+class RememberedTest extends StoreSteps {
   private static final Duration REST = Duration.ofSeconds(2);
   private static final List<String> MESSAGES = List.of("work", "passivate", "stop");
 
@@ -26,34 +27,28 @@ class RememberedTest {
 
   @Test
   void a_message_that_comes_while_its_entity_passivates_keeps_it_remembered() {
-    run(
-        world -> {
-          world.tell("a", "passivate");
-          world.tell("a", "work");
-          world.pass(REST);
-          assertThat(running).containsExactly("a");
-          assertThat(starts).isEqualTo(2);
+    world.tell("a", "passivate");
+    world.tell("a", "work");
+    world.pass(REST);
+    assertThat(running).containsExactly("a");
+    assertThat(starts).isEqualTo(2);
 
-          handOver(world);
+    handOver();
 
-          assertThat(running).containsExactly("a");
-          assertThat(starts).isEqualTo(3);
-        });
+    assertThat(running).containsExactly("a");
+    assertThat(starts).isEqualTo(3);
   }
 
   @Test
   void an_entity_that_is_passivated_before_its_restart_is_due_does_not_start_again() {
-    run(
-        world -> {
-          for (String message : List.of("stop", "passivate")) {
-            world.tell("a", message);
-            world.pass(Duration.ofMillis(40));
-          }
-          world.pass(REST);
+    for (String message : List.of("stop", "passivate")) {
+      world.tell("a", message);
+      world.pass(Duration.ofMillis(40));
+    }
+    world.pass(REST);
 
-          assertThat(starts).isEqualTo(2);
-          assertThat(running).isEmpty();
-        });
+    assertThat(starts).isEqualTo(2);
+    assertThat(running).isEmpty();
   }
 
   @Test
@@ -69,49 +64,41 @@ class RememberedTest {
 
   private void tellAndHandOver(int rounds) {
     Random random = new Random(1);
-    run(
-        world -> {
-          for (int round = 0; round < rounds; round++) {
-            if (random.nextBoolean()) {
-              world.transferLeadership(random.nextInt(3), random.nextInt(3));
-            }
-            for (int i = 0; i < 20; i++) {
-              world.tell("e" + random.nextInt(6), MESSAGES.get(random.nextInt(MESSAGES.size())));
-              world.pass(Duration.ofNanos(1L << random.nextInt(16, 27)));
-            }
-            world.pass(REST);
-            List<String> before = runningBetweenHandOvers(world);
+    for (int round = 0; round < rounds; round++) {
+      if (random.nextBoolean()) {
+        world.transferLeadership(random.nextInt(3), random.nextInt(3));
+      }
+      for (int i = 0; i < 20; i++) {
+        world.tell("e" + random.nextInt(6), MESSAGES.get(random.nextInt(MESSAGES.size())));
+        world.pass(Duration.ofNanos(1L << random.nextInt(16, 27)));
+      }
+      world.pass(REST);
+      List<String> before = runningBetweenHandOvers();
 
-            handOver(world);
+      handOver();
 
-            assertThat(runningBetweenHandOvers(world))
-                .as("round " + round)
-                .containsExactlyInAnyOrderElementsOf(before);
-          }
-        });
+      assertThat(runningBetweenHandOvers())
+          .as("round " + round)
+          .containsExactlyInAnyOrderElementsOf(before);
+    }
   }
 
   /** At any time a shard may be on its way back to its preferred leader, which takes a moment. */
-  private List<String> runningBetweenHandOvers(StoreWorld world) {
+  private List<String> runningBetweenHandOvers() {
     List<String> first = List.copyOf(running);
     world.pass(Duration.ofMillis(200));
-    return Set.copyOf(first).equals(Set.copyOf(running)) ? first : runningBetweenHandOvers(world);
+    return Set.copyOf(first).equals(Set.copyOf(running)) ? first : runningBetweenHandOvers();
   }
 
-  private void run(Consumer<StoreWorld> test) {
-    String settings =
-        "pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 100ms }";
-    new StoreWorld(3, "shard-0", settings, this::entity, test).run();
-  }
-
-  private static void handOver(StoreWorld world) {
+  private void handOver() {
     for (int node = 0; node < 3; node++) {
       world.transferLeadership(node, (node + 1) % 3);
     }
     world.pass(REST);
   }
 
-  private Behavior<String> entity(EntityContext<String> place) {
+  @Override
+  Behavior<String> entity(EntityContext<String> place) {
     return Behaviors.setup(
         context -> {
           starts++;

@@ -9,31 +9,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
-import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Test;
 
 /** L5 for what projections see: neither the real clock nor identity hashes take part. */
-class RepeatedQueriesTest {
+class RepeatedQueriesTest extends StoreSteps {
   private static final int QUERIES = 10;
 
   private record Seen(int query, long timestamp) {}
 
   @Test
+  @OwnWorld
   void live_queries_get_an_event_in_the_same_order_and_with_the_same_timestamp() {
     assertThat(seenInOneRun()).hasSize(QUERIES).isEqualTo(seenInOneRun());
   }
 
-  private static List<Seen> seenInOneRun() {
+  private List<Seen> seenInOneRun() {
     List<Seen> seen = new ArrayList<>();
-    StoreSteps.run(
+    run(
         3,
         "pekko.persistence.state.plugin = troupe.sharding.durable-state",
-        world -> {
+        () -> {
+          awaitHolders(3);
           world.all().forEach(node -> Trail.init(NodeProcess.of(node).system(), () -> 1));
-          ActorSystem<?> system = world.life(0).system();
-          ReplicatedReadJournal journal =
-              PersistenceQuery.get(system)
-                  .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
+          ActorSystem<?> system = world.system(0);
+          ReplicatedReadJournal journal = world.journal(0);
           IntStream.range(0, QUERIES)
               .forEach(
                   query ->

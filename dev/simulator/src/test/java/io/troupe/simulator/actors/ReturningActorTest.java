@@ -2,8 +2,6 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.protocols.NodeId;
-import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +11,6 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.persistence.SnapshotOffer;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -24,7 +21,7 @@ import org.junit.jupiter.api.Test;
  * come back while the first still holds their deletions. There are several, since it depends on the
  * moment whether the deletion or the recovery reaches the shard first.
  */
-class ReturningActorTest {
+class ReturningActorTest extends StoreSteps {
   private static final List<String> IDS = IntStream.range(0, 8).mapToObj(n -> "id" + n).toList();
   private static final Duration A_WHILE = Duration.ofSeconds(4);
 
@@ -32,55 +29,48 @@ class ReturningActorTest {
 
   @Test
   void a_held_deletion_takes_nothing_that_was_written_elsewhere_since() {
-    new StoreWorld(3, "ring", "", context -> Behaviors.empty(), this::leaveAndReturn).run();
-  }
-
-  private void leaveAndReturn(StoreWorld world) {
-    List<ActorRef> first = IDS.stream().map(id -> start(world, 0, id, new ArrayList<>())).toList();
+    List<ActorRef> first = IDS.stream().map(id -> start(0, id, new ArrayList<>())).toList();
     world.pass(A_WHILE);
-    NodeId cutOff = world.nodes().get(0);
-    SimulatedNetwork.Block block =
-        new SimulatedNetwork.Block((from, to) -> from.equals(cutOff) || to.equals(cutOff));
-    world.network().cut(block);
+    Runnable mend = world.cutOff(0);
     world.pass(A_WHILE);
     first.forEach(actor -> tell(actor, Recording::deleteAll));
-    stop(world, 0, first);
+    stop(0, first);
 
-    List<ActorRef> second = IDS.stream().map(id -> start(world, 1, id, new ArrayList<>())).toList();
+    List<ActorRef> second = IDS.stream().map(id -> start(1, id, new ArrayList<>())).toList();
     second.forEach(actor -> tell(actor, Recording::writeSnapshotAndEvent));
-    stop(world, 1, second);
+    stop(1, second);
 
     List<ActorRef> third = new ArrayList<>();
     for (String id : IDS) {
-      third.add(start(world, 0, id, new ArrayList<>()));
+      third.add(start(0, id, new ArrayList<>()));
       world.pass(Duration.ofMillis(27));
     }
-    world.network().mend(block);
+    mend.run();
     world.pass(A_WHILE);
-    stop(world, 0, third);
+    stop(0, third);
 
     for (String id : IDS) {
       List<Object> recovered = new ArrayList<>();
-      start(world, 2, id, recovered);
+      start(2, id, recovered);
       world.pass(Duration.ofSeconds(1));
       assertThat(recovered).as(id).containsExactly("snapshot", "second");
     }
   }
 
-  private ActorRef start(StoreWorld world, int node, String id, List<Object> recovered) {
-    return systemOf(world, node)
+  private ActorRef start(int node, String id, List<Object> recovered) {
+    return systemOf(node)
         .systemActorOf(
             Props.create(Recording.class, () -> new Recording(id, recovered)), "actor-" + ++actors);
   }
 
-  private static void stop(StoreWorld world, int node, List<ActorRef> actors) {
+  private void stop(int node, List<ActorRef> actors) {
     world.pass(A_WHILE);
-    actors.forEach(systemOf(world, node)::stop);
+    actors.forEach(systemOf(node)::stop);
     world.runAll();
   }
 
-  private static ExtendedActorSystem systemOf(StoreWorld world, int node) {
-    return (ExtendedActorSystem) Adapter.toClassic(world.life(node).system());
+  private ExtendedActorSystem systemOf(int node) {
+    return (ExtendedActorSystem) Adapter.toClassic(world.system(node));
   }
 
   private static void tell(ActorRef actor, Consumer<Recording> action) {

@@ -5,11 +5,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.ReplicatedDaemonProcess;
-import io.troupe.sharding.ReplicatedSharding;
-import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.simulator.Loss;
 import java.time.Duration;
-import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
@@ -21,7 +17,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hand-overs of shards in which a worker or an entity is slow to stop. */
-class SlowStopsTest {
+@Steps.Given(settings = "troupe.sharding.shards = 3")
+class SlowStopsTest extends StoreSteps {
   private static final EntityTypeKey<String> SLOW = EntityTypeKey.create(String.class, "Slow");
 
   private int stopsBegun;
@@ -29,161 +26,134 @@ class SlowStopsTest {
 
   @Test
   void entities_do_not_notice_slow_workers_when_a_node_comes_back() {
-    run(
-        world -> {
-          Callers others =
-              comeBack(world, node -> startWorkers(world, node, "slow", ofSeconds(30)));
+    Callers others = comeBack(node -> startWorkers(node, "slow", ofSeconds(30)));
 
-          assertThat(stopsBegun).isPositive();
-          assertThat(others.longestWait()).isLessThan(ofMillis(500));
-          assertThat(others.mostStartsOfAnEntity()).isOne();
-        });
+    assertThat(stopsBegun).isPositive();
+    assertThat(others.longestWait()).isLessThan(ofMillis(500));
+    assertThat(others.mostStartsOfAnEntity()).isOne();
   }
 
   @Test
   @Tag("ci")
   void a_slow_entity_has_its_time_to_stop_while_other_types_are_served() {
-    run(
-        world -> {
-          Callers others =
-              comeBack(
-                  world,
-                  node -> {
-                    ClusterSharding sharding = ReplicatedSharding.get(world.life(node).system());
-                    sharding.init(
-                        Entity.of(SLOW, entity -> stopsAfter(ofSeconds(8)))
-                            .withStopMessage("stop"));
-                    for (int id = 0; id < 16; id++) {
-                      sharding.entityRefFor(SLOW, String.valueOf(id)).tell("start");
-                    }
-                  });
+    Callers others =
+        comeBack(
+            node -> {
+              ClusterSharding sharding = world.sharding(node);
+              sharding.init(
+                  Entity.of(SLOW, entity -> stopsAfter(ofSeconds(8))).withStopMessage("stop"));
+              for (int id = 0; id < 16; id++) {
+                sharding.entityRefFor(SLOW, String.valueOf(id)).tell("start");
+              }
+            });
 
-          assertThat(stopsFinished).isPositive().isEqualTo(stopsBegun);
-          assertThat(others.longestWait()).isLessThan(ofMillis(1_500));
-          assertThat(others.mostStartsOfAnEntity()).isLessThanOrEqualTo(2);
-        });
+    assertThat(stopsFinished).isPositive().isEqualTo(stopsBegun);
+    assertThat(others.longestWait()).isLessThan(ofMillis(1_500));
+    assertThat(others.mostStartsOfAnEntity()).isLessThanOrEqualTo(2);
   }
 
   @Test
   @Tag("ci")
   void entities_are_served_while_the_slow_workers_of_a_node_that_shuts_down_stop() {
-    run(
-        world -> {
-          IntStream.range(0, 3).forEach(node -> startWorkers(world, node, "slow", ofSeconds(30)));
-          Callers others = new Callers(world, "Other").startTypeOn(0, 1, 2).keepSendingFrom(0);
-          world.pass(ofSeconds(2));
+    IntStream.range(0, 3).forEach(node -> startWorkers(node, "slow", ofSeconds(30)));
+    Callers others = new Callers(world, "Other").startTypeOn(0, 1, 2).keepSendingFrom(0);
+    world.pass(ofSeconds(2));
 
-          world.shutDown(1);
-          world.pass(ofSeconds(8));
+    world.shutDown(1);
+    world.pass(ofSeconds(8));
 
-          assertThat(stopsBegun).isPositive();
-          assertThat(others.longestWait()).isLessThan(ofMillis(1_500));
-          assertThat(others.mostStartsOfAnEntity()).isEqualTo(2);
-        });
+    assertThat(stopsBegun).isPositive();
+    assertThat(others.longestWait()).isLessThan(ofMillis(1_500));
+    assertThat(others.mostStartsOfAnEntity()).isEqualTo(2);
   }
 
   @Test
   @Tag("ci")
   void no_entity_stops_if_the_successor_dies_while_the_workers_stop() {
-    run(
-        world -> {
-          Callers others = restart(world, node -> startWorkers(world, node, "slow", ofSeconds(5)));
-          world.await("no hand-over begins", () -> stopsBegun > 0);
+    Callers others = restart(node -> startWorkers(node, "slow", ofSeconds(5)));
+    world.await("no hand-over begins", () -> stopsBegun > 0);
 
-          world.all().get(1).crash(Loss.NOTHING);
-          world.pass(ofSeconds(7));
+    world.kill(1);
+    world.pass(ofSeconds(7));
 
-          assertThat(others.mostStartsOfAnEntity()).isZero();
-          assertThat(others.longestWait()).isLessThan(ofMillis(500));
-          assertThat(IntStream.of(0, 2).map(node -> workersOn(world, node, "slow")).sum())
-              .isEqualTo(16);
-        });
+    assertThat(others.mostStartsOfAnEntity()).isZero();
+    assertThat(others.longestWait()).isLessThan(ofMillis(500));
+    assertThat(IntStream.of(0, 2).map(node -> workersOn(node, "slow")).sum()).isEqualTo(16);
   }
 
   @Test
   @Tag("ci")
   void quick_workers_run_while_slow_ones_stop() {
-    run(
-        world -> {
-          restart(
-              world,
-              node -> {
-                startWorkers(world, node, "slow", ofSeconds(30));
-                startWorkers(world, node, "quick", ofMillis(10));
-              });
-          world.await("no hand-over begins", () -> stopsBegun > 0);
-
-          world.pass(ofSeconds(3));
-
-          assertThat(IntStream.range(0, 3).map(node -> workersOn(world, node, "quick")).sum())
-              .isEqualTo(16);
+    restart(
+        node -> {
+          startWorkers(node, "slow", ofSeconds(30));
+          startWorkers(node, "quick", ofMillis(10));
         });
+    world.await("no hand-over begins", () -> stopsBegun > 0);
+
+    world.pass(ofSeconds(3));
+
+    assertThat(IntStream.range(0, 3).map(node -> workersOn(node, "quick")).sum()).isEqualTo(16);
   }
 
   @Test
   @Tag("ci")
   void a_hand_over_that_fails_is_repeated_with_growing_pauses_and_health_names_it() {
-    run(
-        world -> {
-          world.lose(Parcel::hasTimeoutNow);
-          Callers others = restart(world, node -> {});
-          world.pass(ofSeconds(60));
+    world.lose(Parcel::hasTimeoutNow);
+    Callers others = restart(node -> {});
+    world.pass(ofSeconds(60));
 
-          assertThat(others.mostStartsOfAnEntity()).isBetween(2, 5);
-          assertThat(world.problemsAt(0))
-              .anyMatch(it -> it.contains("n2 has not taken over in time"));
+    assertThat(others.mostStartsOfAnEntity()).isBetween(2, 5);
+    assertThat(world.problemsAt(0)).anyMatch(it -> it.contains("n2 has not taken over in time"));
 
-          world.lose(parcel -> false);
-          world.await("the leaders are not spread", () -> world.areLeadersSpread(0));
-          world.await("a problem stays", () -> world.problemsAt(0).isEmpty());
-        });
+    world.lose(parcel -> false);
+    world.awaitSpreadLeaders(0);
+    world.await("a problem stays", () -> world.problemsAt(0).isEmpty());
   }
 
   @Test
   @Tag("ci")
   void an_added_type_does_not_wait_for_the_full_time_of_slow_workers() {
-    run(
-        world -> {
-          restart(world, node -> startWorkers(world, node, "slow", ofSeconds(30)));
-          world.await("no hand-over begins", () -> stopsBegun > 0);
+    restart(node -> startWorkers(node, "slow", ofSeconds(30)));
+    world.await("no hand-over begins", () -> stopsBegun > 0);
 
-          Callers added = new Callers(world, "Added").startTypeOn(1).keepSendingFrom(1);
-          world.pass(ofSeconds(13));
+    Callers added = new Callers(world, "Added").startTypeOn(1).keepSendingFrom(1);
+    world.pass(ofSeconds(13));
 
-          assertThat(added.longestWait()).isLessThan(ofSeconds(8));
-        });
+    assertThat(added.longestWait()).isLessThan(ofSeconds(8));
   }
 
-  private static int workersOn(StoreWorld world, int node, String name) {
-    return StoreNode.get(world.life(node).system())
+  private int workersOn(int node, String name) {
+    return world
+        .store(node)
         .shards()
         .hosted()
         .startingWith("sharded-daemon-process-" + name)
         .size();
   }
 
-  private static Callers comeBack(StoreWorld world, IntConsumer startSlowType) {
-    Callers others = restart(world, startSlowType);
-    world.await("the leaders are not spread", () -> world.areLeadersSpread(0));
+  private Callers comeBack(IntConsumer startSlowType) {
+    Callers others = restart(startSlowType);
+    world.awaitSpreadLeaders(0);
     world.pass(ofSeconds(1));
     return others;
   }
 
   /** Returns the callers of another type, which measure from the restart of the second node. */
-  private static Callers restart(StoreWorld world, IntConsumer startSlowType) {
-    world.all().get(1).crash(Loss.NOTHING);
+  private Callers restart(IntConsumer startSlowType) {
+    world.kill(1);
     world.pass(ofSeconds(3));
     IntStream.of(0, 2).forEach(startSlowType);
     Callers others = new Callers(world, "Other").startTypeOn(0, 2).keepSendingFrom(0);
     world.pass(ofSeconds(1));
     others.reset();
-    world.all().get(1).restart();
+    world.node(1).restart();
     startSlowType.accept(1);
     return others.startTypeOn(1);
   }
 
-  private void startWorkers(StoreWorld world, int node, String name, Duration timeToStop) {
-    ReplicatedDaemonProcess.get(world.life(node).system())
+  private void startWorkers(int node, String name, Duration timeToStop) {
+    ReplicatedDaemonProcess.get(world.system(node))
         .init(String.class, name, 16, number -> stopsAfter(timeToStop), "stop");
   }
 
@@ -199,10 +169,5 @@ class SlowStopsTest {
           }
           return Behaviors.same();
         });
-  }
-
-  private static void run(Consumer<StoreWorld> test) {
-    new StoreWorld(3, "ring", "troupe.sharding.shards = 3", entity -> Behaviors.ignore(), test)
-        .run();
   }
 }

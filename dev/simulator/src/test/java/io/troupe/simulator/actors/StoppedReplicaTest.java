@@ -6,19 +6,21 @@ import io.troupe.sharding.Views;
 import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.junit.jupiter.api.Test;
 
 /** The journal of one replica is damaged, so that the replica stops for good. */
-class StoppedReplicaTest {
+class StoppedReplicaTest extends StoreSteps {
   private final Counters counters = new Counters();
+
+  @Override
+  Behavior<String> entity(EntityContext<String> place) {
+    return counters.entity(place);
+  }
 
   @Test
   void its_node_reaches_the_entities_and_the_data_of_that_shard_on_other_nodes() {
-    new StoreWorld(3, "ring", "", counters::entity, this::damageAndGoOn).run();
-  }
-
-  private void damageAndGoOn(StoreWorld world) {
     assertThat(counters.countAll(world, 0)).isTrue();
     ActorNode<?> node = world.all().get(0);
     node.crash(Loss.NOTHING);
@@ -31,10 +33,7 @@ class StoppedReplicaTest {
     assertThat(counters.countAll(world, 0)).isTrue();
     assertThat(
             world
-                .get(
-                    Views.get(world.life(0).system())
-                        .entities(
-                            EntityTypeKey.create(String.class, "Test"), 100, Optional.empty()))
+                .get(Views.get(world.system(0)).entities(StoreWorld.TYPE, 100, Optional.empty()))
                 .ids())
         .containsExactlyInAnyOrderElementsOf(Counters.IDS);
     assertThat(String.join("\n", world.problemsAt(1))).contains("n1");

@@ -3,7 +3,7 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Placement;
 import java.time.Duration;
@@ -11,55 +11,80 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 
-/** The steps and checks that tests of a store's members share. */
-final class StoreSteps {
-  private StoreSteps() {}
+/** Tests in a {@link StoreWorld}, and the checks that they share. */
+abstract class StoreSteps extends Steps {
+  static final String JAVA_SERIALIZATION =
+      "pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }";
 
-  /** Runs a test once all nodes hold their shards. */
-  static void run(int nodes, String settings, Consumer<StoreWorld> test) {
-    world(nodes, settings, Optional.empty(), test).run();
+  StoreWorld world;
+
+  /** Returns an entity of {@link StoreWorld#TYPE}, which each node has from its start. */
+  Behavior<String> entity(EntityContext<String> place) {
+    return Behaviors.ignore();
   }
 
-  static StoreWorld world(
-      int nodes, String settings, Optional<Appendable> trace, Consumer<StoreWorld> test) {
-    return new StoreWorld(
-        nodes,
-        "ring",
-        settings,
-        entity -> Behaviors.empty(),
-        trace,
-        world -> {
-          awaitHolders(world, nodes);
-          test.accept(world);
-        });
+  /** Returns the group that {@link StoreWorld#leader} is about. */
+  String watchedGroup() {
+    return "ring";
   }
 
-  static void awaitEnd(StoreWorld world, int node) {
+  /** Takes the first steps of each test. */
+  void prepare() {}
+
+  @Override
+  final void run(int nodes, String settings, Runnable test) {
+    newWorld(nodes, settings, Optional.empty(), test).run();
+  }
+
+  final StoreWorld newWorld(int nodes, String settings, Optional<Appendable> trace, Runnable test) {
+    Runnable steps =
+        () -> {
+          prepare();
+          test.run();
+        };
+    world =
+        new StoreWorld(
+            nodes, watchedGroup(), settingsOfClass() + settings, this::entity, trace, steps);
+    return world;
+  }
+
+  final <T> T requireDone(CompletionStage<AdminResult<T>> job) {
+    AdminResult<T> result = world.get(job);
+    assertThat(result).isInstanceOf(AdminResult.Done.class);
+    return ((AdminResult.Done<T>) result).value();
+  }
+
+  final <T> void requireRefused(CompletionStage<AdminResult<T>> job, String... reasons) {
+    assertThat(world.get(job)).isInstanceOf(AdminResult.Refused.class).asString().contains(reasons);
+  }
+
+  final void awaitEnd(int node) {
     world.await(
         () -> world.all().get(node).life() == null,
         () ->
             "a node does not stop: "
-                + admin(world, node).health().orElseThrow().problems()
-                + placement(world));
+                + world.admin(node).health().orElseThrow().problems()
+                + placement());
   }
 
   /** Waits until so many nodes are members and hold all replicas, and nothing is wrong. */
-  static void awaitHolders(StoreWorld world, int count) {
+  final void awaitHolders(int count) {
     for (int second = 0, calm = 0; calm < 2; second++) {
       world.pass(Duration.ofSeconds(1));
-      Placement now = placement(world);
+      Placement now = placement();
       assertThat(second).as("seconds until %d nodes hold %s", count, now).isLessThan(90);
       boolean isCalm =
           now.moves().isEmpty()
               && now.members().size() == count
               && now.nodes().size() == count
-              && running(world).stream()
-                  .map(node -> admin(world, node))
+              && running().stream()
+                  .map(world::admin)
                   .allMatch(
                       it ->
                           it.readiness().isYes() && it.health().orElseThrow().problems().isEmpty());
@@ -68,13 +93,13 @@ final class StoreSteps {
   }
 
   /** L12: the ring group and each shard take a write. */
-  static void requireWrites(StoreWorld world) {
-    NodeProcess client = NodeProcess.of(world.all().get(running(world).get(0)));
+  final void requireWrites() {
+    NodeProcess client = NodeProcess.of(world.all().get(running().get(0)));
     StoreNode store = StoreNode.get(client.system());
     Set<String> waiting = new TreeSet<>(Set.of("ring"));
     store.ring().client().admit(new NodeId("nobody")).thenRun(() -> waiting.remove("ring"));
     for (long id = world.time().nowNanos();
-        waiting.size() <= placement(world).table().keys().shards();
+        waiting.size() <= placement().table().keys().shards();
         id++) {
       String shard = "shard-" + store.shards().placedNow().orElseThrow().numberOf("id-" + id);
       if (waiting.add(shard)) {
@@ -84,23 +109,17 @@ final class StoreSteps {
       }
     }
     world.runAll();
-    world.await(
-        waiting::isEmpty, () -> "L12: " + waiting + " take no write in " + placement(world));
+    world.await(waiting::isEmpty, () -> "L12: " + waiting + " take no write in " + placement());
   }
 
-  static List<Integer> running(StoreWorld world) {
+  final List<Integer> running() {
     return IntStream.range(0, world.all().size())
         .filter(node -> world.all().get(node).life() != null)
         .boxed()
         .toList();
   }
 
-  static Placement placement(StoreWorld world) {
-    ActorSystem<?> system = world.life(running(world).get(0)).system();
-    return StoreNode.get(system).ring().placement().orElseThrow();
-  }
-
-  static ShardingAdmin admin(StoreWorld world, int node) {
-    return ShardingAdmin.get(world.life(node).system());
+  final Placement placement() {
+    return world.store(running().get(0)).ring().placement().orElseThrow();
   }
 }

@@ -1,15 +1,26 @@
 package io.troupe.simulator.actors;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.typesafe.config.ConfigFactory;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.proto.store.Append;
+import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.sharding.spi.DeliveryFilter;
+import io.troupe.sharding.spi.StoredDelivery;
+import io.troupe.sharding.spi.StuckDeliveries;
 import io.troupe.simulator.FaultPlan;
 import io.troupe.simulator.Loss;
+import io.troupe.simulator.NetworkFault;
 import io.troupe.simulator.Recipe;
+import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,7 +30,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
@@ -31,14 +41,16 @@ import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.query.PersistenceQuery;
 
 /** A sharded store of real actors that a test leads step by step, once its shards are at rest. */
 final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Test");
   private static final Duration FOUNDING = Duration.ofSeconds(10);
+  private static final int BYTE_ARRAY_SERIALIZER = 4;
 
   private final Function<EntityContext<String>, Behavior<String>> entities;
-  private final Consumer<StoreWorld> test;
+  private final Runnable test;
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final Set<NodeId> isolated = new HashSet<>();
   private Predicate<Parcel> isLost = parcel -> false;
@@ -46,7 +58,8 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private boolean startsCold;
 
   /**
-   * @param nodes how many there are; the first three are the founders
+   * @param nodes how many there are; the first three are the founders, and a single node is a store
+   *     with one replica
    * @param target the group that {@link #leader} is about
    */
   StoreWorld(
@@ -54,17 +67,8 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
       String target,
       String settings,
       Function<EntityContext<String>, Behavior<String>> entities,
-      Consumer<StoreWorld> test) {
-    this(nodes, target, settings, entities, Optional.empty(), test);
-  }
-
-  StoreWorld(
-      int nodes,
-      String target,
-      String settings,
-      Function<EntityContext<String>, Behavior<String>> entities,
       Optional<Appendable> trace,
-      Consumer<StoreWorld> test) {
+      Runnable test) {
     super(
         new Setup(
             Recipe.of(1),
@@ -74,7 +78,11 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
             FOUNDING.toNanos(),
             FaultPlan.calm(),
             ConfigFactory.parseString(
-                    "troupe.sharding { founding-nodes = [n1, n2, n3], shards = 2 }\n" + settings)
+                    "troupe.sharding { founding-nodes = [n1, n2, n3], shards = 2 }\n"
+                        + (nodes == 1
+                            ? "troupe.sharding { founding-nodes = [n1], replicas = 1 }\n"
+                            : "")
+                        + settings)
                 .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
         trace);
     this.entities = entities;
@@ -88,7 +96,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
 
   @Override
   void recover() {
-    test.accept(this);
+    test.run();
   }
 
   void setTimeOfDayError(int node, Duration error) {
@@ -98,6 +106,27 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   @Override
   Duration timeOfDayAhead(NodeId node) {
     return clockErrors.getOrDefault(node, Duration.ZERO);
+  }
+
+  void kill(int node) {
+    node(node).crash(Loss.NOTHING);
+  }
+
+  /** Kills a node and starts it again, without the types that the test has started. */
+  void restart(int node) {
+    kill(node);
+    node(node).restart();
+  }
+
+  void restartAfter(int node, Duration absence) {
+    kill(node);
+    pass(absence);
+    node(node).restart();
+  }
+
+  void restartAll(Loss loss) {
+    all().forEach(node -> node.crash(loss));
+    all().forEach(ActorNode::restart);
   }
 
   /** Starts a node that has ended, as in a new JVM. */
@@ -122,6 +151,20 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
     isolated.add(nodes().get(node));
   }
 
+  /** Cuts all links of a node, until the result is run. */
+  Runnable cutOff(int node) {
+    NodeId id = nodes().get(node);
+    var block = new SimulatedNetwork.Block((from, to) -> from.equals(id) || to.equals(id));
+    network().cut(block);
+    return () -> network().mend(block);
+  }
+
+  /** Cuts the link between two nodes in both directions. */
+  void cut(int one, int other, Duration time) {
+    new NetworkFault.CutLink(one, other, time.toNanos()).strike(this);
+    new NetworkFault.CutLink(other, one, time.toNanos()).strike(this);
+  }
+
   /** Has all parcels to a node share one link from now on. */
   NarrowLink narrow(int node, long bytesPerSecond) {
     NarrowLink link = new NarrowLink(time(), bytesPerSecond);
@@ -144,15 +187,43 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
     return Objects.requireNonNull(all().get(node).life());
   }
 
+  ActorSystem<?> system(int node) {
+    return life(node).system();
+  }
+
+  StoreNode store(int node) {
+    return StoreNode.get(system(node));
+  }
+
+  ShardingAdmin admin(int node) {
+    return ShardingAdmin.get(system(node));
+  }
+
+  ReplicatedSharding sharding(int node) {
+    return ReplicatedSharding.get(system(node));
+  }
+
+  ReplicatedReadJournal journal(int node) {
+    return PersistenceQuery.get(system(node))
+        .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
+  }
+
+  Shards shards(int node) {
+    return store(node).shards().placedNow().orElseThrow();
+  }
+
   /** Returns the shards as a node sees them. */
   List<Shard> shardsAt(int node) {
-    return StoreNode.get(life(node).system()).shards().placedNow().orElseThrow().all();
+    return shards(node).all();
   }
 
   /** Returns the node that leads an entity's shard, as the first node sees it. */
   int leaderOf(String entityId) {
-    Shards shards = StoreNode.get(life(0).system()).shards().placedNow().orElseThrow();
-    return nodes().indexOf(shards.of(TYPE.name() + "|" + entityId).leader().orElseThrow());
+    return leaderOfPersistenceId(TYPE.name() + "|" + entityId);
+  }
+
+  int leaderOfPersistenceId(String id) {
+    return nodes().indexOf(shards(0).of(id).leader().orElseThrow());
   }
 
   /** Returns whether a node sees each shard led by the node that the table prefers. */
@@ -161,18 +232,27 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
         .allMatch(shard -> shard.leader().equals(Optional.of(shard.preferredLeader())));
   }
 
+  void awaitSpreadLeaders(int node) {
+    await("the leaders are not spread", () -> areLeadersSpread(node));
+  }
+
+  List<StoredDelivery> stuck(DeliveryFilter filter) {
+    return get(StuckDeliveries.read(system(0), filter, Optional.empty(), 100).orElseThrow())
+        .items();
+  }
+
   List<String> problemsAt(int node) {
-    return StoreNode.get(life(node).system()).health().now().orElseThrow().problems();
+    return store(node).health().now().orElseThrow().problems();
   }
 
   /** Begins a node's shutdown, at whose end the process is gone. */
   void shutDown(int node) {
-    CoordinatedShutdown shutdown = CoordinatedShutdown.get(life(node).system());
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system(node));
     shutdown.addTask(
         CoordinatedShutdown.PhaseBeforeActorSystemTerminate(),
         "end",
         () -> {
-          all().get(node).crash(Loss.NOTHING);
+          kill(node);
           return new CompletableFuture<Done>();
         });
     shutdown.runAll(CoordinatedShutdown.jvmExitReason());
@@ -181,7 +261,28 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
 
   /** Sends a message to an entity from the first node. */
   void tell(String entityId, String message) {
-    life(0).part().tell(new ShardingEnvelope<>(entityId, message));
+    tellFrom(0, entityId, message);
     runAll();
+  }
+
+  /** Sends a message to an entity, and lets no actor run yet. */
+  void tellFrom(int node, String entityId, String message) {
+    life(node).part().tell(new ShardingEnvelope<>(entityId, message));
+  }
+
+  /** Stores events behind the sequence number {@code after}, as a writer with this clock would. */
+  void writeEvents(int node, String id, String tag, long clock, int after, int events) {
+    Append.Builder append =
+        Append.newBuilder().setPersistenceId(id).setAfter(after).setClock(clock);
+    for (int number = after + 1; number <= after + events; number++) {
+      append
+          .addEventsBuilder()
+          .setSequenceNr(number)
+          .addTags(tag)
+          .getEventBuilder()
+          .setSerializerId(BYTE_ARRAY_SERIALIZER);
+    }
+    Command command = Command.newBuilder().setAppend(append).build();
+    assertThat(get(shards(node).of(id).write(command)).hasDone()).isTrue();
   }
 }

@@ -3,11 +3,10 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.ReplicatedDaemonProcess;
-import io.troupe.sharding.ReplicatedSharding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -29,12 +28,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing waits for good, or in silence, for an actor that misses its stop message. */
-class StuckStopsTest {
+class StuckStopsTest extends StoreSteps {
   private static final EntityTypeKey<String> SLOW = EntityTypeKey.create(String.class, "Slow");
   private static final Duration SOON = Duration.ofSeconds(3);
 
   private final List<String> seen = new ArrayList<>();
   private int signals;
+  private Function<EntityContext<String>, Behavior<String>> entities;
+
+  @Override
+  Behavior<String> entity(EntityContext<String> place) {
+    return entities.apply(place);
+  }
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
@@ -44,96 +49,70 @@ class StuckStopsTest {
         backsOff
             ? SupervisorStrategy.restartWithBackoff(Duration.ofSeconds(2), Duration.ofSeconds(2), 0)
             : SupervisorStrategy.restart();
-    new StoreWorld(
-            3,
-            "shard-0",
-            "",
-            it -> throwing(it, strategy),
-            world -> {
-              world.tell("a", "passivate");
-              world.await("no failure", () -> seen.contains("throws"));
-              world.tell("a", "first");
-              world.tell("a", "second");
-              world.pass(SOON);
+    entities = it -> throwing(it, strategy);
+    world.tell("a", "passivate");
+    world.await("no failure", () -> seen.contains("throws"));
+    world.tell("a", "first");
+    world.tell("a", "second");
+    world.pass(SOON);
 
-              assertThat(seen)
-                  .containsExactly("starts", "passivate", "throws", "starts", "first", "second");
-            })
-        .run();
+    assertThat(seen).containsExactly("starts", "passivate", "throws", "starts", "first", "second");
   }
 
   @Test
   void an_entity_that_misses_its_stop_signal_does_not_hold_up_a_hand_over() {
-    new StoreWorld(
-            3,
-            "shard-0",
-            "",
-            it -> missingSignals(1),
-            world -> {
-              world.tell("a", "work");
-              world.await("no message", () -> seen.contains("work"));
-              int leader = world.leaderOf("a");
-              world.transferLeadership(leader, (leader + 1) % 3);
-              world.pass(SOON);
+    entities = it -> missingSignals(1);
+    world.tell("a", "work");
+    world.await("no message", () -> seen.contains("work"));
+    int leader = world.leaderOf("a");
+    world.transferLeadership(leader, (leader + 1) % 3);
+    world.pass(SOON);
 
-              assertThat(seen).containsExactly("work", "stops");
-            })
-        .run();
+    assertThat(seen).containsExactly("work", "stops");
   }
 
   @Test
+  @Given(
+      settings =
+          "pekko.cluster.sharding.passivation.default-idle-strategy.idle-entity.timeout = 1s")
   void the_stop_signal_comes_ever_more_rarely_and_health_forgets_an_entity_whose_host_ends() {
-    String idle =
-        "pekko.cluster.sharding.passivation.default-idle-strategy.idle-entity.timeout = 1s";
-    new StoreWorld(
-            3,
-            "shard-0",
-            idle,
-            it -> missingSignals(Integer.MAX_VALUE),
-            world -> {
-              world.tell("a", "work");
-              world.pass(Duration.ofSeconds(70));
-              assertThat(signals).isBetween(10, 20);
-              assertThat(problems(world)).anyMatch(it -> it.contains("have not stopped"));
+    entities = it -> missingSignals(Integer.MAX_VALUE);
+    world.tell("a", "work");
+    world.pass(Duration.ofSeconds(70));
+    assertThat(signals).isBetween(10, 20);
+    assertThat(problems()).anyMatch(it -> it.contains("have not stopped"));
 
-              int leader = world.leaderOf("a");
-              world.transferLeadership(leader, (leader + 1) % 3);
-              world.pass(Duration.ofSeconds(20));
+    int leader = world.leaderOf("a");
+    world.transferLeadership(leader, (leader + 1) % 3);
+    world.pass(Duration.ofSeconds(20));
 
-              assertThat(problems(world)).isEmpty();
-            })
-        .run();
+    assertThat(problems()).isEmpty();
   }
 
   @Test
   void an_entity_with_a_stop_message_gets_it_once_keeps_its_time_and_is_named_after_a_minute() {
-    passivateSlowly(
-        "",
-        world -> {
-          world.pass(Duration.ofSeconds(55));
-          assertThat(problems(world)).isEmpty();
-          world.pass(Duration.ofSeconds(15));
-          assertThat(problems(world))
-              .anySatisfy(it -> assertThat(it).contains("1 of type Slow", "passivation-timeout"));
-          assertThat(seen).containsExactly("passivate", "stop");
+    passivateSlowly();
+    world.pass(Duration.ofSeconds(55));
+    assertThat(problems()).isEmpty();
+    world.pass(Duration.ofSeconds(15));
+    assertThat(problems())
+        .anySatisfy(it -> assertThat(it).contains("1 of type Slow", "passivation-timeout"));
+    assertThat(seen).containsExactly("passivate", "stop");
 
-          world.pass(Duration.ofSeconds(15));
+    world.pass(Duration.ofSeconds(15));
 
-          assertThat(seen).containsExactly("passivate", "stop", "finished", "work");
-          assertThat(problems(world)).isEmpty();
-        });
+    assertThat(seen).containsExactly("passivate", "stop", "finished", "work");
+    assertThat(problems()).isEmpty();
   }
 
   @Test
+  @Given(settings = "troupe.sharding.entities.passivation-timeout = 5s")
   void the_passivation_timeout_stops_an_entity_and_the_next_gets_its_messages() {
-    passivateSlowly(
-        "troupe.sharding.entities.passivation-timeout = 5s",
-        world -> {
-          world.pass(Duration.ofSeconds(4));
-          assertThat(seen).containsExactly("passivate", "stop");
-          world.pass(SOON);
-          assertThat(seen).containsExactly("passivate", "stop", "work");
-        });
+    passivateSlowly();
+    world.pass(Duration.ofSeconds(4));
+    assertThat(seen).containsExactly("passivate", "stop");
+    world.pass(SOON);
+    assertThat(seen).containsExactly("passivate", "stop", "work");
   }
 
   /** The successor waits for the PostStop of a wrapper, which such a failure must not bypass. */
@@ -156,44 +135,25 @@ class StuckStopsTest {
                                         throw new IllegalStateException("planned");
                                       })));
                     }));
-    new StoreWorld(
-            3,
-            "shard-0",
-            "",
-            it -> Behaviors.empty(),
-            world -> {
-              for (int node = 0; node < 3; node++) {
-                ReplicatedDaemonProcess.get(world.life(node).system())
-                    .init(String.class, "workers", 1, number -> worker);
-              }
-              world.await("the worker has not started again", () -> seen.size() >= 3);
-            })
-        .run();
+    for (int node = 0; node < 3; node++) {
+      ReplicatedDaemonProcess.get(world.system(node))
+          .init(String.class, "workers", 1, number -> worker);
+    }
+    world.await("the worker has not started again", () -> seen.size() >= 3);
   }
 
-  /** Runs a test when an entity has got its stop message, and another message waits behind it. */
-  private void passivateSlowly(String settings, Consumer<StoreWorld> test) {
-    new StoreWorld(
-            3,
-            "shard-0",
-            settings,
-            it -> Behaviors.empty(),
-            world -> {
-              for (int node = 0; node < 3; node++) {
-                ReplicatedSharding.get(world.life(node).system())
-                    .init(Entity.of(SLOW, this::slow).withStopMessage("stop"));
-              }
-              EntityRef<String> entity =
-                  ReplicatedSharding.get(world.life(0).system()).entityRefFor(SLOW, "a");
-              entity.tell("passivate");
-              world.await("no stop message", () -> seen.contains("stop"));
-              entity.tell("work");
-              test.accept(world);
-            })
-        .run();
+  /** Returns when an entity has got its stop message, and another message waits behind it. */
+  private void passivateSlowly() {
+    for (int node = 0; node < 3; node++) {
+      world.sharding(node).init(Entity.of(SLOW, this::slow).withStopMessage("stop"));
+    }
+    EntityRef<String> entity = world.sharding(0).entityRefFor(SLOW, "a");
+    entity.tell("passivate");
+    world.await("no stop message", () -> seen.contains("stop"));
+    entity.tell("work");
   }
 
-  private static List<String> problems(StoreWorld world) {
+  private List<String> problems() {
     return Stream.of(0, 1, 2).flatMap(node -> world.problemsAt(node).stream()).toList();
   }
 

@@ -7,19 +7,16 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Backups;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
-import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.shard.client.Shard;
-import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.simulator.Loss;
@@ -35,10 +32,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,60 +42,50 @@ import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** Backups of real actors in virtual time, with one fault at a time. */
-class TakingBackupsTest {
+class TakingBackupsTest extends StoreSteps {
   private static final String SLOW = "troupe.sharding.backup.max-rate = 64 KiB\n";
 
   @TempDir private Path directory;
-  private StoreWorld world;
   private long changes;
 
   @Test
+  @Given(settings = SLOW)
   void one_backup_runs_at_a_time_and_one_whose_node_dies_does_not_count() {
-    run(
-        3,
-        SLOW,
-        () -> {
-          IntStream.range(0, 6).forEach(id -> put(0, "id" + id, 50_000));
-          CompletableFuture<AdminResult<Backup>> first = begin(0, progress -> {});
-          world.pass(Duration.ofSeconds(1));
+    IntStream.range(0, 6).forEach(id -> put(0, "id" + id, 50_000));
+    CompletableFuture<AdminResult<Backup>> first = begin(0, progress -> {});
+    world.pass(Duration.ofSeconds(1));
 
-          assertThat(
-                  List.of(world.get(begin(0, progress -> {})), world.get(begin(1, progress -> {}))))
-              .allMatch(it -> it instanceof AdminResult.Refused)
-              .allMatch(it -> it.toString().contains("a backup is running on node n1"));
+    assertThat(List.of(world.get(begin(0, progress -> {})), world.get(begin(1, progress -> {}))))
+        .allMatch(it -> it instanceof AdminResult.Refused)
+        .allMatch(it -> it.toString().contains("a backup is running on node n1"));
 
-          world.all().get(0).crash(Loss.NOTHING);
-          assertThat(world.get(first)).isInstanceOf(AdminResult.Unknown.class);
-          assertThat(listed()).isEmpty();
+    world.kill(0);
+    assertThat(world.get(first)).isInstanceOf(AdminResult.Unknown.class);
+    assertThat(listed()).isEmpty();
 
-          world.pass(Duration.ofSeconds(5));
-          assertThat(done(begin(1, progress -> {})).records()).isEqualTo(6);
-          Backup idle = done(begin(2, progress -> {}));
-          assertThat(List.of(idle.number(), (int) idle.bytes())).containsExactly(1, 0);
+    world.pass(Duration.ofSeconds(5));
+    assertThat(requireDone(begin(1, progress -> {})).records()).isEqualTo(6);
+    Backup idle = requireDone(begin(2, progress -> {}));
+    assertThat(List.of(idle.number(), (int) idle.bytes())).containsExactly(1, 0);
 
-          world.await("a frozen state does not expire", () -> openCuts(1) + openCuts(2) == 0);
-        });
+    world.await("a frozen state does not expire", () -> openCuts(1) + openCuts(2) == 0);
   }
 
   @Test
   void a_hold_that_nobody_releases_costs_a_writer_little_more_than_its_limit() {
-    run(
-        3,
-        "",
-        () -> {
-          CutStep.Builder hold =
-              CutStep.newBuilder().setKind(CutStep.Kind.HOLD).setCut(1).setWaitMillis(50);
-          world.get(shards(0).of("id").write(Command.newBuilder().setCutStep(hold).build()));
-          long beganNanos = world.time().nowNanos();
+    CutStep.Builder hold =
+        CutStep.newBuilder().setKind(CutStep.Kind.HOLD).setCut(1).setWaitMillis(50);
+    world.get(world.shards(0).of("id").write(Command.newBuilder().setCutStep(hold).build()));
+    long beganNanos = world.time().nowNanos();
 
-          put(1, "id", 1);
+    put(1, "id", 1);
 
-          assertThat(Duration.ofNanos(world.time().nowNanos() - beganNanos))
-              .isBetween(Duration.ofMillis(50), Duration.ofMillis(100));
-        });
+    assertThat(Duration.ofNanos(world.time().nowNanos() - beganNanos))
+        .isBetween(Duration.ofMillis(50), Duration.ofMillis(100));
   }
 
   @Test
+  @OwnWorld
   void the_schedule_goes_on_without_its_node_and_its_failure_is_a_problem_on_all_nodes()
       throws IOException {
     Path target = directory.resolve("target");
@@ -125,11 +110,10 @@ class TakingBackupsTest {
 
           int leader = world.leader().orElseThrow();
           int other = (leader + 1) % 3;
-          world.all().get(leader).crash(Loss.NOTHING);
+          world.kill(leader);
           world.pass(Duration.ofSeconds(30));
 
-          assertThat(
-                  BackupModule.backupsOf(world.life(other).system()).ageOfLastGood().orElseThrow())
+          assertThat(BackupModule.backupsOf(world.system(other)).ageOfLastGood().orElseThrow())
               .isLessThan(Duration.ofSeconds(4));
           assertThat(listed()).doesNotContain(first).anyMatch(Backup::isFull).hasSizeBetween(1, 12);
           assertThat(problems(other)).isEmpty();
@@ -138,11 +122,11 @@ class TakingBackupsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {".manifest", ".piece"})
+  @OwnWorld
   void the_schedule_begins_a_new_chain_when_its_chain_loses_an_object_and_says_so(String ending) {
     run(
         3,
-        "troupe.sharding.backup { target = \"%s\", interval = 1s, full-interval = 20s }"
-            .formatted(target()),
+        schedule("interval = 1s, full-interval = 20s"),
         () -> {
           for (int second = 0; second < 5; second++) {
             put(0, "id", 1);
@@ -169,6 +153,7 @@ class TakingBackupsTest {
 
   @Test
   @Tag("soak")
+  @OwnWorld
   void old_chains_are_deleted_also_when_the_target_takes_no_more() {
     run(
         3,
@@ -193,6 +178,7 @@ class TakingBackupsTest {
 
   @Test
   @Tag("ci")
+  @OwnWorld
   void the_newest_moment_is_never_older_than_20_s_while_a_full_backup_takes_two_minutes() {
     run(
         3,
@@ -224,6 +210,7 @@ class TakingBackupsTest {
   @ParameterizedTest
   @ValueSource(strings = {"target", "elsewhere"})
   @Tag("ci")
+  @OwnWorld
   void increments_go_on_during_a_full_backup_of_the_operator_and_leave_a_scrub_its_turn(
       String name) {
     run(
@@ -235,9 +222,7 @@ class TakingBackupsTest {
           world.await("a backup runs", () -> reportedAge(0).toMillis() / 500 == 1);
           URI withSlash = URI.create(directory.toUri() + name + "/");
           CompletableFuture<AdminResult<Backup>> full =
-              ShardingAdmin.get(world.life(1).system())
-                  .backup(withSlash, true, progress -> {})
-                  .toCompletableFuture();
+              world.admin(1).backup(withSlash, true, progress -> {}).toCompletableFuture();
 
           for (int second = 0; second < 8; second++) {
             put(0, "meanwhile", 1);
@@ -247,7 +232,7 @@ class TakingBackupsTest {
           world.await("a cut is always open", () -> openCuts(1) == 0);
           assertThat(listed()).noneMatch(backup -> backup.id().endsWith("-2.1"));
 
-          assertThat(done(full).isFull()).isTrue();
+          assertThat(requireDone(full).isFull()).isTrue();
           assertThat(ageOfNewest()).isLessThan(Duration.ofSeconds(3));
           assertThat(newest().chain()).endsWith(name.equals("target") ? "-2" : "-1");
         });
@@ -255,6 +240,7 @@ class TakingBackupsTest {
 
   @Test
   @Tag("ci")
+  @OwnWorld
   void the_schedule_takes_a_new_key_without_a_restart_and_writes_nothing_with_a_wrong_one()
       throws IOException {
     Path keys = directory.resolve("keys.json");
@@ -284,6 +270,7 @@ class TakingBackupsTest {
 
   @Test
   @Tag("ci")
+  @OwnWorld
   void with_a_key_nothing_is_written_while_a_node_of_an_earlier_release_may_run()
       throws IOException {
     Path keys = directory.resolve("keys.json");
@@ -312,7 +299,7 @@ class TakingBackupsTest {
   }
 
   private Duration reportedAge(int node) {
-    return BackupModule.backupsOf(world.life(node).system()).ageOfLastGood().orElseThrow();
+    return BackupModule.backupsOf(world.system(node)).ageOfLastGood().orElseThrow();
   }
 
   private Duration ageOfNewest() {
@@ -347,114 +334,88 @@ class TakingBackupsTest {
 
   @Test
   @Tag("soak")
+  @OwnWorld
   void the_schedule_begins_no_chain_for_an_empty_store() {
     run(
         3,
-        "troupe.sharding.backup { target = \"%s\", interval = 1s }".formatted(target()),
+        schedule("interval = 1s"),
         () -> {
-          assertThat(BackupModule.backupsOf(world.life(0).system()).ageOfLastGood()).isPresent();
+          assertThat(BackupModule.backupsOf(world.system(0)).ageOfLastGood()).isPresent();
           assertThat(listed()).isEmpty();
         });
   }
 
   @Test
   @Tag("soak")
+  @Given(settings = "troupe.compatibility.max-level = 1")
   void a_backup_is_refused_below_level_2() {
-    run(
-        3,
-        "troupe.compatibility.max-level = 1",
-        () ->
-            assertThat(world.get(begin(0, progress -> {})))
-                .isInstanceOf(AdminResult.Refused.class)
-                .asString()
-                .contains("troupe.compatibility.max-level"));
+    requireRefused(begin(0, progress -> {}), "troupe.compatibility.max-level");
   }
 
   @Test
   @Tag("soak")
+  @Given(nodes = 5, settings = SLOW)
   void a_node_without_a_replica_reads_large_items_from_another_one_when_the_first_dies() {
-    run(
-        5,
-        SLOW,
-        () -> {
-          world.await(
-              "shards move", () -> store(0).ring().placement().orElseThrow().moves().isEmpty());
-          Shard shard = shards(0).all().get(0);
-          int reader =
-              IntStream.range(0, 5)
-                  .filter(node -> !shard.nodes().contains(world.nodes().get(node)))
-                  .findFirst()
-                  .orElseThrow();
-          List<String> ids = idsIn(0, 3);
-          ids.forEach(id -> put(0, id, 300_000));
-          List<Progress> progress = new ArrayList<>();
-          CompletableFuture<AdminResult<Backup>> backup = begin(reader, progress::add);
-          world.pass(Duration.ofSeconds(2));
+    world.await(
+        "shards move", () -> world.store(0).ring().placement().orElseThrow().moves().isEmpty());
+    Shard shard = world.shards(0).all().get(0);
+    int reader =
+        IntStream.range(0, 5)
+            .filter(node -> !shard.nodes().contains(world.nodes().get(node)))
+            .findFirst()
+            .orElseThrow();
+    List<String> ids = idsIn(0, 3);
+    ids.forEach(id -> put(0, id, 300_000));
+    List<Progress> progress = new ArrayList<>();
+    CompletableFuture<AdminResult<Backup>> backup = begin(reader, progress::add);
+    world.pass(Duration.ofSeconds(2));
 
-          NodeId askedFirst = shard.nodes().get(2);
-          world.node(askedFirst).crash(Loss.NOTHING);
+    NodeId askedFirst = shard.nodes().get(2);
+    world.node(askedFirst).crash(Loss.NOTHING);
 
-          BackupContent content = contentOf(done(backup));
-          assertThat(ids).allMatch(id -> content.revision(id) == 1);
-          assertThat(progress).filteredOn(step -> step.total() == 0).as("cuts").hasSize(1);
-        });
+    BackupContent content = contentOf(requireDone(backup));
+    assertThat(ids).allMatch(id -> content.revision(id) == 1);
+    assertThat(progress).filteredOn(step -> step.total() == 0).as("cuts").hasSize(1);
   }
 
   @Test
   @Tag("soak")
+  @Given(settings = SLOW)
   void a_backup_begins_again_when_no_replica_has_its_cut() {
-    run(
-        3,
-        SLOW,
-        () -> {
-          idsIn(0, 3).forEach(id -> put(0, id, 100_000));
-          CompletableFuture<AdminResult<Backup>> backup = begin(0, progress -> {});
-          world.pass(Duration.ofSeconds(1));
-          put(0, "later", 1);
+    idsIn(0, 3).forEach(id -> put(0, id, 100_000));
+    CompletableFuture<AdminResult<Backup>> backup = begin(0, progress -> {});
+    world.pass(Duration.ofSeconds(1));
+    put(0, "later", 1);
 
-          IntStream.range(0, 3).forEach(node -> shards(node).all().get(0).link().cuts().endAll());
+    IntStream.range(0, 3).forEach(node -> world.shards(node).all().get(0).link().cuts().endAll());
 
-          assertThat(contentOf(done(backup)).revision("later")).isOne();
-          assertThat(listed()).hasSize(1);
-          world.pass(Duration.ofSeconds(1));
-          assertThat(openCuts(0) + openCuts(1) + openCuts(2)).isZero();
-        });
-  }
-
-  private void run(int nodes, String settings, Runnable test) {
-    world = new StoreWorld(nodes, "ring", settings, any -> Behaviors.empty(), same -> test.run());
-    world.run();
+    assertThat(contentOf(requireDone(backup)).revision("later")).isOne();
+    assertThat(listed()).hasSize(1);
+    world.pass(Duration.ofSeconds(1));
+    assertThat(openCuts(0) + openCuts(1) + openCuts(2)).isZero();
   }
 
   private URI target() {
     return directory.resolve("target").toUri();
   }
 
-  private StoreNode store(int node) {
-    return StoreNode.get(world.life(node).system());
-  }
-
-  private Shards shards(int node) {
-    return store(node).shards().placedNow().orElseThrow();
-  }
-
   private List<String> idsIn(int shard, int count) {
     return IntStream.range(0, 100)
         .mapToObj(number -> "id" + number)
-        .filter(id -> shards(0).numberOf(id) == shard)
+        .filter(id -> world.shards(0).numberOf(id) == shard)
         .limit(count)
         .toList();
   }
 
   private List<String> problems(int node) {
-    return store(node).health().problems().now().stream()
+    return world.store(node).health().problems().now().stream()
         .map(Finding::line)
         .filter(it -> it.contains("backup"))
         .toList();
   }
 
   private int openCuts(int node) {
-    return shards(node).all().stream().mapToInt(shard -> shard.link().cuts().count()).sum();
+    return world.shards(node).all().stream().mapToInt(shard -> shard.link().cuts().count()).sum();
   }
 
   private void put(int node, String id, int bytes) {
@@ -464,19 +425,11 @@ class TakingBackupsTest {
             .setChange(++changes)
             .setState(Serialized.newBuilder().setPayload(ByteString.copyFrom(new byte[bytes])));
     Command command = Command.newBuilder().setChangeState(change).build();
-    assertThat(world.get(shards(node).of(id).write(command)).hasDone()).isTrue();
+    assertThat(world.get(world.shards(node).of(id).write(command)).hasDone()).isTrue();
   }
 
   private CompletableFuture<AdminResult<Backup>> begin(int node, Consumer<Progress> progress) {
-    return ShardingAdmin.get(world.life(node).system())
-        .backup(target(), false, progress)
-        .toCompletableFuture();
-  }
-
-  private Backup done(CompletionStage<AdminResult<Backup>> backup) {
-    AdminResult<Backup> result = world.get(backup);
-    assertThat(result).isInstanceOf(AdminResult.Done.class);
-    return ((AdminResult.Done<Backup>) result).value();
+    return world.admin(node).backup(target(), false, progress).toCompletableFuture();
   }
 
   private List<Backup> listed() {

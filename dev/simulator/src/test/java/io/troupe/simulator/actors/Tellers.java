@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
 import org.apache.pekko.actor.Status;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -34,6 +33,8 @@ final class Tellers {
   /** The entity with this id restarts after a pause, and all others stop when they fail. */
   static final String SUPERVISED = "supervised";
 
+  static final String SETTINGS =
+      "troupe.sharding.entities.overdue-after = 5s\n" + StoreSteps.JAVA_SERIALIZATION;
   static final Duration LONGEST_BACKOFF = Duration.ofSeconds(2);
 
   sealed interface Command extends Serializable {}
@@ -63,24 +64,6 @@ final class Tellers {
   private final Map<String, List<String>> notes = new HashMap<>();
   private final List<String> thrown = new ArrayList<>();
   private boolean isMended;
-
-  /** Runs a test on a store of one node, which has these entities. */
-  static void run(BiConsumer<StoreWorld, Tellers> test) {
-    new StoreWorld(
-            1,
-            "ring",
-            """
-            troupe.sharding { founding-nodes = [n1], replicas = 1, entities.overdue-after = 5s }
-            pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }
-            """,
-            entity -> Behaviors.ignore(),
-            world -> {
-              Tellers tellers = new Tellers();
-              tellers.init(world.life(0).system());
-              test.accept(world, tellers);
-            })
-        .run();
-  }
 
   /** Returns the region. */
   ActorRef<ShardingEnvelope<Command>> init(ActorSystem<?> system) {

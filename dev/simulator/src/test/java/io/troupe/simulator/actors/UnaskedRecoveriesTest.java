@@ -10,11 +10,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
-import org.apache.pekko.cluster.sharding.typed.ShardingEnvelope;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -27,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A caller's entity does not queue for a permit behind entities that nobody has asked for. */
-class UnaskedRecoveriesTest {
+class UnaskedRecoveriesTest extends StoreSteps {
   private static final EntityTypeKey<String> ALARM = EntityTypeKey.create(String.class, "Alarm");
   private static final int PERMITS = 50;
   private static final int ENTITIES = 200;
@@ -41,72 +39,54 @@ class UnaskedRecoveriesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kill", "hand-over", "restart of all", "stop of all entities"})
+  @Given(
+      settings = "pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 1s }")
   void remembered_entities_leave_permits_free_after_a(String change) {
-    run(
-        "pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 1s }",
-        world -> {
-          startAll(world, "note");
-          int leader =
-              Stores.shards(world, 0)
-                  .all()
-                  .get(0)
-                  .leader()
-                  .map(world.nodes()::indexOf)
-                  .orElseThrow();
-          long moved =
-              recovered.stream()
-                  .filter(id -> Stores.shards(world, 0).numberOf("Alarm|" + id) == 0)
-                  .count();
-          forgetRecoveries();
+    startAll("note");
+    int leader = world.shardsAt(0).get(0).leader().map(world.nodes()::indexOf).orElseThrow();
+    long moved =
+        recovered.stream().filter(id -> world.shards(0).numberOf("Alarm|" + id) == 0).count();
+    forgetRecoveries();
 
-          switch (change) {
-            case "kill" -> world.all().get(leader).crash(Loss.NOTHING);
-            case "hand-over" -> world.shutDown(leader);
-            case "stop of all entities" -> tellAll(world, "stop");
-            default -> restartAllAfter(world, Duration.ZERO);
-          }
+    switch (change) {
+      case "kill" -> world.kill(leader);
+      case "hand-over" -> world.shutDown(leader);
+      case "stop of all entities" -> tellAll("stop");
+      default -> restartAllAfter(Duration.ZERO);
+    }
 
-          world.await("remembered entities do not start", () -> recovered.size() >= moved);
-          assertThat(mostRecovering).isLessThan(PERMITS);
-        });
+    world.await("remembered entities do not start", () -> recovered.size() >= moved);
+    assertThat(mostRecovering).isLessThan(PERMITS);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0, 10})
   void a_flood_of_timers_leaves_permits_free_beside_callers_after_an_outage_of(int seconds) {
-    run(
-        "",
-        world -> {
-          startAll(world, "set");
-          forgetRecoveries();
+    startAll("set");
+    forgetRecoveries();
 
-          restartAllAfter(world, Duration.ofSeconds(seconds));
-          for (int round = 0; round < 400 && recovered.size() < ENTITIES; round++) {
-            for (int node = 0; node < 3; node++) {
-              world.life(node).part().tell(new ShardingEnvelope<>("other", "call"));
-            }
-            world.runAll();
-            world.pass(Duration.ofMillis(50));
-          }
+    restartAllAfter(Duration.ofSeconds(seconds));
+    for (int round = 0; round < 400 && recovered.size() < ENTITIES; round++) {
+      for (int node = 0; node < 3; node++) {
+        world.tellFrom(node, "other", "call");
+      }
+      world.runAll();
+      world.pass(Duration.ofMillis(50));
+    }
 
-          assertThat(recovered).hasSize(ENTITIES);
-          assertThat(mostRecovering).isLessThan(PERMITS);
-        });
+    assertThat(recovered).hasSize(ENTITIES);
+    assertThat(mostRecovering).isLessThan(PERMITS);
   }
 
-  private void run(String settings, Consumer<StoreWorld> test) {
-    new StoreWorld(3, "shard-0", settings, entity -> Behaviors.ignore(), test).run();
-  }
-
-  private void startAll(StoreWorld world, String command) {
-    initType(world);
-    tellAll(world, command);
+  private void startAll(String command) {
+    initType();
+    tellAll(command);
     world.await("entities do not start", () -> recovered.size() == ENTITIES);
     world.pass(Duration.ofSeconds(1));
   }
 
-  private static void tellAll(StoreWorld world, String command) {
-    ReplicatedSharding sharding = ReplicatedSharding.get(world.life(0).system());
+  private void tellAll(String command) {
+    ReplicatedSharding sharding = world.sharding(0);
     for (int id = 0; id < ENTITIES; id++) {
       sharding.entityRefFor(ALARM, "e" + id).tell(command);
     }
@@ -118,16 +98,17 @@ class UnaskedRecoveriesTest {
     mostRecovering = 0;
   }
 
-  private void restartAllAfter(StoreWorld world, Duration pause) {
+  private void restartAllAfter(Duration pause) {
     world.all().forEach(node -> node.crash(Loss.NOTHING));
     world.pass(pause);
     world.all().forEach(ActorNode::restart);
-    initType(world);
+    initType();
   }
 
-  private void initType(StoreWorld world) {
+  private void initType() {
     for (int node = 0; node < 3; node++) {
-      ReplicatedSharding.get(world.life(node).system())
+      world
+          .sharding(node)
           .init(
               Entity.of(ALARM, it -> alarm(it.getEntityId())),
               DurableEffects.ofEvents(ALARM, String.class, String.class)

@@ -86,12 +86,6 @@ class WakingTest {
     }
 
     @Override
-    void begin() {}
-
-    @Override
-    void renew(ActorNode<List<Group<String, String, String>>> node) {}
-
-    @Override
     void recover() {
       assertThat(leaders).containsOnly(N1);
       trace.setLength(0);
