@@ -140,6 +140,14 @@ public interface Surroundings {
     return false;
   }
 
+  /** The room on a disk. */
+  record Volume(long freeBytes, long totalBytes) {}
+
+  /** Returns the room that a node without a real disk watches. It is always empty, or never. */
+  default Optional<Volume> simulatedVolume() {
+    return Optional.empty();
+  }
+
   /** Opens a database for the states of groups, see {@link StateDatabase#open}. */
   default StateDatabase openStates(Path directory, StateOptions options) throws IOException {
     return options.isLeveldb()

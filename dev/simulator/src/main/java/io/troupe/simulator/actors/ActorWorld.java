@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Group;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.Hello;
+import io.troupe.actors.spi.Surroundings;
 import io.troupe.persistence.Directories;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
@@ -184,6 +185,9 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** A replica has learned that these frames are committed. */
   void committed(GroupId group, NodeId node, List<Frame> frames) {}
 
+  /** A replica shortens its log, and not because it has received a snapshot. */
+  void compacted(GroupId group, NodeId node, LogEvent.LogCompacted cut) {}
+
   /** Returns the size of a page or a step in the place of the usual size. */
   int limit(int usual) {
     return usual;
@@ -343,6 +347,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
     return Duration.ZERO;
   }
 
+  /** Returns the room on the disk of a node, if the node is to watch it. */
+  Optional<Surroundings.Volume> volumeOf(NodeId node) {
+    return Optional.empty();
+  }
+
   /** Returns whether a node that starts now acts as in a new JVM. */
   boolean startsCold() {
     return false;
@@ -400,6 +409,13 @@ abstract class ActorWorld<P> implements FaultyWorld {
         committed(group, node, apply.frames());
       } else if (output instanceof Output.Persist persist) {
         persist.events().forEach(event -> persisted(group, node, event));
+        if (!(input instanceof RaftInput.SnapshotChunkStored)) {
+          for (LogEvent event : persist.events()) {
+            if (event instanceof LogEvent.LogCompacted cut) {
+              compacted(group, node, cut);
+            }
+          }
+        }
       } else if (output instanceof Output.MembersCommitted) {
         coverage.count(Sometimes.MEMBERS_COMMITTED);
       } else if (output instanceof Output.EntriesLost) {

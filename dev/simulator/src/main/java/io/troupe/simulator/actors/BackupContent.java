@@ -155,6 +155,13 @@ final class BackupContent {
         RememberedEntity.newBuilder().setType(type).setEntityId(entityId).build());
   }
 
+  /** Returns whether an id has data, and no write that the other content lacks. */
+  boolean endsAs(BackupContent other, String id) {
+    return other.byId.containsKey(id)
+        && highest(id) <= other.highest(id)
+        && revision(id) <= other.revision(id);
+  }
+
   /** Returns the ids in which two contents differ. */
   Set<String> differences(BackupContent other) {
     Set<String> different = new TreeSet<>();

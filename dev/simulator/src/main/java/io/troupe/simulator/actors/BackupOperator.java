@@ -2,9 +2,7 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
-import io.troupe.sharding.Backups;
 import io.troupe.sharding.internal.backup.format.Catalog;
-import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.common.ProjectionIds;
 import io.troupe.sharding.spi.BackupTarget;
@@ -137,12 +135,12 @@ final class BackupOperator implements Workload {
 
   @Override
   public void audit() {
-    URI ofState = world.path("state").toUri();
-    BackupContent state = contentOf(ofState, take(world, ofState, true));
+    URI ofState = world.path("state-" + world.nextId()).toUri();
+    BackupContent state = world.backups().contentOf(ofState, world.backups().take(ofState, true));
     for (URI target : targets) {
-      Backup last = take(world, target, false);
+      Backup last = world.backups().take(target, false);
       checkAll(target);
-      Set<String> different = contentOf(target, last).differences(state);
+      Set<String> different = world.backups().contentOf(target, last).differences(state);
       different.removeIf(
           id -> LeaseIds.includes(id) || id.startsWith(ProjectionIds.PREFIX)); // never at rest
       if (!different.isEmpty()) {
@@ -150,32 +148,16 @@ final class BackupOperator implements Workload {
             "I36", "the chain to " + last.id() + " is not the state of " + different);
       }
     }
-    if (take(world, ofState, false).isFull()) {
+    if (world.backups().take(ofState, false).isFull()) {
       world.fail("I36", "a backup right after another one is no increment");
     }
-  }
-
-  /** L2: a backup succeeds. It is compared with the model at once. */
-  static Backup take(StoreSimulation world, URI target, boolean isFull) {
-    long dueNanos = world.time().nowNanos() + Duration.ofSeconds(90).toNanos();
-    while (true) {
-      long asked = world.model().facts().now();
-      AdminResult<Backup> result =
-          world.answerOf(world.random(), at -> at.admin().backup(target, isFull, progress -> {}));
-      if (result instanceof AdminResult.Done<Backup> done) {
-        world.model().checkBackup(done.value().id(), contentOf(target, done.value()), asked);
-        return done.value();
-      } else if (world.time().nowNanos() > dueNanos) {
-        throw new InvariantViolation("L2", "no backup is done, after " + result);
-      }
-      world.pass(Duration.ofMillis(600));
-    }
+    world.backups().damageAndDelete(ofState);
   }
 
   /** Checks also the backups whose nodes died before they could report them. */
   private void checkAll(URI target) {
-    try (BackupTarget opened = Targets.open(target)) {
-      Backups.verify(target, progress -> {}).forEach(BackupOperator::unreadable);
+    try (BackupTarget opened = world.backups().open(target)) {
+      world.backups().verify(target).forEach(BackupOperator::unreadable);
       Catalog catalog = new Catalog(opened);
       BackupContent content = new BackupContent();
       for (Backup backup : catalog.list(BackupOperator::unreadable)) {
@@ -194,13 +176,5 @@ final class BackupOperator implements Workload {
 
   private static void unreadable(String why) {
     throw new InvariantViolation("I36", why);
-  }
-
-  static BackupContent contentOf(URI target, Backup backup) {
-    try (BackupTarget opened = Targets.open(target)) {
-      return BackupContent.of(new Catalog(opened), backup.id());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

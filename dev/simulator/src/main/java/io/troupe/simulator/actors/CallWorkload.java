@@ -2,7 +2,6 @@ package io.troupe.simulator.actors;
 
 import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
@@ -357,8 +356,7 @@ final class CallWorkload implements Workload {
   @Override
   public void settle() {
     world.pass(Duration.ofSeconds(1));
-    world.answerOf(
-        choice, at -> at.admin().resumeAllCalls().thenApply(AdminResult.Done.class::cast));
+    world.done(choice, ShardingAdmin::resumeAllCalls);
   }
 
   /** A node wakes with calls that are due, in shards that others lead by then. */
@@ -378,6 +376,30 @@ final class CallWorkload implements Workload {
     isWaking = false;
     hear.run();
     world.pass(Duration.ofSeconds(4));
+    pauseAndResume();
+  }
+
+  /** I80: a paused kind is not attempted, and goes on when it alone is resumed. */
+  private void pauseAndResume() {
+    world.done(choice, ShardingAdmin::pauseAllCalls);
+    world.pass(Duration.ofSeconds(1));
+    long before = lastNumber;
+    Function<CallKind, Long> attempted =
+        kind ->
+            calls.values().stream()
+                .filter(it -> it.number > before && it.kind == kind && it.attempts > 0)
+                .count();
+    String orders =
+        CallLine.rowOf(
+            Stream.of("MAIL", "CHARGE").map(it -> new CallLine(Verb.CALL, 0, "", it)).toList());
+    Ledgers.KEPT.forEach(id -> Ledger.at(world.anyProcess(choice), id).tell(orders));
+    world.pass(Duration.ofSeconds(1));
+    world.done(choice, admin -> admin.resumeCalls("MAIL"));
+    world.insist(
+        () -> {}, () -> attempted.apply(CallKind.MAIL) > 0, () -> "no resumed call is made");
+    world.expect(
+        "I80", "the count of paused calls that were made", attempted.apply(CallKind.CHARGE), 0L);
+    world.done(choice, ShardingAdmin::resumeAllCalls);
   }
 
   @Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * More senders than a stash takes send to one of the {@link Tallies}, which stashes their commands
@@ -83,6 +84,22 @@ final class FanIn implements Workload {
           limitNanos);
     }
     checkOrder();
+    fanOut();
+  }
+
+  /** I40, I41: of more sends and timers than the queues take, each arrives once. */
+  private void fanOut() {
+    List<String> ids = IntStream.range(0, SENDERS).mapToObj(it -> "far" + it).toList();
+    List<String> expected = List.of("from a", "from b", "ring 900", "ring 901", "timers 900,901");
+    ActorSystem<?> at = world.anyProcess(random).system();
+    ids.forEach(id -> tallies.tell(at, id, "timers 900,901"));
+    List.of("a", "b").forEach(id -> tallies.tell(at, id, "spread " + SENDERS + " far"));
+    world.awaitNone(
+        "a fan-out does not arrive exactly at",
+        () ->
+            ids.stream()
+                .filter(id -> !tallies.eventsOf(id).stream().sorted().toList().equals(expected))
+                .toList());
   }
 
   /** Returns how long a timer takes, with the send that its command makes. */

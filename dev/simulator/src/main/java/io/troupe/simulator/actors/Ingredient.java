@@ -26,6 +26,8 @@ enum Ingredient {
   LEASES(15, 3),
   PROJECTIONS(15, 3),
   MENDS(15, 4),
+  BAD_RELEASE(12, 2),
+  RESIDENTS(12, 2),
   BACKUPS(20, 2),
   /** Scheduled backups, whose chains overlap. */
   SCHEDULE(30, 4, BACKUPS),
@@ -34,6 +36,7 @@ enum Ingredient {
   DRAINS(50),
   REPLICA_CHANGES(12),
   RESTORE(25),
+  ENCRYPTION(30, 5),
   /** The nodes begin below the newest compatibility level, and are upgraded one by one. */
   UPGRADE(25),
   /** The nodes begin with different versions of the view, or without the view. */
@@ -45,6 +48,7 @@ enum Ingredient {
   /** Each outage leaves connections that do not deliver. */
   TCP(10, 1, OUTAGES),
   WRONG_TIME(20),
+  FULL_DISKS(10, 5),
   /** An outage that outlasts the receipts of sends and of automatic keys. */
   LONG_OUTAGE(12),
   /** A node stays down until the other nodes have served all clients. */
@@ -59,6 +63,8 @@ enum Ingredient {
   TIGHT_SETTINGS(85),
   /** Small pages, steps and caches. */
   SMALL_LIMITS(50),
+  /** Each node starts as in a new JVM, and takes its shards back slowly. */
+  COLD_STARTS(15),
   SHUFFLED_TURNS(50);
 
   private final int percent;

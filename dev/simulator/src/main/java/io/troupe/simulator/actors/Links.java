@@ -74,6 +74,11 @@ final class Links implements Surroundings {
   }
 
   @Override
+  public Optional<Surroundings.Volume> simulatedVolume() {
+    return world.volumeOf(parts.id());
+  }
+
+  @Override
   public UUID newKey() {
     return new UUID(parts.random().nextLong(), parts.random().nextLong());
   }

@@ -252,14 +252,14 @@ final class MendWorkload implements Workload {
 
   @Override
   public void audit() {
-    taken.put(++askedBackups, BackupOperator.take(world, target, false));
+    taken.put(++askedBackups, world.backups().take(target, false));
     taken.forEach(this::checkBackup);
-    checkView(BackupOperator.contentOf(target, taken.lastEntry().getValue()));
+    checkView(world.backups().contentOf(target, taken.lastEntry().getValue()));
     IDS.forEach(this::checkReplicas);
   }
 
   private void checkBackup(int number, Backup backup) {
-    BackupContent content = BackupOperator.contentOf(target, backup);
+    BackupContent content = world.backups().contentOf(target, backup);
     KEPT.stream()
         .filter(id -> Trail.typeOf(id).equals(Trail.EVENTS))
         .forEach(id -> MendAudit.stateIn(content, id));

@@ -4,7 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
@@ -33,10 +36,13 @@ import org.jspecify.annotations.Nullable;
 
 /** A sharded store that {@link StoreFault}s can strike, in outages that the simulation begins. */
 abstract class OutageWorld extends ActorWorld<NodeId> {
+  static final long VOLUME_MIB = 1_000;
+
   private final Seed seed;
   private final RandomGenerator random;
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final List<BiFunction<NodeProcess, Parcel, Optional<Parcel>>> filters = new ArrayList<>();
+  private final Map<NodeId, Long> freeMib = new HashMap<>();
   private long latestTimeOfDayMillis;
   private Duration leapt = Duration.ZERO;
   private Config settings = ConfigFactory.empty();
@@ -147,6 +153,16 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
             });
   }
 
+  final void setFreeMib(int node, long mebibytes) {
+    freeMib.put(nodes().get(node), mebibytes);
+  }
+
+  @Override
+  Optional<Surroundings.Volume> volumeOf(NodeId node) {
+    return Optional.of(
+        new Surroundings.Volume(freeMib.getOrDefault(node, VOLUME_MIB) << 20, VOLUME_MIB << 20));
+  }
+
   final void setTimeOfDayError(int node, Duration error) {
     latestTimeOfDayMillis = latestTimeOfDayMillis();
     clockErrors.put(nodes().get(node), error);
@@ -238,6 +254,28 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
       pass(Duration.ofSeconds(1));
     }
     throw new InvariantViolation("L2", "a read keeps failing: " + last);
+  }
+
+  /** L2: an operator's command is done. */
+  final <T> T done(
+      RandomGenerator choice, Function<ShardingAdmin, CompletionStage<AdminResult<T>>> job) {
+    return answerOf(
+        choice,
+        at ->
+            job.apply(at.admin())
+                .thenApply(
+                    result -> {
+                      if (result instanceof AdminResult.Done<T> done) {
+                        return done.value();
+                      }
+                      throw new IllegalStateException(result.toString());
+                    }));
+  }
+
+  final void expect(String invariant, String what, Object found, Object expected) {
+    if (!found.equals(expected)) {
+      throw new InvariantViolation(invariant, what + " gives " + found + " instead of " + expected);
+    }
   }
 
   /** Sends the commands of an erasure. The entity may be started again afterwards. */

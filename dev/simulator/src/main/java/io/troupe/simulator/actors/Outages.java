@@ -205,6 +205,11 @@ final class Outages {
         new StoreFault.WrongTimeOfDay(choice.nextInt(nodes), error));
   }
 
+  Outage drawFullDisks() {
+    return new Outage(
+        seconds(3, 12), new StoreFault.DisksFill(someNodes(nodes), random.nextBoolean()));
+  }
+
   Outage drawLong(RandomGenerator choice, int shards) {
     List<Integer> one = List.of(choice.nextInt(nodes));
     List<Integer> all = IntStream.range(0, nodes).boxed().toList();

@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.actors.spi.Stages;
 import io.troupe.projection.EventKeys;
 import io.troupe.projection.ProjectionWorkers;
 import io.troupe.projection.ReplicatedProjection;
@@ -7,6 +8,8 @@ import io.troupe.projection.SliceRange;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
+import io.troupe.sharding.spi.ProjectionSlot;
+import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.simulator.InvariantViolation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +20,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -154,6 +158,38 @@ final class ProjectedTotals implements Workload {
     }
     world.burst();
     world.endLoad();
+    pauseAndResume();
+  }
+
+  /** I60: a paused projection handles nothing, and its lag counts exactly the events that wait. */
+  private void pauseAndResume() {
+    world.pass(Duration.ofSeconds(6)); // a change of the ranges may be under way
+    rest();
+    world.awaitNone("the projection lags:", () -> lag() == 0 ? List.of() : List.of(lag()));
+    withEachSlot(ProjectionSlot::pause);
+    int before = handled.size();
+    world.spread(random, Duration.ofMillis(200), 5, this::add);
+    world.insist(() -> {}, () -> lag() == 5, () -> "the lag of 5 events is " + lag());
+    world.pass(Duration.ofSeconds(1));
+    world.expect("I60", "the count of a paused handler", handled.size(), before);
+    withEachSlot(ProjectionSlot::resume);
+  }
+
+  private void withEachSlot(Function<ProjectionSlot, CompletionStage<Done>> step) {
+    world.answerOf(
+        random,
+        at ->
+            new StoredProjections(at.system())
+                .slots(TOTALS)
+                .thenCompose(all -> Stages.all(all.stream().map(step))));
+  }
+
+  private long lag() {
+    return world.answerOf(random, at -> new StoredProjections(at.system()).statusOfAll()).stream()
+        .filter(it -> it.name().equals(TOTALS))
+        .flatMap(it -> it.lag().stream())
+        .mapToLong(it -> it.waiting())
+        .sum();
   }
 
   /** The offsets have gone back to those of the backup. */

@@ -69,7 +69,7 @@ final class QueryWorkload implements Workload {
   }
 
   /** Without an executor, a stage that comes from Scala would take a thread of its own. */
-  private static <T> CompletionStage<List<T>> all(NodeProcess at, Source<T, NotUsed> source) {
+  static <T> CompletionStage<List<T>> all(NodeProcess at, Source<T, NotUsed> source) {
     List<T> items = new ArrayList<>();
     return source.runForeach(items::add, at.system()).thenApplyAsync(done -> items, Runnable::run);
   }
@@ -198,12 +198,28 @@ final class QueryWorkload implements Workload {
     List<Feed> live = newFeeds();
     NodeProcess at = world.anyProcess(random);
     live.forEach(it -> it.read(at, Duration.ofSeconds(20)));
+    List<String> ids = new ArrayList<>();
+    journalAt(at)
+        .persistenceIds()
+        .takeWithin(Duration.ofSeconds(20))
+        .runForeach(ids::add, at.system());
     world.burst();
     world.endLoad();
     Reading reading = world.model().begin(at, "I34", "a live query");
     for (Feed feed : live) {
       world.awaitNone("a live query lacks", () -> at.isOver() ? List.of() : feed.missed(reading));
     }
+    List<String> written =
+        world.model().ids().stream()
+            .filter(id -> !Ledger.isState(id) && reading.floor(id) > 0)
+            .toList();
+    world.awaitNone(
+        "the live query of ids lacks",
+        () ->
+            written.stream()
+                .filter(id -> !at.isOver() && !ids.contains(id) && world.model().ids().contains(id))
+                .toList());
+    reading.listed(ids, id -> !Ledger.isState(id));
   }
 
   @Override

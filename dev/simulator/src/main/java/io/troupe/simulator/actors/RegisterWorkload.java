@@ -26,7 +26,6 @@ final class RegisterWorkload implements Workload {
   private final StoreSimulation world;
   private final ActorScenario scenario;
 
-  /** I30 and I31 take leases, and clocks that do not leap. All other promises hold without. */
   private final boolean runsOnce;
 
   private final EntityClients clients;
@@ -40,7 +39,7 @@ final class RegisterWorkload implements Workload {
   RegisterWorkload(StoreSimulation world) {
     this.world = world;
     this.scenario = world.scenario().first();
-    this.runsOnce = world.scenario().hasLeases() && scenario.plan().keepsClocks();
+    this.runsOnce = world.scenario().runsEntitiesOnce();
     // None, half or all requests are sent under the lease. Without leases they wait for a quorum.
     RandomGenerator random = world.stream("under the lease");
     int halves = runsOnce || !world.scenario().hasLeases() ? random.nextInt(3) : 0;

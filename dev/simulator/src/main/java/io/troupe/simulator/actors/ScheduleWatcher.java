@@ -2,7 +2,6 @@ package io.troupe.simulator.actors;
 
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
-import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
@@ -28,13 +27,13 @@ final class ScheduleWatcher {
   private static final int STATE_BYTES = 7_000;
   private static final long BETWEEN_LOOKS_NANOS = Duration.ofMillis(50).toNanos();
 
-  private final ActorWorld<?> world;
+  private final StoreSimulation world;
   private final URI target;
   private final Set<Integer> stored = new HashSet<>();
   private int turn;
   private Manifest chosen = Manifest.getDefaultInstance();
 
-  ScheduleWatcher(ActorWorld<?> world, URI target) {
+  ScheduleWatcher(StoreSimulation world, URI target) {
     this.world = world;
     this.target = target;
   }
@@ -46,7 +45,7 @@ final class ScheduleWatcher {
     if (node.life() != null && !stored.contains(state)) {
       NodeProcess.of(node).shards().ifPresent(shards -> store(shards, state));
     }
-    try (BackupTarget opened = Targets.open(target)) {
+    try (BackupTarget opened = world.backups().open(target)) {
       if (chosen.hasMoment() || !new Catalog(opened).list(why -> {}).isEmpty()) {
         check(new Catalog(opened).lastBefore(Instant.MAX));
       }

@@ -72,6 +72,17 @@ record ServiceCheck(StoreSimulation world) {
     String what = "shard " + shard + " at " + process.node();
     waiting.add(what);
     StateWriter.writeTo(process, shards, shard, () -> "probe-" + world.nextId())
-        .thenRun(() -> waiting.remove(what));
+        .whenComplete(
+            (done, failure) -> {
+              if (failure == null) {
+                waiting.remove(what);
+              } else if (failure
+                  .toString()
+                  .contains("short of disk space")) { // refused, and not held
+                world
+                    .time()
+                    .after(LIMIT.toNanos() / 20, () -> probe(process, shards, shard, waiting));
+              }
+            });
   }
 }

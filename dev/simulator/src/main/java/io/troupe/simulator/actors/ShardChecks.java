@@ -8,11 +8,15 @@ import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
 import io.troupe.sharding.ring.Placement;
+import io.troupe.sharding.spi.DeliveryLevels;
+import io.troupe.sharding.spi.StoreMetrics;
+import io.troupe.sharding.spi.StoreReading;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -99,6 +103,27 @@ final class ShardChecks {
         }
       }
     }
+  }
+
+  /** At rest, each node knows all leaders, and its metrics show nothing that waits. */
+  void auditMetrics() {
+    for (NodeProcess at : world.processes()) {
+      StoreMetrics metrics = StoreMetrics.get(at.system());
+      world.insist(
+          metrics::findLeaders,
+          () -> isAtRest(metrics.read(), at),
+          () -> at.node() + " still shows " + metrics.read());
+      world.expect("L16", "the status", world.get(at.admin().status()).unreachable(), Set.of());
+    }
+  }
+
+  private static boolean isAtRest(StoreReading now, NodeProcess at) {
+    DeliveryLevels waiting = now.deliveries();
+    return now.leaders().size() == at.shards().orElseThrow().all().size()
+        && now.heldMessages().values().stream().allMatch(it -> it == 0)
+        && waiting.sends() + waiting.timers() + waiting.failing() == 0
+        && waiting.oldestDueAge().isZero()
+        && waiting.calls().values().stream().allMatch(DeliveryLevels.Calls.NONE::equals);
   }
 
   private <K, V> void agree(String invariant, NodeProcess at, Map<K, V> known, K place, V value) {

@@ -16,6 +16,9 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
 
@@ -46,7 +49,8 @@ final class SteppedRestore implements Destination {
     answered(world, access.placedNow().orElseThrow().all().get(0).awaitRows());
     Destination shards =
         new ClusterShards(access.placedNow().orElseThrow(), access.maxObjectBytes());
-    try (BackupTarget target = Targets.open(source)) {
+    Optional<Path> keys = Optional.of(world.path(BackupFiles.KEYS)).filter(Files::exists);
+    try (BackupTarget target = Targets.open(source, keys)) {
       new Restore(
               new SteppedRestore(world, shards, loads),
               target,

@@ -138,6 +138,15 @@ sealed interface StoreFault {
     }
   }
 
+  /** The volumes of nodes fill until users' writes are refused, or until the replicas stop. */
+  record DisksFill(List<Integer> nodes, boolean stopsReplicas) implements StoreFault {
+    @Override
+    public Runnable strike(OutageWorld world) {
+      nodes.forEach(node -> world.setFreeMib(node, stopsReplicas ? 10 : 90));
+      return () -> nodes.forEach(node -> world.setFreeMib(node, OutageWorld.VOLUME_MIB));
+    }
+  }
+
   /** The state databases of nodes take no writes and cannot be opened; maybe reads fail, too. */
   record StatesFail(List<Integer> nodes, boolean alsoReads) implements StoreFault {
     @Override

@@ -33,6 +33,7 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
           Ingredient.DRAINS,
           Ingredient.REPLICA_CHANGES,
           Ingredient.LONG_OUTAGE,
+          Ingredient.FULL_DISKS,
           Ingredient.DEAD_NODE);
 
   /** Returns the scenario of a recipe, which numbers the outages after the short faults. */
@@ -63,6 +64,9 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
     if (has.contains(Ingredient.LONG_OUTAGE)) {
       outages.add(
           dice.drawLong(seed.stream("long outage"), settings.getInt("troupe.sharding.shards")));
+    }
+    if (has.contains(Ingredient.FULL_DISKS)) {
+      outages.add(dice.drawFullDisks());
     }
     FaultPlan plan = has.contains(Ingredient.SHORT_FAULTS) ? drawn.plan() : FaultPlan.calm();
     int count = plan.faults().size();
@@ -102,6 +106,11 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
 
   boolean hasLeases() {
     return first.settings().getBoolean("troupe.sharding.raft.leases");
+  }
+
+  /** I30 and I31 take leases, and clocks that do not leap. All other promises hold without. */
+  boolean runsEntitiesOnce() {
+    return hasLeases() && first.plan().keepsClocks();
   }
 
   /** While shards move, faults often aim at the leader of the ring. */

@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -37,6 +38,7 @@ class StoreSimulation extends OutageWorld {
   private final ShardOperator operator;
   private final ShardChecks checks = new ShardChecks(this);
   private final Ledgers ledgers;
+  private final BackupFiles backups;
   private final List<Workload> workloads = new ArrayList<>();
   private final Map<Integer, Integer> limits = new HashMap<>();
 
@@ -55,6 +57,7 @@ class StoreSimulation extends OutageWorld {
     this.scenario = scenario;
     this.operator = new ShardOperator(this, scenario.first(), stream("operator"));
     this.ledgers = new Ledgers(this);
+    this.backups = new BackupFiles(this);
     this.hasHadFaults = !scenario.first().isCalm();
     add(Ingredient.LATE_TYPES, ApplicationFaults::new);
     add(Ingredient.REGISTERS, RegisterWorkload::new);
@@ -68,6 +71,8 @@ class StoreSimulation extends OutageWorld {
     add(Ingredient.LEASES, LeaseClients::new);
     add(Ingredient.PROJECTIONS, ProjectedTotals::new);
     add(Ingredient.MENDS, MendWorkload::new);
+    add(Ingredient.BAD_RELEASE, BadRelease::new);
+    add(Ingredient.RESIDENTS, Residents::new);
     add(Ingredient.BACKUPS, BackupOperator::new);
   }
 
@@ -154,7 +159,7 @@ class StoreSimulation extends OutageWorld {
 
   private void undergo(Outage outage) {
     if (has(Ingredient.RESTORE) && supports(Feature.BACKUPS)) {
-      BackupOperator.take(this, path("restore").toUri(), false);
+      backups.take(path("restore").toUri(), false);
     }
     noteFault();
     burst();
@@ -204,11 +209,11 @@ class StoreSimulation extends OutageWorld {
     workloads.stream().filter(it -> !it.rewinds()).forEach(Workload::rest);
     active = workloads.stream().filter(Workload::rewinds).toList();
     burst();
-    BackupOperator.take(this, target, false);
+    backups.take(target, false);
     burst();
+    backups.rotateKey();
     long backupNanos = time().nowNanos();
-    BackupContent content =
-        BackupOperator.contentOf(target, BackupOperator.take(this, target, false));
+    BackupContent content = backups.contentOf(target, backups.take(target, false));
     audit();
     noteFault();
     RandomGenerator choice = stream("restore");
@@ -236,6 +241,13 @@ class StoreSimulation extends OutageWorld {
     countIf(
         shards != scenario.first().settings().getInt("troupe.sharding.shards"),
         StoreCase.RESTORED_INTO_OTHER_SHARDS);
+    BackupContent restored =
+        backups.contentOf(path("restored").toUri(), backups.take(path("restored").toUri(), true));
+    expect(
+        "I36",
+        "the comparison of a restored store with its backup",
+        restored.differences(content).stream().filter(id -> restored.endsAs(content, id)).toList(),
+        List.of());
     active = workloads;
     burst();
   }
@@ -248,6 +260,7 @@ class StoreSimulation extends OutageWorld {
     new StoredRows(this).drain();
     workloads.forEach(Workload::audit);
     checks.audit();
+    checks.auditMetrics();
     Predicate<String> counts = it -> !has(Ingredient.LATE_TYPES) || !it.contains("entity types");
     awaitNone("health still says", () -> complaints().stream().filter(counts).toList());
     isResting = false;
@@ -265,9 +278,8 @@ class StoreSimulation extends OutageWorld {
 
   /** I15: a log gives up only the entries whose effects are durable in the shard's state. */
   @Override
-  void persisted(GroupId group, NodeId node, LogEvent event) {
-    super.persisted(group, node, event);
-    if (event instanceof LogEvent.LogCompacted cut && group.value().startsWith("shard-")) {
+  void compacted(GroupId group, NodeId node, LogEvent.LogCompacted cut) {
+    if (group.value().startsWith("shard-")) {
       int shard = Integer.parseInt(group.value().substring("shard-".length()));
       SimulatedStates disk = node(node).stateDisk();
       if (disk.appliedIndex(shard) > 0 && disk.durableIndex(shard) < cut.snapshot().index()) {
@@ -295,6 +307,16 @@ class StoreSimulation extends OutageWorld {
         .filter(it -> has(Ingredient.SHUFFLED_TURNS));
   }
 
+  @Override
+  Optional<Surroundings.Volume> volumeOf(NodeId node) {
+    return super.volumeOf(node).filter(it -> has(Ingredient.FULL_DISKS));
+  }
+
+  @Override
+  boolean startsCold() {
+    return has(Ingredient.COLD_STARTS);
+  }
+
   final boolean has(Ingredient ingredient) {
     return scenario.ingredients().contains(ingredient);
   }
@@ -305,6 +327,10 @@ class StoreSimulation extends OutageWorld {
 
   Model model() {
     return model;
+  }
+
+  BackupFiles backups() {
+    return backups;
   }
 
   Ledgers ledgers() {

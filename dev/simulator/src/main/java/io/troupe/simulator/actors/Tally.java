@@ -4,10 +4,12 @@ import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.simulator.actors.Booking.Kind;
 import java.util.List;
+import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
@@ -24,16 +26,26 @@ final class Tally extends EventSourcedBehavior<Booking.Asked, Long, String> {
   static final EntityTypeKey<Booking.Asked> TOTAL =
       EntityTypeKey.create(Booking.Asked.class, "total");
 
-  private Tally(PersistenceId id) {
-    super(id);
+  private final LongPredicate isUnreadable;
+
+  Tally(EntityContext<?> entity, LongPredicate isUnreadable) {
+    super(PersistenceId.of(entity.getEntityTypeKey().name(), entity.getEntityId()));
+    this.isUnreadable = isUnreadable;
+  }
+
+  static boolean hasSnapshotAt(long sequenceNr) {
+    return sequenceNr % 8 == 0;
+  }
+
+  @Override
+  public boolean shouldSnapshot(String amounts, Long amount, long sequenceNr) {
+    return hasSnapshotAt(sequenceNr);
   }
 
   static void init(ActorSystem<?> system) {
     for (EntityTypeKey<Booking.Asked> type : List.of(SOURCE, TOTAL)) {
       ReplicatedSharding.get(system)
-          .init(
-              Entity.of(type, it -> new Tally(PersistenceId.of(type.name(), it.getEntityId()))),
-              DurableEffects.none(type));
+          .init(Entity.of(type, it -> new Tally(it, amount -> false)), DurableEffects.none(type));
     }
   }
 
@@ -67,6 +79,11 @@ final class Tally extends EventSourcedBehavior<Booking.Asked, Long, String> {
 
   @Override
   public EventHandler<String, Long> eventHandler() {
-    return (amounts, amount) -> amounts + " " + amount;
+    return (amounts, amount) -> {
+      if (isUnreadable.test(amount)) {
+        throw new IllegalStateException("the simulated entity cannot read " + amount);
+      }
+      return amounts + " " + amount;
+    };
   }
 }

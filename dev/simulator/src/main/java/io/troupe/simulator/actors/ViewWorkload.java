@@ -8,7 +8,9 @@ import io.troupe.sharding.ViewPage;
 import io.troupe.sharding.ViewQuery;
 import io.troupe.sharding.ViewRow;
 import io.troupe.sharding.Views;
+import io.troupe.sharding.internal.entity.views.ViewNames;
 import io.troupe.sharding.spi.EntityReader;
+import io.troupe.sharding.spi.StoredViews;
 import io.troupe.simulator.actors.Model.Reading;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -153,6 +155,21 @@ final class ViewWorkload implements Workload {
     }
     rows.sort(Comparator.comparing(ViewRow::key));
     compare(view.all(), rows.stream());
+    world.answerOf(choice, at -> Views.get(at.system()).whenReady(view, progress -> {}));
+    world.expect(
+        "I45",
+        "the stream",
+        world.answerOf(
+            choice,
+            at -> QueryWorkload.all(at, Views.get(at.system()).stream(view.all().limit(9)))),
+        rows);
+    world.expect(
+        "I45",
+        "an operator's read",
+        world.answerOf(choice, this::asOperator).stream()
+            .map(it -> it.value().value().get())
+            .toList(),
+        rows.stream().map(ViewRow::value).toList());
     compare(
         view.prefix(ViewKey.of("even")), rows.stream().filter(it -> it.key().parts().size() > 1));
     Collections.reverse(rows);
@@ -161,6 +178,18 @@ final class ViewWorkload implements Workload {
     compare(
         view.range(from, until).descending(),
         rows.stream().filter(it -> it.key().compareTo(from) >= 0 && it.key().compareTo(until) < 0));
+  }
+
+  private CompletionStage<List<StoredViews.Row>> asOperator(NodeProcess at) {
+    StoredViews stored = StoredViews.ofOpenStore(at.system()).orElseThrow();
+    return new Pages<>(
+            (Optional<String> from) ->
+                stored
+                    .rows(ViewNames.of(view), new ViewKey(List.of()), false, 20, from)
+                    .thenApply(Optional::orElseThrow),
+            it -> it.rows(),
+            it -> it.next())
+        .all();
   }
 
   private void compare(ViewQuery<String> query, Stream<ViewRow<String>> rows) {

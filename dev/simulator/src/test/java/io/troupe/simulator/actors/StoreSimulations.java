@@ -6,7 +6,9 @@ import io.troupe.simulator.RecipeShrinking;
 import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.SimulationResult;
 import io.troupe.simulator.hunt.Simulation;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,6 +38,13 @@ public enum StoreSimulations implements Simulation {
 
   StoreSimulations(String given) {
     this.given = given;
+  }
+
+  /** Returns the seeds and ingredients of the tests' runs. The first few have all ingredients. */
+  public static List<Map.Entry<Long, String>> fixedRuns() throws IOException {
+    return PlantedBugsTest.rows("/store-runs.txt")
+        .map(it -> Map.entry(Long.valueOf(it[1]), "with=" + it[2]))
+        .toList();
   }
 
   @Override

@@ -443,6 +443,6 @@ class TakingBackupsTest extends StoreSteps {
   }
 
   private BackupContent contentOf(Backup backup) {
-    return BackupOperator.contentOf(target(), backup);
+    return BackupFiles.contentOf(target(), Optional.empty(), backup);
   }
 }

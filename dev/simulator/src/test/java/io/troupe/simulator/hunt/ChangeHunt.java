@@ -49,6 +49,15 @@ record ChangeHunt(int seed, int count, int seconds, PrintStream out) {
   }
 
   boolean run() throws IOException {
+    for (var change : draw()) {
+      out.printf(
+          "%s, %s: %s%n", change.getKey().inClass(), change.getValue(), hunt(change.getKey()));
+    }
+    return true;
+  }
+
+  /** Returns the changes with their descriptions. */
+  List<Map.Entry<LineChange, String>> draw() throws IOException {
     List<Map.Entry<LineChange, String>> all = new ArrayList<>();
     try (Stream<Path> files = Files.walk(CLASSES)) {
       for (Path file : files.sorted().toList()) {
@@ -63,17 +72,15 @@ record ChangeHunt(int seed, int count, int seconds, PrintStream out) {
       }
     }
     Collections.shuffle(all, new Random(seed));
-    for (var change : all.subList(0, Math.min(count, all.size()))) {
-      out.printf(
-          "%s, %s: %s%n", change.getKey().inClass(), change.getValue(), hunt(change.getKey()));
-    }
-    return true;
+    return all.subList(0, Math.min(count, all.size()));
   }
 
-  private String hunt(LineChange change) throws IOException {
+  /** The runs of the tests come first, and then drawn runs. */
+  String hunt(LineChange change) throws IOException {
     long endNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
     boolean isReached = false;
     int runs = 0;
+    List<Map.Entry<Long, String>> fixed = StoreSimulations.fixedRuns();
     try (WorkerJvm jvm =
         new WorkerJvm(
             ChangeHunt.class,
@@ -81,10 +88,16 @@ record ChangeHunt(int seed, int count, int seconds, PrintStream out) {
             "-Dclass=" + change.inClass(),
             "-Dplace=" + change.place())) {
       while (System.nanoTime() - endNanos < 0) {
+        var next = runs < fixed.size() ? fixed.get(runs) : Map.entry((long) runs, "store");
+        runs++;
         Outcome outcome =
-            jvm.run(StoreSimulations.STORE, ++runs, Duration.ofSeconds(Math.max(seconds, 120)));
+            jvm.run(next.getValue(), next.getKey(), Duration.ofSeconds(Math.max(seconds, 120)));
         if (outcome instanceof Outcome.Failed failed) {
-          return "FOUND by seed %d: %.200s".formatted(runs, failed.reason());
+          return "FOUND by run %d after %d s: %.200s"
+              .formatted(
+                  runs,
+                  seconds + Duration.ofNanos(System.nanoTime() - endNanos).toSeconds(),
+                  failed.reason());
         }
         isReached |= ((Outcome.Passed) outcome).happened().contains(LineChange.REACHED);
       }

@@ -88,11 +88,11 @@ final class Hunt {
   }
 
   private Outcome outcomeOf(Run run, WorkerJvm first, WorkerJvm second) throws IOException {
-    Outcome outcome = first.run(run.simulation(), run.seed(), options.limit());
+    Outcome outcome = first.run(run.simulation().label(), run.seed(), options.limit());
     if (!options.runsTwice() || outcome instanceof Outcome.Failed) {
       return outcome;
     }
-    Outcome again = second.run(run.simulation(), run.seed(), options.limit());
+    Outcome again = second.run(run.simulation().label(), run.seed(), options.limit());
     return again instanceof Outcome.Failed || again.equals(outcome)
         ? again
         : new Outcome.Failed(

@@ -89,8 +89,10 @@ class HuntTest {
   @Tag("ci")
   void a_run_that_hangs_fails_and_the_next_one_passes() throws IOException {
     try (WorkerJvm jvm = faulty()) {
-      assertThat(jvm.run(RAFT, 0, Duration.ofSeconds(1))).asString().contains("no end within 1 s");
-      assertThat(jvm.run(RAFT, 4, PATIENCE)).isInstanceOf(Outcome.Passed.class);
+      assertThat(jvm.run(RAFT.label(), 0, Duration.ofSeconds(1)))
+          .asString()
+          .contains("no end within 1 s");
+      assertThat(jvm.run(RAFT.label(), 4, PATIENCE)).isInstanceOf(Outcome.Passed.class);
     }
   }
 

@@ -44,7 +44,7 @@ class RepeatedSeedsTest {
     try (WorkerJvm other = new WorkerJvm(Worker.class, "-XX:TieredStopAtLevel=1")) {
       for (int i = simulations.size() - 1; i >= 0; i--) {
         Simulation simulation = simulations.get(i);
-        assertThat(other.run(simulation, SEED, Duration.ofMinutes(20)))
+        assertThat(other.run(simulation.label(), SEED, Duration.ofMinutes(20)))
             .as(simulation.command(SEED))
             .isEqualTo(here.get(i));
       }

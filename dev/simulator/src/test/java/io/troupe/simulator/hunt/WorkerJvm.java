@@ -48,9 +48,9 @@ final class WorkerJvm implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
   }
 
-  Outcome run(Simulation simulation, long seed, Duration limit) throws IOException {
+  Outcome run(String label, long seed, Duration limit) throws IOException {
     Process worker = started();
-    worker.outputWriter(UTF_8).append(simulation.label() + " " + seed + "\n").flush();
+    worker.outputWriter(UTF_8).append(label + " " + seed + "\n").flush();
     CompletableFuture<Outcome> answer =
         CompletableFuture.supplyAsync(() -> read(worker), task -> new Thread(task).start());
     if (!endsWithin(answer, limit.toSeconds())) {

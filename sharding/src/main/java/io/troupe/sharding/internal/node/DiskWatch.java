@@ -68,7 +68,9 @@ final class DiskWatch {
   /** Begins to hear other nodes, and to look at the disk if this node may hold shards. */
   void start(boolean holdsShards) {
     notes.listen(TOPIC, (node, text) -> shortNodes.set(node, text.equals(SHORT)));
-    if (holdsShards && host.surroundings().hasRealDisk()) {
+    if (holdsShards
+        && (host.surroundings().hasRealDisk()
+            || host.surroundings().simulatedVolume().isPresent())) {
       tick();
     }
   }
@@ -100,8 +102,7 @@ final class DiskWatch {
     boolean isShort =
         room.look(
                 tighter(
-                    reserve.applyTo(DiskSpace.of(shards), now),
-                    reserve.applyTo(DiskSpace.of(journal), now)),
+                    reserve.applyTo(spaceOf(shards), now), reserve.applyTo(spaceOf(journal), now)),
                 database.isWaitingForRoom(),
                 now)
             != Level.ENOUGH;
@@ -121,6 +122,13 @@ final class DiskWatch {
       LOG.info("node {} has room on its disk again", self);
     }
     wasShort = isShort;
+  }
+
+  private DiskSpace spaceOf(Path directory) {
+    return host.surroundings()
+        .simulatedVolume()
+        .map(it -> new DiskSpace(it.freeBytes(), it.totalBytes()))
+        .orElseGet(() -> DiskSpace.of(directory));
   }
 
   /** The journal may be on a volume of its own. A volume of unknown size sets no limit. */

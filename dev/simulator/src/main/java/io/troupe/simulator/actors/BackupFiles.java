@@ -1,0 +1,135 @@
+package io.troupe.simulator.actors;
+
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Backup;
+import io.troupe.sharding.Backups;
+import io.troupe.sharding.internal.backup.format.Catalog;
+import io.troupe.sharding.internal.backup.format.Retention;
+import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.spi.BackupTarget;
+import io.troupe.simulator.InvariantViolation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+
+/** Takes and reads the backups of a run, which may be encrypted. */
+final class BackupFiles {
+  static final String KEYS = "keys";
+
+  private final StoreSimulation world;
+
+  BackupFiles(StoreSimulation world) {
+    this.world = world;
+    keyFile()
+        .ifPresent(
+            file -> {
+              unchecked(() -> Backups.createKeyFile(file));
+              world.configureAll("troupe.sharding.backup.key-file = \"" + file + "\"");
+            });
+  }
+
+  private Optional<Path> keyFile() {
+    return Optional.of(world.path(KEYS)).filter(it -> world.has(Ingredient.ENCRYPTION));
+  }
+
+  void rotateKey() {
+    keyFile().ifPresent(file -> unchecked(() -> Backups.rotateKey(file)));
+  }
+
+  BackupTarget open(URI target) throws IOException {
+    return Targets.open(target, keyFile());
+  }
+
+  /** L2: a backup succeeds. It is compared with the model at once. */
+  Backup take(URI target, boolean isFull) {
+
+    long dueNanos = world.time().nowNanos() + Duration.ofSeconds(90).toNanos();
+    while (true) {
+      long asked = world.model().facts().now();
+      AdminResult<Backup> result =
+          world.answerOf(world.random(), at -> at.admin().backup(target, isFull, progress -> {}));
+      if (result instanceof AdminResult.Done<Backup> done) {
+        world.model().checkBackup(done.value().id(), contentOf(target, done.value()), asked);
+        return done.value();
+      } else if (world.time().nowNanos() > dueNanos) {
+        throw new InvariantViolation("L2", "no backup is done, after " + result);
+      }
+      world.pass(Duration.ofMillis(600));
+    }
+  }
+
+  BackupContent contentOf(URI target, Backup backup) {
+    return contentOf(target, keyFile(), backup);
+  }
+
+  static BackupContent contentOf(URI target, Optional<Path> keys, Backup backup) {
+    return unchecked(
+        () -> {
+          try (BackupTarget opened = Targets.open(target, keys)) {
+            return BackupContent.of(new Catalog(opened), backup.id());
+          }
+        });
+  }
+
+  /** Returns the problems of a target. */
+  List<String> verify(URI target) throws IOException {
+    return keyFile().isPresent()
+        ? Backups.verify(target, keyFile().get(), it -> {})
+        : Backups.verify(target, it -> {});
+  }
+
+  /**
+   * I36: damage to a new chain is reported, and no older chain is deleted for it. No increment
+   * builds on a lost file. An intact chain lets all others go.
+   */
+  void damageAndDelete(URI target) {
+    rotateKey();
+    try (BackupTarget opened = open(target)) {
+      List<BackupTarget.Entry> before = opened.list("");
+      long store = take(target, true).store().toEpochMilli();
+      Path file =
+          opened.list("").stream()
+              .filter(it -> !before.contains(it) && it.name().endsWith(".piece"))
+              .map(it -> Path.of(target).resolve(it.name()))
+              .sorted()
+              .findFirst()
+              .orElseThrow();
+      byte[] bytes = Files.readAllBytes(file);
+      bytes[(int) (world.random().nextDouble() * bytes.length)] ^= 1;
+      Files.write(file, bytes);
+      world.expect("I36", "the verification of damage", verify(target).isEmpty(), false);
+      long later = world.latestTimeOfDayMillis() + Duration.ofDays(9).toMillis();
+      world.expect(
+          "I36",
+          "the retention",
+          Retention.apply(opened, store, Duration.ofDays(1), later),
+          List.of());
+      Files.delete(file);
+      Backup last = take(target, false);
+      world.expect(
+          "I36",
+          "the retention",
+          Retention.apply(opened, store, Duration.ofDays(30), later),
+          List.of());
+      Retention.apply(opened, store, Duration.ofDays(1), later);
+      world.expect("I36", "the target", new Catalog(opened).list(why -> {}), List.of(last));
+      world.expect("I36", "the verification", verify(target), List.of());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static <T> T unchecked(Callable<T> step) {
+    try {
+      return step.call();
+    } catch (Exception e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
