@@ -168,6 +168,7 @@ final class JoinActor extends AbstractActorWithTimers {
 
   /** The store cannot be read. Its start says why, and may wait for this node to be a member. */
   private void handBack() {
+    isCandidate = false;
     if (store.holdsSeedNodes() && !hasHandedBack) {
       hasHandedBack = true;
       join(seeds);
