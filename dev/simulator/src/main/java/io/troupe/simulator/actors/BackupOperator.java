@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.common.ProjectionIds;
 import io.troupe.sharding.spi.BackupTarget;
+import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.simulator.InvariantViolation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +16,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -116,6 +119,20 @@ final class BackupOperator implements Workload {
   private void stepIfWriting(OrderedWriter writer) {
     if (isWriting) {
       writer.step();
+    }
+  }
+
+  /** L2: the schedule goes on by itself, and the nodes know of its backups. */
+  @Override
+  public void exercise() {
+    if (world.has(Ingredient.SCHEDULE)) {
+      world.pass(Duration.ofSeconds(5));
+      Supplier<Optional<Duration>> age =
+          () -> StoreMetrics.get(world.anyProcess(random).system()).read().backupAge();
+      world.insist(
+          () -> {},
+          () -> age.get().filter(it -> it.toSeconds() < 2).isPresent(),
+          () -> "the last backup has the age " + age.get());
     }
   }
 

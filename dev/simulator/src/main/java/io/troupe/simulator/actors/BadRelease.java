@@ -52,7 +52,7 @@ final class BadRelease implements Workload {
   private static final DurableCall<String, String> CALL =
       DurableCall.of("notice", String.class, String.class);
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
-  private static final String ID = "anna";
+  private static final String ID = "anna 🙂";
   private static final String PERSISTENCE_ID = TYPE.name() + "|" + ID;
 
   /** Gets the negated amount of every third event, by a send. */
@@ -101,6 +101,7 @@ final class BadRelease implements Workload {
 
   @Override
   public void exercise() {
+    world.noteFault();
     dropStuckSend();
     for (int round = 0; round < 3; round++) {
       write(random.nextInt(2, 5));

@@ -144,11 +144,15 @@ final class EntityClients {
 
   /**
    * L7: however shards move, a request waits only for the time of a lease. An urgent hand-over adds
-   * 4 s for slow types.
+   * 4 s for slow types. A supervised ledger is slow if it restarts, and so forgets its stop
+   * message.
    */
   private void checkWait(long request, long askedNanos) {
     long millis = (world.time().nowNanos() - Math.max(askedNanos, FOUNDING_NANOS)) / 1_000_000;
-    if (millis > (world.has(Ingredient.LATE_TYPES) ? 5_000 : 1_000)) {
+    boolean hasSlowType =
+        world.has(Ingredient.LATE_TYPES)
+            || (world.has(Ingredient.LEDGERS) && world.has(Ingredient.TRAITS));
+    if (millis > (hasSlowType ? 5_000 : 1_000)) {
       world.requireFault("request " + request + " waited for " + millis + " ms");
     }
   }

@@ -57,7 +57,7 @@ enum Ingredient {
   EXPIRY(12),
 
   // The application and the nodes.
-  /** Ledgers are supervised, may be remembered, and may throw after a write. */
+  /** Ledgers are supervised and intercepted, may be remembered, and may throw after a write. */
   TRAITS(50),
   /** Short logs, small budgets, and few active entities. */
   TIGHT_SETTINGS(85),

@@ -97,7 +97,9 @@ final class Ledgers implements Workload {
         backsOff
             ? SupervisorStrategy.restartWithBackoff(pause, pause, 0)
             : SupervisorStrategy.restart();
-    return world.has(Ingredient.TRAITS) ? Behaviors.supervise(ledger).onFailure(restart) : ledger;
+    // An interceptor must see the commands that come with a key.
+    Behavior<Object> watched = Behaviors.monitor(Object.class, boot.system().ignoreRef(), ledger);
+    return world.has(Ingredient.TRAITS) ? Behaviors.supervise(watched).onFailure(restart) : ledger;
   }
 
   private static void followRow(Boot boot, String type, String book, Outbox<Object> out) {

@@ -70,6 +70,12 @@ final class ShardChecks {
 
   /** I20 without the store's own digest: disks that have applied the same log are equal. */
   void audit() {
+    world.awaitNone(
+        "no scan finds the damage on",
+        () ->
+            world.nodes().stream()
+                .filter(it -> world.node(it).stateDisk().damage().isAltered())
+                .toList());
     int before = frames.size();
     new StoredRows(world).flush();
     if (frames.size() - before > MAX_FRAMES_AT_REST) {

@@ -66,6 +66,10 @@ final class SimulatedDamage {
     misread.clear();
   }
 
+  boolean isAltered() {
+    return !altered.isEmpty();
+  }
+
   boolean isAltered(int shard) {
     return altered.stream().anyMatch(key -> shardOf(key) == shard);
   }

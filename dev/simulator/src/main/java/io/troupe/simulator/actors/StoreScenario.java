@@ -97,6 +97,9 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
       settings.put("troupe-simulation.heap", "128 MiB");
       settings.put("troupe.sharding.views.recoveries-at-once", 1);
     }
+    if (has.contains(Ingredient.OUTAGES)) {
+      settings.put("troupe.sharding.state.scan-interval", "20s");
+    }
     return ConfigFactory.parseMap(settings);
   }
 

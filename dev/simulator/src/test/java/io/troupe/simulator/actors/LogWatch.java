@@ -18,16 +18,21 @@ final class LogWatch extends TurboFilter {
       Pattern.compile(
           "simulated (entity|disk|table)|the provider|IOException|CorruptFileException.*snapshot"
               + "|JournalException.(Unavailable|NotContiguous|Overloaded)|Time(d ?)?[Oo]ut"
-              + "|AskInterrupted|SkippedMend|is stopped on this node");
+              + "|AskInterrupted|SkippedMend|is stopped on this node|it is being repaired");
+
+  /** The loggers that are silent without a fault. The others also tell of callers and operators. */
+  private static final Pattern NEEDS_FAULT =
+      Pattern.compile(
+          "io.troupe.(actors|sharding)(?!.*(DeliveryLog|HealthLog|InterimIncrements)).*");
 
   private final Thread own = Thread.currentThread();
-  private final ActorWorld<?> world;
+  private final StoreSimulation world;
 
-  private LogWatch(ActorWorld<?> world) {
+  private LogWatch(StoreSimulation world) {
     this.world = world;
   }
 
-  static SimulationResult run(ActorWorld<?> world) {
+  static SimulationResult run(StoreSimulation world) {
     LogWatch watch = new LogWatch(world);
     LoggerContext logs;
     synchronized (LoggerFactory.class) { // another thread may be setting it up
@@ -58,6 +63,9 @@ final class LogWatch extends TurboFilter {
             : thrown;
     while (cause != null && cause.getCause() != null) {
       cause = cause.getCause();
+    }
+    if (NEEDS_FAULT.matcher(logger.getName()).matches()) {
+      world.requireFault(logger.getName() + " warns: " + format + " " + Arrays.toString(values));
     }
     if (format.contains("this is a defect")
         || (cause != null && !EXPECTED.matcher(cause.toString()).find())) {
