@@ -89,6 +89,7 @@ final class BackupFiles {
    * builds on a lost file. An intact chain lets all others go.
    */
   void damageAndDelete(URI target) {
+    world.noteFault();
     rotateKey();
     try (BackupTarget opened = open(target)) {
       List<BackupTarget.Entry> before = opened.list("");

@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.actors.Outages.Outage;
 import io.troupe.simulator.actors.TypedWriter.Kind;
 import java.time.Duration;
@@ -84,6 +85,19 @@ final class PluginWorkload implements Workload {
           () -> clients.forEach(StoreClient::step),
           () -> client.successes() >= enough,
           () -> client.name() + " does not go on");
+    }
+  }
+
+  /** I33: an id that could not be read back is refused. */
+  @Override
+  public void exercise() {
+    for (String id : List.of("half \ud83d", "\ude42 half", "x".repeat(Shard.MAX_ID_BYTES + 1))) {
+      var write = StateWriter.storeAt(world.anyProcess(random)).upsertObject(id, 1, "", "");
+      world.expect(
+          "I33",
+          "a write with a bad id",
+          world.get(write.handle((done, failure) -> failure == null ? "done" : "a refusal")),
+          "a refusal");
     }
   }
 

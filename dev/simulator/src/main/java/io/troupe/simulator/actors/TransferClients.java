@@ -268,6 +268,10 @@ final class TransferClients {
       world.count(TransferCase.OTHER_COMMAND_REFUSED);
     } else if (failure instanceof CommandFailedException) {
       request.hasFailed = !request.hasKey;
+      if (!request.hasThrown
+          && !String.valueOf(failure.getMessage()).contains("simulated entity")) {
+        world.requireFault(request + " fails, although its handler has not: " + failure);
+      }
       world.countIf(request.firstHost != null, TransferCase.ASK_FAILED_WITH_ITS_HANDLER);
     } else if (!(failure instanceof AskTimeoutException)) {
       world.fail("I39", request + " fails with " + failure);

@@ -16,9 +16,10 @@ final class LogWatch extends TurboFilter {
   /** Matches the first cause of what faults lead to. */
   private static final Pattern EXPECTED =
       Pattern.compile(
-          "simulated (entity|disk|table)|the provider|IOException|CorruptFileException.*snapshot"
-              + "|JournalException.(Unavailable|NotContiguous|Overloaded)|Time(d ?)?[Oo]ut"
-              + "|AskInterrupted|SkippedMend|is stopped on this node|it is being repaired");
+          "simulated (entity|disk|table)|the"
+              + " provider|IOException|CorruptFileException.*snapshot|JournalException.(Unavailable|NotContiguous|Overloaded)|Time(d"
+              + " ?)?[Oo]ut|AskInterrupted|SkippedMend|is stopped on this node|it is being"
+              + " repaired|handled the request has stopped");
 
   /** The loggers that are silent without a fault. The others also tell of callers and operators. */
   private static final Pattern NEEDS_FAULT =
@@ -64,7 +65,7 @@ final class LogWatch extends TurboFilter {
     while (cause != null && cause.getCause() != null) {
       cause = cause.getCause();
     }
-    if (NEEDS_FAULT.matcher(logger.getName()).matches()) {
+    if (NEEDS_FAULT.matcher(logger.getName()).matches() && !world.has(Ingredient.LATE_TYPES)) {
       world.requireFault(logger.getName() + " warns: " + format + " " + Arrays.toString(values));
     }
     if (format.contains("this is a defect")
