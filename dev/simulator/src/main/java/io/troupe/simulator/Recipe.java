@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Says how a scenario is made: it is drawn from a seed, and then parts of it are left out. {@link
@@ -142,15 +143,23 @@ public record Recipe(
     return new Recipe(seed, horizonMillis, untilMillis, faults, calm, newEvery, ingredients);
   }
 
+  /** Returns the places of the faults that strike, of so many drawn faults. */
+  public List<Integer> faultsOf(int drawn) {
+    List<Integer> all = IntStream.range(0, drawn).boxed().toList();
+    if (!all.containsAll(faults.orElse(all))) {
+      throw new IllegalArgumentException(
+          "recipe " + this + " names a fault that is not drawn: choose from " + all);
+    }
+    return faults.orElse(all);
+  }
+
   /** Returns what the recipe leaves of the plan that its seed drew. */
   public FaultPlan reduce(FaultPlan drawn) {
     return new FaultPlan(
         calm.contains(Part.NETWORK) ? NetworkProfile.RELIABLE : drawn.network(),
         calm.contains(Part.SCHEDULE) ? new Schedule.AtRandom() : drawn.schedule(),
         calm.contains(Part.DISK) ? DiskProfile.FAST : drawn.disk(),
-        faults
-            .map(kept -> kept.stream().map(drawn.faults()::get).toList())
-            .orElseGet(drawn::faults));
+        faultsOf(drawn.faults().size()).stream().map(drawn.faults()::get).toList());
   }
 
   @Override

@@ -53,13 +53,8 @@ final class BusyMend {
     Optional<NodeId> leader = shardOn(sender).leader();
     Mend mend = Mend.dropSnapshots(Trail.SPOILED, Instant.EPOCH);
     Mend.Plan plan =
-        world.answerOf(
-            choice,
-            process ->
-                process
-                    .admin()
-                    .planMend(mend, List.of(Ledger.entityIdOf(id)), progress -> {})
-                    .thenApply(result -> ((AdminResult.Done<Mend.Plan>) result).value()));
+        world.done(
+            choice, admin -> admin.planMend(mend, List.of(Ledger.entityIdOf(id)), progress -> {}));
     for (int i = 1; i < COMMANDS; i++) {
       int number = i;
       world

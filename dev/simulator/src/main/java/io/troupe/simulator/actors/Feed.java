@@ -28,6 +28,8 @@ final class Feed {
   private final int minSlice;
 
   private final Map<String, Long> seen = new HashMap<>();
+  private final Map<String, Long> restored = new HashMap<>();
+  private long offsetBeforeRestore;
   private long offset;
   private long queries;
 
@@ -35,6 +37,16 @@ final class Feed {
     this.world = world;
     this.type = type;
     this.minSlice = minSlice;
+  }
+
+  long offset() {
+    return offset;
+  }
+
+  /** A reader that had read past the backup must miss nothing that the restored store writes. */
+  void expectNewWritesAfter(long oldOffset) {
+    offsetBeforeRestore = oldOffset;
+    world.model().ids().forEach(id -> restored.put(id, world.model().of(id).highestAttempted()));
   }
 
   /** Begins a query in the place of the last one: a current query for no time, or a live query. */
@@ -98,6 +110,10 @@ final class Feed {
         covers(change.id) && change.number > last && next > offset,
         change.id,
         "gives %d at %d after %d at %d".formatted(change.number, next, last, offset));
+    reading.require(
+        next > offsetBeforeRestore || change.number <= restored.getOrDefault(change.id, 0L),
+        change.id,
+        "gives a new write at an offset from before the restore");
     reading.skipped(change.id, last, isOfStates() ? last : change.number - 1);
     reading.saw(change.id, change.number, change.value);
     seen.put(change.id, change.number);

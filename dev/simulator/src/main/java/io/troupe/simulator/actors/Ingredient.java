@@ -93,6 +93,10 @@ enum Ingredient {
   static List<String> draw(long seed, List<Ingredient> given) {
     Set<Ingredient> all = EnumSet.range(given.isEmpty() ? REGISTERS : DRAINS, SHUFFLED_TURNS);
     all.removeIf(it -> new Seed(seed).stream("has " + it).nextInt(100) >= it.percent);
+    if (!Collections.disjoint(all, List.of(OUTAGES, TCP))
+        && new Seed(seed).stream("steady").nextInt(4) == 0) {
+      all.removeAll(unsteady()); // by chance alone, hardly any run would lack them all
+    }
     all.addAll(given);
     List<Ingredient> lengthy =
         List.of(OUTAGES, TCP, LONG_OUTAGE, RESTORE, EXPIRY, FAN_IN, MENDS, PLUGINS);
@@ -105,6 +109,12 @@ enum Ingredient {
       all.add(LEDGERS);
     }
     return all.stream().map(Ingredient::label).toList();
+  }
+
+  /** Without these, shards stay in their places, and two of their states may be damaged. */
+  static Set<Ingredient> unsteady() {
+    return EnumSet.of(
+        SHORT_FAULTS, TIGHT_SETTINGS, DRAINS, REPLICA_CHANGES, LONG_OUTAGE, FULL_DISKS, DEAD_NODE);
   }
 
   /** Returns the ingredients with these labels, and those that they need. */

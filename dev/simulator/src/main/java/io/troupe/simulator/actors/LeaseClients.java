@@ -83,7 +83,7 @@ final class LeaseClients implements Workload {
     long earlier = greatestToken;
     return owner
         .lease()
-        .acquire(why -> world.count(TransferCase.LEASE_LOST))
+        .acquire(why -> onLost(owner))
         .whenComplete(
             (isHeld, failure) -> {
               if (failure != null) {
@@ -92,6 +92,14 @@ final class LeaseClients implements Workload {
                 owner.token().ifPresent(token -> onAcquired(owner, token, earlier));
               }
             });
+  }
+
+  /** Without load, the clocks may leap over a quiet time. */
+  private void onLost(Owner owner) {
+    world.count(TransferCase.LEASE_LOST);
+    if (world.loadNanosLeft() > 0) {
+      world.requireFault(owner + " loses the lease");
+    }
   }
 
   /** A holder whose clock stands still may hear of its acquisition after its successor. */

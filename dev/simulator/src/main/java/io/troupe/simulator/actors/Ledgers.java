@@ -1,10 +1,12 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.Outbox;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.simulator.actors.Chapter.Whim;
 import io.troupe.simulator.actors.Model.Reading;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -209,20 +212,26 @@ final class Ledgers implements Workload {
     readAll(ALL, "", List::size);
   }
 
-  /** I33: when an erasure is done, no disk has the entity's id. */
+  /** L2, I33: an erasure is done, and then no disk has the entity's id. */
   @Override
   public void exercise() {
     String id = ALL.get(BUSY.size() + 1 + 2 * random.nextInt(7));
     world.pass(Duration.ofSeconds(4)); // a note may be in its stash
+    boolean hasData = world.model().ids().contains(id) && world.model().of(id).highest() > 0;
     world.model().erasing(id);
     String type = Ledger.typeOf(id).name();
-    var result = world.anyProcess(random).admin().erase(type, Ledger.entityIdOf(id), it -> {});
-    if (world.get(result) instanceof AdminResult.Done) {
-      Predicate<byte[]> hasId = it -> new String(it, StandardCharsets.UTF_8).contains(id);
-      world.all().stream()
-          .flatMap(node -> node.states().entrySet().stream())
-          .filter(it -> hasId.test(it.getKey()) || hasId.test(it.getValue()))
-          .forEach(it -> world.fail("I33", "a disk still has the erased " + id));
+    Function<ShardingAdmin, CompletionStage<AdminResult<List<NodeId>>>> erase =
+        admin -> admin.erase(type, Ledger.entityIdOf(id), it -> {});
+    if (hasData) {
+      world.done(random, erase);
+    } else if (!(world.get(erase.apply(world.anyProcess(random).admin()))
+        instanceof AdminResult.Done)) {
+      return; // an unknown id is refused
     }
+    Predicate<byte[]> hasId = it -> new String(it, StandardCharsets.UTF_8).contains(id);
+    world.all().stream()
+        .flatMap(node -> node.states().entrySet().stream())
+        .filter(it -> hasId.test(it.getKey()) || hasId.test(it.getValue()))
+        .forEach(it -> world.fail("I33", "a disk still has the erased " + id));
   }
 }

@@ -154,6 +154,14 @@ final class Model {
     histories.forEach((id, history) -> history.rewind(newestIn(content, id)));
   }
 
+  /** Returns the erased ids of which a restored store has data, and its backup has none. */
+  List<String> revived(BackupContent backup, BackupContent restored) {
+    return erased.stream()
+        .filter(id -> newestIn(backup, id) == 0 && newestIn(restored, id) > 0)
+        .sorted()
+        .toList();
+  }
+
   private static long newestIn(BackupContent content, String id) {
     return Math.max(content.highest(id), content.revision(id));
   }

@@ -249,11 +249,30 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
       try {
         return get(read.apply(anyProcess(choice)));
       } catch (CompletionException | NoSuchElementException failed) {
+        requireNoDefect(failed);
         last = failed;
       }
       pass(Duration.ofSeconds(1));
     }
     throw new InvariantViolation("L2", "a read keeps failing: " + last);
+  }
+
+  /** L17: no fault makes a read end with a programming error, of the store or of a check. */
+  final void requireNoDefect(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof Error
+          || cause instanceof NullPointerException
+          || cause instanceof ClassCastException
+          || cause instanceof IndexOutOfBoundsException
+          || cause instanceof IllegalArgumentException) {
+        fail(
+            "L17",
+            "a read fails with "
+                + cause
+                + " at "
+                + Stream.of(cause.getStackTrace()).limit(5).toList());
+      }
+    }
   }
 
   /** L2: an operator's command is done. */

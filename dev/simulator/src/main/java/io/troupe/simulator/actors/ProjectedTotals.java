@@ -13,8 +13,10 @@ import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.simulator.InvariantViolation;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -64,6 +66,8 @@ final class ProjectedTotals implements Workload {
 
   private final Set<Event> handled = new HashSet<>();
   private final Set<Event> handledAtMostOnce = new HashSet<>();
+  private final Map<String, Long> highestHandled = new HashMap<>();
+  private boolean hasErased;
   private boolean isRestored;
   private String difference = "";
 
@@ -103,6 +107,14 @@ final class ProjectedTotals implements Workload {
 
   private CompletionStage<Done> count(ActorSystem<?> system, EventEnvelope<Long> event) {
     long amount = event.getEvent();
+    long highest = highestHandled.getOrDefault(event.persistenceId(), 0L);
+    if (event.sequenceNr() > highest + 1) {
+      world.fail(
+          "I60",
+          "a handler gets event %d of %s after event %d"
+              .formatted(event.sequenceNr(), event.persistenceId(), highest));
+    }
+    highestHandled.merge(event.persistenceId(), event.sequenceNr(), Math::max);
     if (!handled.add(new Event(event))) {
       world.count(ProjectionCase.EVENT_HANDLED_AGAIN);
     }
@@ -144,9 +156,20 @@ final class ProjectedTotals implements Workload {
         .thenRun(() -> world.count(ProjectionCase.RANGES_CHANGED));
   }
 
-  /** Erases a source, whose later events get the same sequence numbers again. */
+  /** The erasure comes before the outages, if there are any. */
   @Override
-  public void exercise() {
+  public void settle() {
+    if (!world.scenario().outages().isEmpty()) {
+      eraseOnce();
+    }
+  }
+
+  /** Erases a source, whose later events get the same sequence numbers again. */
+  private void eraseOnce() {
+    if (hasErased) {
+      return;
+    }
+    hasErased = true;
     String source = SOURCES.get(random.nextInt(SOURCES.size()));
     var result =
         world.anyProcess(random).admin().erase(Tally.SOURCE.name(), source, progress -> {});
@@ -156,6 +179,11 @@ final class ProjectedTotals implements Workload {
         erased.add((long) amount);
       }
     }
+  }
+
+  @Override
+  public void exercise() {
+    eraseOnce();
     world.burst();
     world.endLoad();
     pauseAndResume();
@@ -173,6 +201,11 @@ final class ProjectedTotals implements Workload {
     world.pass(Duration.ofSeconds(1));
     world.expect("I60", "the count of a paused handler", handled.size(), before);
     withEachSlot(ProjectionSlot::resume);
+    // Each of up to four workers may miss one of the five events in a hand-over.
+    world.insist(
+        () -> {},
+        () -> handledAtMostOnce.stream().anyMatch(it -> it.amount() >= sent.size() - 5),
+        () -> "the handler that is at most once gets no new event");
   }
 
   private void withEachSlot(Function<ProjectionSlot, CompletionStage<Done>> step) {

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -56,8 +57,8 @@ final class QueryWorkload implements Workload {
         random,
         length,
         3L * bursts,
-        at -> any(feeds).read(at, Duration.ofSeconds(3L * random.nextInt(2))));
-    world.spread(random, length, 6L * bursts, at -> any(reads).apply(at, anyId()));
+        at -> world.watch(at, any(feeds).read(at, Duration.ofSeconds(3L * random.nextInt(2)))));
+    world.spread(random, length, 6L * bursts, at -> world.watch(at, any(reads).apply(at, anyId())));
   }
 
   private <T> T any(List<T> some) {
@@ -114,18 +115,26 @@ final class QueryWorkload implements Workload {
     } else if (world.has(Ingredient.LEDGERS)
         && Ledgers.ALL.contains(id)
         && (Ledger.isState(id) || random.nextBoolean())) {
-      stored(from -> reader.snapshots(from.orElse(Long.MAX_VALUE), 1))
-          .thenAccept(all -> all.forEach(it -> reading.saw(id, it.getKey(), it.getValue())));
-      return new RecoveredStates(at.system()).present(id).thenAccept(it -> check(reading, id, it));
+      world.watch(
+          at,
+          stored(from -> reader.snapshots(from.orElse(Long.MAX_VALUE), 1))
+              .thenAccept(all -> all.forEach(it -> reading.saw(id, it.getKey(), it.getValue()))));
+      boolean mustRecover = world.isResting() && reading.floor(id) > 0;
+      return new RecoveredStates(at.system())
+          .present(id)
+          .thenAccept(it -> check(reading, id, it, mustRecover));
     }
     int limit = random.nextInt(5, 50);
     return stored(from -> reader.events(from.orElse(1L), limit))
         .thenAccept(checkOfEvents(reading, id, 1, Long.MAX_VALUE));
   }
 
-  private static void check(Reading reading, String id, RecoveredStates.State state) {
+  private static void check(
+      Reading reading, String id, RecoveredStates.State state, boolean mustRecover) {
     if (state.value() instanceof String book && state.problem().isEmpty()) {
       reading.sawBook(id, book);
+    } else {
+      reading.require(!mustRecover, id, "gives " + state);
     }
   }
 
@@ -146,7 +155,15 @@ final class QueryWorkload implements Workload {
           .getObject(id)
           .thenAccept(it -> reading.sawBook(id, (String) it.value().orElse("")));
     } else if (number > 0) {
-      journalAt(at).loadEnvelope(id, number).thenAccept(it -> reading.saw(id, number, it.event()));
+      journalAt(at)
+          .loadEnvelope(id, number)
+          .thenAccept(it -> reading.saw(id, number, it.event()))
+          .whenComplete(
+              (done, failure) -> {
+                if (failure != null && failure.getCause() instanceof NoSuchElementException) {
+                  reading.skipped(id, number - 1, number);
+                }
+              });
       journalAt(at)
           .timestampOf(id, number)
           .thenAccept(it -> reading.skipped(id, it.isPresent() ? number : 0, number));
@@ -197,7 +214,7 @@ final class QueryWorkload implements Workload {
   public void exercise() {
     List<Feed> live = newFeeds();
     NodeProcess at = world.anyProcess(random);
-    live.forEach(it -> it.read(at, Duration.ofSeconds(20)));
+    live.forEach(it -> world.watch(at, it.read(at, Duration.ofSeconds(20))));
     List<String> ids = new ArrayList<>();
     journalAt(at)
         .persistenceIds()
@@ -234,6 +251,8 @@ final class QueryWorkload implements Workload {
 
   @Override
   public void restored(long backupNanos) {
+    long oldOffset = feeds.stream().mapToLong(Feed::offset).max().orElseThrow();
     feeds = newFeeds();
+    feeds.forEach(it -> it.expectNewWritesAfter(oldOffset));
   }
 }

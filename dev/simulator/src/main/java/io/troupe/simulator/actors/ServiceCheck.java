@@ -5,6 +5,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.simulator.InvariantViolation;
+import io.troupe.simulator.actors.Outages.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -37,6 +38,26 @@ record ServiceCheck(StoreSimulation world) {
     }
     requireNone("L8", "no write is taken by ", () -> waiting, dueNanos);
     requireNone("L16", "", this::strangers, dueNanos);
+    requireNoneStopped();
+  }
+
+  /** L8: no write is taken once the disks of all nodes have been short of space for a while. */
+  void requireRefusalIfFull(Outage outage) {
+    if (outage.faults().get(0) instanceof StoreFault.DisksFill full
+        && full.nodes().size() == world.nodes().size()
+        && outage.length().toSeconds() >= 5) {
+      var write =
+          StateWriter.storeAt(world.processes().get(0))
+              .upsertObject("full", 1, "", "")
+              .toCompletableFuture();
+      world.pass(Duration.ofSeconds(1));
+      if (write.isDone() && !write.isCompletedExceptionally()) {
+        world.fail("L8", "a write is taken although all disks are short of space");
+      }
+    }
+  }
+
+  void requireNoneStopped() {
     for (NodeProcess at : world.processes()) {
       at.life()
           .failure()

@@ -83,26 +83,29 @@ final class ShardChecks {
           "L3", "a store at rest commits " + (frames.size() - before) + " frames in a second");
     }
     Map<String, Map<Character, Integer>> states = new HashMap<>();
+    Map<String, Integer> events = new HashMap<>();
     for (NodeProcess at : world.processes()) {
       SimulatedStates disk = world.node(at.node()).stateDisk();
       for (Shard shard : at.shards().map(Shards::all).orElse(List.of())) {
+        long applied = disk.appliedIndex(shard.number());
+        String place = "shard " + shard.number() + " at " + applied;
         Map<Character, Integer> hashes = new TreeMap<>();
         for (byte[] key : disk.entries().keySet()) {
           byte[] value = Objects.requireNonNull(disk.entries().get(key));
           char letter = (char) key[Integer.BYTES];
-          if (SimulatedDamage.shardOf(key) == shard.number()
-              && letter <= 'z'
-              && OWN_KEYS.indexOf(letter) < 0) {
-            // A large value may lie apart, and leave a mark that begins with all bits set.
-            boolean isLarge = value.length >= 16 << 10 || (value.length == 17 && value[0] == -1);
-            hashes.merge(
-                letter,
-                Arrays.hashCode(key) ^ (isLarge ? 0 : Arrays.hashCode(value)),
-                Integer::sum);
+          if (SimulatedDamage.shardOf(key) != shard.number() || applied == 0) {
+            continue;
+          }
+          // A large value may lie apart, and leave a mark that begins with all bits set.
+          boolean isLarge = value.length >= 16 << 10 || (value.length == 17 && value[0] == -1);
+          int hash = Arrays.hashCode(key) ^ (isLarge ? 0 : Arrays.hashCode(value));
+          if (letter == 'e') { // an event is the same on all disks that still have it
+            agree("I20", at, events, Arrays.toString(key) + " of " + place, hash);
+          } else if (letter <= 'z' && OWN_KEYS.indexOf(letter) < 0) {
+            hashes.merge(letter, hash, Integer::sum);
           }
         }
-        long applied = disk.appliedIndex(shard.number());
-        String place = "shard " + shard.number() + " at " + applied;
+
         if (applied > 0) {
           world.countIf(states.containsKey(place), StoreCase.DISKS_COMPARED);
           agree("I20", at, states, place, hashes);

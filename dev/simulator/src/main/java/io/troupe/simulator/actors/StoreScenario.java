@@ -17,7 +17,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * All that determines a {@link StoreSimulation}.
@@ -25,16 +24,6 @@ import java.util.stream.IntStream;
  * @param first the nodes, their settings, and the short faults
  */
 record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outage> outages) {
-  /** Without these, shards stay in their places, and two of their states may be damaged. */
-  private static final List<Ingredient> UNSTEADY =
-      List.of(
-          Ingredient.SHORT_FAULTS,
-          Ingredient.TIGHT_SETTINGS,
-          Ingredient.DRAINS,
-          Ingredient.REPLICA_CHANGES,
-          Ingredient.LONG_OUTAGE,
-          Ingredient.FULL_DISKS,
-          Ingredient.DEAD_NODE);
 
   /** Returns the scenario of a recipe, which numbers the outages after the short faults. */
   static StoreScenario draw(Recipe recipe) {
@@ -46,7 +35,7 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
         EntityScenario.draw(
             Recipe.of(recipe.seed(), recipe.horizonMillis()),
             has.contains(Ingredient.REPLICA_CHANGES) ? 5 : 3);
-    boolean isSteady = Collections.disjoint(has, UNSTEADY);
+    boolean isSteady = Collections.disjoint(has, Ingredient.unsteady());
     Outages dice =
         new Outages(
             recipe,
@@ -70,8 +59,7 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
     }
     FaultPlan plan = has.contains(Ingredient.SHORT_FAULTS) ? drawn.plan() : FaultPlan.calm();
     int count = plan.faults().size();
-    List<Integer> kept =
-        recipe.faults().orElse(IntStream.range(0, count + outages.size()).boxed().toList());
+    List<Integer> kept = recipe.faultsOf(count + outages.size());
     return new StoreScenario(
         has,
         new ActorScenario(

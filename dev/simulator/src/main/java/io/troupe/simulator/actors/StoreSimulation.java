@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -124,6 +126,9 @@ class StoreSimulation extends OutageWorld {
       finishUpdate();
     }
     placements.awaitRest();
+    if (has(Ingredient.RESTORE) && (has(Ingredient.MENDS) || has(Ingredient.BAD_RELEASE))) {
+      backups.take(path("restore").toUri(), false); // the mends are then restored from an increment
+    }
     workloads.forEach(Workload::exercise);
     if (has(Ingredient.DEAD_NODE)) {
       ActorNode<NodeId> dead = node(anyProcess(random()).node());
@@ -173,6 +178,7 @@ class StoreSimulation extends OutageWorld {
       new StoredRows(this).countLongWaits(outage);
     }
     endLoad();
+    new ServiceCheck(this).requireRefusalIfFull(outage);
     end.run();
     new ServiceCheck(this).run();
     active.forEach(Workload::settle);
@@ -219,6 +225,9 @@ class StoreSimulation extends OutageWorld {
     RandomGenerator choice = stream("restore");
     int shards = List.of(2, 3, 5).get(choice.nextInt(3));
     replaceCluster(shards);
+    if (has(Ingredient.WRONG_TIME)) {
+      setAllClocks(Duration.ofMinutes(-5)); // or offsets and tokens would grow with the time alone
+    }
     checks.forget();
     model.restored(content);
     workloads.forEach(it -> it.restored(backupNanos));
@@ -248,8 +257,21 @@ class StoreSimulation extends OutageWorld {
         "the comparison of a restored store with its backup",
         restored.differences(content).stream().filter(id -> restored.endsAs(content, id)).toList(),
         List.of());
+    expect(
+        "I36",
+        "the list of erased ids that a restore brings back",
+        model.revived(content, restored),
+        List.of());
     active = workloads;
     burst();
+    if (has(Ingredient.WRONG_TIME)) {
+      active.forEach(Workload::settle);
+      setAllClocks(Duration.ZERO);
+    }
+  }
+
+  private void setAllClocks(Duration error) {
+    IntStream.range(0, nodes().size()).forEach(node -> setTimeOfDayError(node, error));
   }
 
   private void audit() {
@@ -261,6 +283,7 @@ class StoreSimulation extends OutageWorld {
     workloads.forEach(Workload::audit);
     checks.audit();
     checks.auditMetrics();
+    new ServiceCheck(this).requireNoneStopped();
     Predicate<String> counts = it -> !has(Ingredient.LATE_TYPES) || !it.contains("entity types");
     awaitNone("health still says", () -> complaints().stream().filter(counts).toList());
     isResting = false;
@@ -371,6 +394,17 @@ class StoreSimulation extends OutageWorld {
     if (!hasHadFaults) {
       fail("L7", what + ", without any fault");
     }
+  }
+
+  /** L7, L17: checks the failure of a read for which nobody waits. */
+  void watch(NodeProcess at, CompletionStage<?> read) {
+    read.whenComplete(
+        (done, failure) -> {
+          if (failure != null && !at.isOver()) {
+            requireNoDefect(failure);
+            requireFault("a read fails with " + failure);
+          }
+        });
   }
 
   /** A write of a client was acknowledged. */

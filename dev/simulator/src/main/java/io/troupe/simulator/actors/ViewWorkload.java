@@ -122,10 +122,14 @@ final class ViewWorkload implements Workload {
     read(at, choice.nextBoolean() ? version.key(ANY) : version.key(ANY).descending())
         .thenAccept(rows -> check(reading, version, rows))
         .whenComplete(
-            (done, failure) ->
+            (done, failure) -> {
+              if (failure != null && !at.isOver()) {
+                world.requireNoDefect(failure);
                 world.countIf(
-                    String.valueOf(failure).contains("is being built"),
-                    StoreCase.READ_REFUSED_DURING_BUILD));
+                    failure.toString().contains("is being built"),
+                    StoreCase.READ_REFUSED_DURING_BUILD);
+              }
+            });
   }
 
   private void check(Reading reading, View<String> version, List<ViewRow<String>> rows) {
