@@ -23,6 +23,7 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,8 @@ class StuckStopsTest extends StoreSteps {
 
   private final List<String> seen = new ArrayList<>();
   private int signals;
+  private RetentionCriteria retention = RetentionCriteria.disabled();
+  private ActorRef<String> running;
   private Function<EntityContext<String>, Behavior<String>> entities;
 
   @Override
@@ -57,6 +60,26 @@ class StuckStopsTest extends StoreSteps {
     world.pass(SOON);
 
     assertThat(seen).containsExactly("starts", "passivate", "throws", "starts", "first", "second");
+  }
+
+  /** The answer to the deletion comes during the backoff, and so before the two commands. */
+  @ParameterizedTest
+  @ValueSource(strings = {"passivate", "stay"})
+  void an_answer_to_the_last_incarnation_holds_up_neither_commands_nor_the_stop(String command) {
+    retention = RetentionCriteria.snapshotEvery(1, 1).withDeleteEventsOnSnapshot();
+    Duration pause = Duration.ofSeconds(1);
+    entities = it -> throwing(it, SupervisorStrategy.restartWithBackoff(pause, pause, 0));
+    world.tell("a", "stay");
+    world.pass(SOON);
+    seen.clear();
+
+    world.tell("a", command);
+    world.pass(pause.dividedBy(2));
+    running.tell("first");
+    world.tell("a", "second");
+    world.pass(SOON);
+
+    assertThat(seen).containsSubsequence("throws", "first", "second");
   }
 
   @Test
@@ -200,6 +223,7 @@ class StuckStopsTest extends StoreSteps {
       super(PersistenceId.of(entity.getEntityTypeKey().name(), entity.getEntityId()));
       this.entity = entity;
       this.self = self;
+      running = self;
     }
 
     @Override
@@ -211,10 +235,11 @@ class StuckStopsTest extends StoreSteps {
     public CommandHandler<String, String, String> commandHandler() {
       return (state, command) -> {
         seen.add(command);
-        if (!command.equals("passivate")) {
+        if (command.equals("passivate")) {
+          entity.getShard().tell(new ClusterSharding.Passivate<>(self));
+        } else if (!command.equals("stay")) {
           return Effect().none();
         }
-        entity.getShard().tell(new ClusterSharding.Passivate<>(self));
         return Effect()
             .persist(command)
             .thenRun(
@@ -228,6 +253,11 @@ class StuckStopsTest extends StoreSteps {
     @Override
     public EventHandler<String, String> eventHandler() {
       return String::concat;
+    }
+
+    @Override
+    public RetentionCriteria retentionCriteria() {
+      return retention;
     }
   }
 }

@@ -55,7 +55,10 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
     present = fields.get(0);
   }
 
-  /** Watches the recovery that an actor is about to begin. Call it between two of its messages. */
+  /**
+   * Watches the recovery that an actor is about to begin, and removes its {@link StaleAnswers}.
+   * Call it between two of its messages.
+   */
   static void watch(ActorAdapter<?> actor, RecoveryListener listener) {
     Field field = present;
     try {
@@ -77,9 +80,11 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
       return behavior;
     }
     InterceptorImpl<Object, Object> layer = (InterceptorImpl<Object, Object>) behavior;
-    return layer.interceptor().getClass().getName().startsWith(PERSISTENCE)
-        ? new InterceptorImpl<>(new TypedRecovery(layer.interceptor(), listener), layer)
-        : layer.replaceNested(watched(layer.nestedBehavior(), listener));
+    if (!layer.interceptor().getClass().getName().startsWith(PERSISTENCE)) {
+      return layer.replaceNested(watched(layer.nestedBehavior(), listener));
+    }
+    StaleAnswers.remove(layer.interceptor());
+    return new InterceptorImpl<>(new TypedRecovery(layer.interceptor(), listener), layer);
   }
 
   /** Pekko drops an interceptor that calls itself the same as one inside it. */
