@@ -24,7 +24,7 @@ final class LogWatch extends TurboFilter {
   /** The loggers that are silent without a fault. The others also tell of callers and operators. */
   private static final Pattern NEEDS_FAULT =
       Pattern.compile(
-          "io.troupe.(actors|sharding)(?!.*(DeliveryLog|HealthLog|InterimIncrements)).*");
+          "io.troupe.(actors|sharding)(?!.*(DeliveryLog|HealthLog|InterimIncrements|NodeStart)).*");
 
   private final Thread own = Thread.currentThread();
   private final StoreSimulation world;

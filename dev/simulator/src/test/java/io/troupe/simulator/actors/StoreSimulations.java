@@ -56,6 +56,11 @@ public enum StoreSimulations implements Simulation {
   }
 
   @Override
+  public void check(Recipe recipe) {
+    StoreScenario.draw(recipe);
+  }
+
+  @Override
   public SimulationResult run(Recipe recipe, Optional<Appendable> trace) {
     return LogWatch.run(new StoreSimulation(StoreScenario.draw(recipe), trace));
   }

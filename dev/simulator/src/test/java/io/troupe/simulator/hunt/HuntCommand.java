@@ -25,6 +25,10 @@ final class HuntCommand {
     Callable<Boolean> command;
     try {
       command = parse(arguments, out);
+    } catch (NumberFormatException bad) {
+      out.println(
+          "a scenario needs whole numbers, as in 5/horizon=15000/faults=3,7. " + bad.getMessage());
+      return 2;
     } catch (IllegalArgumentException bad) {
       out.println(bad.getMessage() + "\n" + Options.USAGE);
       return 2;
@@ -54,6 +58,10 @@ final class HuntCommand {
             ? Recipe.parse(scenario)
             : simulation.recipe(Long.parseLong(scenario));
     Optional<Path> trace = arguments.stream().skip(3).findFirst().map(Path::of);
+    simulation.check(recipe);
+    if (trace.filter(it -> !Files.isDirectory(it.toAbsolutePath().getParent())).isPresent()) {
+      throw new IllegalArgumentException("the directory of " + trace.get() + " does not exist");
+    }
     return () -> repeat(simulation, recipe, trace, out);
   }
 

@@ -61,6 +61,9 @@ public interface Simulation {
     return Recipe.of(seed);
   }
 
+  /** Throws an {@link IllegalArgumentException} if a recipe names what does not exist. */
+  default void check(Recipe recipe) {}
+
   /** Runs a recipe as it is, and writes its trace if asked to. */
   SimulationResult run(Recipe recipe, Optional<Appendable> trace);
 
