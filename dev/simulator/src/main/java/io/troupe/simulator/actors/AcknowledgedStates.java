@@ -51,7 +51,7 @@ final class AcknowledgedStates {
       NodeProcess process = idle.get(random.nextInt(idle.size()));
       process.shards().ifPresent(shards -> step(process, shards));
     }
-    world.time().after(random.nextLong(2 * BETWEEN_STEPS_NANOS), this::keepBusy);
+    world.after(random.nextLong(2 * BETWEEN_STEPS_NANOS), this::keepBusy);
   }
 
   private void step(NodeProcess process, Shards shards) {

@@ -39,17 +39,16 @@ final class ActorClients {
 
   /** Starts an operation about every {@code intervalNanos}, until {@code endNanos}. */
   void keepBusy(long intervalNanos, long endNanos) {
-    if (world.time().nowNanos() < endNanos) {
-      ActorNode.Life<Group<String, String, String>> life =
-          world.all().get(random.nextInt(world.all().size())).life();
-      boolean writes = random.nextInt(4) > 0;
-      if (life != null && writes) {
-        write(life, () -> {});
-      } else if (life != null) {
-        read(life);
-      }
-      long pause = random.nextLong(2 * intervalNanos);
-      world.time().after(pause, () -> keepBusy(intervalNanos, endNanos));
+    world.keepDoing(random, 2 * intervalNanos, endNanos, this::operate);
+  }
+
+  private void operate() {
+    ActorNode.Life<Group<String, String, String>> life = world.anyNode(random).life();
+    boolean writes = random.nextInt(4) > 0;
+    if (life != null && writes) {
+      write(life, () -> {});
+    } else if (life != null) {
+      read(life);
     }
   }
 

@@ -5,7 +5,6 @@ import io.troupe.actors.Group;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.internal.group.client.GroupHandle;
 import io.troupe.actors.spi.SurroundingsSetup;
-import io.troupe.persistence.Directories;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.FaultyDisk;
 import io.troupe.simulator.FaultyNode;
@@ -202,7 +201,7 @@ final class ActorNode<P> implements FaultyNode {
     world.ended(id());
     int lost = parts.disk().crash(loss);
     world.trace().record(id().value(), "crash", lost + " writes lost");
-    world.time().after(0, this::forgetLast); // not now: one of its actors may be running
+    world.after(0, this::forgetLast); // not now: one of its actors may be running
   }
 
   private void forgetLast() {
@@ -289,11 +288,7 @@ final class ActorNode<P> implements FaultyNode {
     forgetLast();
     parts.disk().wipe();
     snapshots.forget();
-    try {
-      Directories.deleteAll(parts.directory());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    RunDirectories.delete(parts.directory());
     hasLostData = true;
     world.trace().record(id().value(), "wiped", "");
   }
@@ -339,7 +334,7 @@ final class ActorNode<P> implements FaultyNode {
     if (parts.disk().isDamaged()) {
       crash(Loss.EVERYTHING);
       wipe();
-      world.time().after(DISK_REPLACED_NANOS, this::restart);
+      world.after(DISK_REPLACED_NANOS, this::restart);
     }
     if (hasLostData) {
       hasLostData = false;

@@ -78,19 +78,19 @@ final class ActorOperator {
    * @param mayRenew whether to do the latter
    */
   void keepMoving(boolean mayRenew, long intervalNanos, long endNanos) {
-    if (world.time().nowNanos() < endNanos) {
-      if (mayRenew && lost.isEmpty() && random.nextInt(4) == 0) {
-        NodeId any = world.all().get(random.nextInt(world.all().size())).id();
-        ask("renew " + any, group -> group.renewMember(any), refusal -> {}, () -> {});
-      } else if (lost.isEmpty()) {
-        List<NodeId> voters = new ArrayList<>(world.nodes());
-        for (int left = random.nextInt(voters.size() - MIN_VOTERS + 1); left > 0; left--) {
-          voters.remove(random.nextInt(voters.size()));
-        }
-        ask("move to " + voters, group -> group.changeMembers(voters), refusal -> {}, () -> {});
+    world.keepDoing(random, 2 * intervalNanos, endNanos, () -> move(mayRenew));
+  }
+
+  private void move(boolean mayRenew) {
+    if (mayRenew && lost.isEmpty() && random.nextInt(4) == 0) {
+      NodeId any = world.anyNode(random).id();
+      ask("renew " + any, group -> group.renewMember(any), refusal -> {}, () -> {});
+    } else if (lost.isEmpty()) {
+      List<NodeId> voters = new ArrayList<>(world.nodes());
+      for (int left = random.nextInt(voters.size() - MIN_VOTERS + 1); left > 0; left--) {
+        voters.remove(random.nextInt(voters.size()));
       }
-      long pause = random.nextLong(2 * intervalNanos);
-      world.time().after(pause, () -> keepMoving(mayRenew, intervalNanos, endNanos));
+      ask("move to " + voters, group -> group.changeMembers(voters), refusal -> {}, () -> {});
     }
   }
 
@@ -121,10 +121,9 @@ final class ActorOperator {
       Function<Group<?, ?, ?>, CompletionStage<Members>> change,
       Consumer<Optional<String>> answered,
       Runnable next) {
-    ActorNode.Life<Group<String, String, String>> life =
-        world.all().get(random.nextInt(world.all().size())).life();
+    ActorNode.Life<Group<String, String, String>> life = world.anyNode(random).life();
     if (life == null) {
-      world.time().after(BETWEEN_TRIES_NANOS, next);
+      world.after(BETWEEN_TRIES_NANOS, next);
       return;
     }
     asked++;
@@ -134,7 +133,7 @@ final class ActorOperator {
           if (!isOver[0]) {
             isOver[0] = true;
             asked--;
-            world.time().after(BETWEEN_TRIES_NANOS, next);
+            world.after(BETWEEN_TRIES_NANOS, next);
           }
         };
     change
@@ -147,6 +146,6 @@ final class ActorOperator {
               }
               end.run();
             });
-    world.time().after(TIMEOUT_NANOS, end);
+    world.after(TIMEOUT_NANOS, end);
   }
 }

@@ -143,7 +143,7 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
       if (life != null) {
         clients.write(life, () -> acknowledged[0] = true);
       }
-      time().after(Duration.ofSeconds(1).toNanos(), () -> probe(node, acknowledged));
+      after(Duration.ofSeconds(1).toNanos(), () -> probe(node, acknowledged));
     }
   }
 

@@ -6,7 +6,6 @@ import io.troupe.actors.Group;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.spi.Surroundings;
-import io.troupe.persistence.Directories;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -31,8 +30,6 @@ import io.troupe.simulator.Trace;
 import io.troupe.simulator.VirtualTime;
 import io.troupe.simulator.group.SimulationResult;
 import io.troupe.simulator.group.Successes;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -277,6 +274,28 @@ abstract class ActorWorld<P> implements FaultyWorld {
     runUntil(() -> isOver[0], time.nowNanos() + duration.toNanos());
   }
 
+  /** Takes a step now, and again after each random pause, until {@code endNanos}. */
+  final void keepDoing(RandomGenerator random, long maxPauseNanos, long endNanos, Runnable step) {
+    if (time.nowNanos() < endNanos) {
+      step.run();
+      time.after(
+          random.nextLong(maxPauseNanos), () -> keepDoing(random, maxPauseNanos, endNanos, step));
+    }
+  }
+
+  /** Plans a step for later. */
+  final void after(long nanos, Runnable step) {
+    time.after(nanos, step);
+  }
+
+  /** Cuts some nodes off from all nodes, also from each other. Returns what mends that. */
+  final Runnable cutLinksOf(List<NodeId> some) {
+    SimulatedNetwork.Block block =
+        new SimulatedNetwork.Block((from, to) -> some.contains(from) || some.contains(to));
+    network.cut(block);
+    return () -> network.mend(block);
+  }
+
   /** Lets the actors do all that they can do now. */
   final void runAll() {
     turns.runAll();
@@ -284,11 +303,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   private void end() {
     nodes.forEach(ActorNode::end);
-    try {
-      Directories.deleteAll(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    RunDirectories.delete(directory);
   }
 
   private Config config(NodeId node) {
@@ -532,6 +547,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
 
   final List<ActorNode<P>> all() {
     return nodes;
+  }
+
+  /** Returns any node. It may be down. */
+  final ActorNode<P> anyNode(RandomGenerator choice) {
+    return nodes.get(choice.nextInt(nodes.size()));
   }
 
   final ActorNode<P> node(NodeId id) {

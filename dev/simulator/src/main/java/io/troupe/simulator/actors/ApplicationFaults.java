@@ -49,7 +49,7 @@ final class ApplicationFaults implements Workload {
 
   @Override
   public void begin(Duration length) {
-    world.time().after(length.toNanos(), this::followHealth);
+    world.after(length.toNanos(), this::followHealth);
   }
 
   @Override
@@ -90,7 +90,7 @@ final class ApplicationFaults implements Workload {
         .filter(at -> named.contains(at.node().value()))
         .flatMap(at -> Stream.ofNullable(withheld.remove(at.system())))
         .forEach(starts -> starts.forEach(Runnable::run));
-    world.time().after(BETWEEN_LOOKS_AT_HEALTH.toNanos(), this::followHealth);
+    world.after(BETWEEN_LOOKS_AT_HEALTH.toNanos(), this::followHealth);
   }
 
   private void startLate(ActorSystem<?> system, BooleanSupplier isOver, Runnable start) {
@@ -100,22 +100,20 @@ final class ApplicationFaults implements Workload {
     }
     startsToCome++;
     long delayNanos = random.nextLong(LATEST_START.toNanos() >> random.nextInt(4));
-    world
-        .time()
-        .after(
-            delayNanos,
-            () -> {
-              startsToCome--;
-              if (!isOver.getAsBoolean()) {
-                start.run();
-              }
-            });
+    world.after(
+        delayNanos,
+        () -> {
+          startsToCome--;
+          if (!isOver.getAsBoolean()) {
+            start.run();
+          }
+        });
   }
 
   private void keepSending(ActorRef<ShardingEnvelope<String>> region, BooleanSupplier isOver) {
     if (!isOver.getAsBoolean()) {
       region.tell(new ShardingEnvelope<>(String.valueOf(random.nextInt(ACTORS)), "work"));
-      world.time().after(BETWEEN_MESSAGES_NANOS, () -> keepSending(region, isOver));
+      world.after(BETWEEN_MESSAGES_NANOS, () -> keepSending(region, isOver));
     }
   }
 

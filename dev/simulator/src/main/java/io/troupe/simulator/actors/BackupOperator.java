@@ -54,7 +54,7 @@ final class BackupOperator implements Workload {
       world.configureAll(
           "troupe.sharding.backup { target = \"%s\", interval = 1s, full-interval = 4s, max-rate = 64 KiB }"
               .formatted(targets.get(0)));
-      world.time().after(0, new ScheduleWatcher(world, targets.get(0))::watch);
+      world.after(0, new ScheduleWatcher(world, targets.get(0))::watch);
     }
     IntStream.range(0, WRITERS)
         .forEach(
@@ -112,7 +112,7 @@ final class BackupOperator implements Workload {
     for (int number = 0; isHolding && isWriting && number < WRITERS; number++) {
       bursts[number] = BURST;
       OrderedWriter writer = writers.get(number);
-      world.time().after(0, () -> stepIfWriting(writer));
+      world.after(0, () -> stepIfWriting(writer));
     }
   }
 

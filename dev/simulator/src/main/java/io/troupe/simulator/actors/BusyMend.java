@@ -3,7 +3,6 @@ package io.troupe.simulator.actors;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Mend;
-import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -46,8 +45,8 @@ final class BusyMend {
   }
 
   void run() {
-    ActorNode<NodeId> sender = world.all().get(choice.nextInt(world.all().size()));
-    ActorNode<NodeId> mender = world.all().get(choice.nextInt(world.all().size()));
+    ActorNode<NodeId> sender = world.anyNode(choice);
+    ActorNode<NodeId> mender = world.anyNode(choice);
     Trail.extend(NodeProcess.of(sender).system(), id, 0);
     world.pass(Duration.ofSeconds(5));
     Optional<NodeId> leader = shardOn(sender).leader();
@@ -57,11 +56,9 @@ final class BusyMend {
             choice, admin -> admin.planMend(mend, List.of(Ledger.entityIdOf(id)), progress -> {}));
     for (int i = 1; i < COMMANDS; i++) {
       int number = i;
-      world
-          .time()
-          .after(
-              BETWEEN_COMMANDS.toNanos() * i,
-              () -> Trail.extend(NodeProcess.of(sender).system(), id, number));
+      world.after(
+          BETWEEN_COMMANDS.toNanos() * i,
+          () -> Trail.extend(NodeProcess.of(sender).system(), id, number));
     }
     world.pass(BETWEEN_COMMANDS.multipliedBy(choice.nextInt(2, COMMANDS / 4)));
     boolean mayDie =
@@ -69,12 +66,13 @@ final class BusyMend {
             && !leader.equals(Optional.of(mender.id()))
             && shardOn(sender).nodes().size() >= 3;
     EntityHolds holds = shardOn(world.node(leader.orElse(sender.id()))).link().entityHolds();
-    Consumer<String> killer = held -> world.time().after(0, () -> kill(mender));
+    Consumer<String> killer = held -> world.after(0, () -> kill(mender));
     if (mayDie && choice.nextInt(3) > 0) {
       holds.watch(killer);
     }
     CompletableFuture<AdminResult<Mend.Result>> result =
-        ShardingAdmin.get(NodeProcess.of(mender).system())
+        NodeProcess.of(mender)
+            .admin()
             .mend(mend, plan.versions(), progress -> {})
             .toCompletableFuture();
     world.pass(PATIENCE);

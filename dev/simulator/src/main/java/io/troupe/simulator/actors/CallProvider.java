@@ -49,19 +49,15 @@ final class CallProvider {
       throw new IllegalStateException("the provider is down");
     }
     takeRoom(process, call.kind, answer);
-    if (call.attemptsAtProvider > 0) {
-      world.count(CallCase.ATTEMPTS_OVERLAPPED);
-    }
-    if (call.isAnswered && call.hasActed) {
-      world.count(CallCase.REPEATED_AFTER_SUCCESS);
-    }
+    world.countIf(call.attemptsAtProvider > 0, CallCase.ATTEMPTS_OVERLAPPED);
+    world.countIf(call.isAnswered && call.hasActed, CallCase.REPEATED_AFTER_SUCCESS);
     if (percent < 4) {
       decide(call); // and never answers
       return answer;
     }
     long longest = percent % 4 == 0 ? CallKind.TIMEOUT.toNanos() * 3 / 2 : 200_000_000;
     call.attemptsAtProvider++;
-    world.time().after(random.nextLong(longest), () -> answer(process, call, percent, answer));
+    world.after(random.nextLong(longest), () -> answer(process, call, percent, answer));
     return answer;
   }
 
@@ -114,9 +110,7 @@ final class CallProvider {
 
   /** An attempt counts until its stage is cancelled, also past its timeout. */
   private void noteCancelled(Attempt attempt) {
-    if (nanosAt(attempt.process()) >= attempt.timeoutNanos()) {
-      world.count(CallCase.ATTEMPT_TIMED_OUT);
-    }
+    world.countIf(nanosAt(attempt.process()) >= attempt.timeoutNanos(), CallCase.ATTEMPT_TIMED_OUT);
   }
 
   private long nanosAt(NodeProcess process) {

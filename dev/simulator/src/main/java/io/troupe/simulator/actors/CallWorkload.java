@@ -68,7 +68,7 @@ final class CallWorkload implements Workload {
     boolean servesLate = choice.nextInt(4) == 0;
     for (CallKind kind : CallKind.values()) {
       if (servesLate && choice.nextBoolean()) {
-        world.time().after(choice.nextLong(LATEST_SERVING.toNanos()), () -> caller.serveLate(kind));
+        world.after(choice.nextLong(LATEST_SERVING.toNanos()), () -> caller.serveLate(kind));
       } else {
         caller.serve(kind);
       }

@@ -59,11 +59,8 @@ final class EntityClients {
 
   /** Starts an operation about every {@code intervalNanos}, until {@code endNanos}. */
   void keepBusy(long intervalNanos, long endNanos) {
-    if (world.time().nowNanos() < endNanos) {
-      ask(world.all().get(random.nextInt(world.all().size())), random.nextInt(ENTITIES));
-      long pause = random.nextLong(2 * intervalNanos);
-      world.time().after(pause, () -> keepBusy(intervalNanos, endNanos));
-    }
+    Runnable operation = () -> ask(world.anyNode(random), random.nextInt(ENTITIES));
+    world.keepDoing(random, 2 * intervalNanos, endNanos, operation);
   }
 
   /**
@@ -71,21 +68,16 @@ final class EntityClients {
    * that entity many times. Other requests are too rare to be under way at that moment.
    */
   void keepMeetingHandOvers(long endNanos) {
-    if (world.time().nowNanos() + BURST_NANOS < endNanos) {
-      int entity = random.nextInt(ENTITIES);
-      int sender = random.nextInt(world.all().size());
-      for (int i = 0; i < BURST; i++) {
-        world
-            .time()
-            .after(random.nextLong(BURST_NANOS), () -> ask(world.all().get(sender), entity));
-      }
-      world
-          .time()
-          .after(BURST_NANOS / 3, () -> world.all().forEach(node -> handOver(node, entity)));
-      world
-          .time()
-          .after(random.nextLong(MAX_BETWEEN_BURSTS_NANOS), () -> keepMeetingHandOvers(endNanos));
+    world.keepDoing(random, MAX_BETWEEN_BURSTS_NANOS, endNanos - BURST_NANOS, this::meetHandOver);
+  }
+
+  private void meetHandOver() {
+    int entity = random.nextInt(ENTITIES);
+    ActorNode<?> sender = world.anyNode(random);
+    for (int i = 0; i < BURST; i++) {
+      world.after(random.nextLong(BURST_NANOS), () -> ask(sender, entity));
     }
+    world.after(BURST_NANOS / 3, () -> world.all().forEach(node -> handOver(node, entity)));
   }
 
   private static void handOver(ActorNode<?> node, int entity) {

@@ -190,22 +190,20 @@ final class MendWorkload implements Workload {
           }
         });
     int percent = choice.nextInt(100);
-    world
-        .time()
-        .after(
-            choice.nextLong(1L << choice.nextInt(20, 29)),
-            () -> {
-              if (process.isOver() || !node.isRunning()) {
-                return;
-              }
-              if (percent < 6 && world.loadNanosLeft() > DOWN_NANOS && !result.isDone()) {
-                world.count(Case.NODE_KILLED_DURING_MEND);
-                world.kill(node);
-                world.time().after(DOWN_NANOS, node::restart);
-              } else if (percent < 60) {
-                Trail.extend(process.system(), id);
-              }
-            });
+    world.after(
+        choice.nextLong(1L << choice.nextInt(20, 29)),
+        () -> {
+          if (process.isOver() || !node.isRunning()) {
+            return;
+          }
+          if (percent < 6 && world.loadNanosLeft() > DOWN_NANOS && !result.isDone()) {
+            world.count(Case.NODE_KILLED_DURING_MEND);
+            world.kill(node);
+            world.after(DOWN_NANOS, node::restart);
+          } else if (percent < 60) {
+            Trail.extend(process.system(), id);
+          }
+        });
   }
 
   private <T> void whenDone(
@@ -220,15 +218,13 @@ final class MendWorkload implements Workload {
 
   /** Runs a step outside any stage, which would swallow its failure. */
   private void soon(NodeProcess process, Runnable step) {
-    world
-        .time()
-        .after(
-            0,
-            () -> {
-              if (!process.isOver()) {
-                step.run();
-              }
-            });
+    world.after(
+        0,
+        () -> {
+          if (!process.isOver()) {
+            step.run();
+          }
+        });
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.protocols.NodeId;
+import io.troupe.simulator.VirtualTime;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,19 +22,8 @@ final class Network {
 
   private record Link(NodeId from, NodeId to) {}
 
-  /** The services of the stage for the network. */
-  interface Crew {
-    long nowNanos();
-
-    void after(long delayNanos, Runnable act);
-
-    boolean isCrashed(NodeId node);
-
-    /** Hands over a message, through bytes. */
-    void deliver(NodeId from, NodeId to, Object message);
-  }
-
-  private final Crew crew;
+  private final Stage stage;
+  private final VirtualTime time;
   private final Audience audience;
   private final RandomGenerator random;
   private final int lossPercent;
@@ -42,8 +32,10 @@ final class Network {
   private boolean losing;
   private long lastMessage;
 
-  Network(Crew crew, Audience audience, RandomGenerator random, int lossPercent) {
-    this.crew = crew;
+  Network(
+      Stage stage, VirtualTime time, Audience audience, RandomGenerator random, int lossPercent) {
+    this.stage = stage;
+    this.time = time;
     this.audience = audience;
     this.random = random;
     this.lossPercent = lossPercent;
@@ -73,9 +65,9 @@ final class Network {
     }
     long arrival =
         Math.max(
-            crew.nowNanos() + latency, lastArrival.getOrDefault(new Link(from, to), 0L) + 1_000);
+            time.nowNanos() + latency, lastArrival.getOrDefault(new Link(from, to), 0L) + 1_000);
     lastArrival.put(new Link(from, to), arrival);
-    crew.after(arrival - crew.nowNanos(), () -> arrive(from, to, message, shown));
+    time.after(arrival - time.nowNanos(), () -> arrive(from, to, message, shown));
   }
 
   private List<Long> show(Envelope envelope) {
@@ -91,13 +83,13 @@ final class Network {
   }
 
   private void arrive(NodeId from, NodeId to, Object message, List<Long> shown) {
-    if (crew.isCrashed(to)) {
+    if (stage.isCrashed(to)) {
       lose(shown, to + " has crashed");
     } else if (!connected(from, to)) {
       lose(shown, "the network is split between " + from + " and " + to);
     } else {
       shown.forEach(audience::arrived);
-      crew.deliver(from, to, message);
+      stage.deliver(from, to, message);
     }
   }
 

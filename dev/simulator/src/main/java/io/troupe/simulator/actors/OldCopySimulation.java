@@ -23,7 +23,6 @@ import io.troupe.simulator.Loss;
 import io.troupe.simulator.RandomFaults;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
-import io.troupe.simulator.SimulatedNetwork;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -110,13 +109,13 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
   @Override
   void begin() {
     keepWriting();
-    time().after(FAULTS_NANOS / 4 + random.nextLong(FAULTS_NANOS / 2), this::copyOnceBegun);
+    after(FAULTS_NANOS / 4 + random.nextLong(FAULTS_NANOS / 2), this::copyOnceBegun);
   }
 
   /** A group begins only with all its nodes. */
   private void copyOnceBegun() {
     if (acknowledged.isEmpty()) {
-      time().after(STEP.toNanos(), this::copyOnceBegun);
+      after(STEP.toNanos(), this::copyOnceBegun);
       return;
     }
     isThirdAway = random.nextInt(4) > 0;
@@ -129,22 +128,18 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
   /** Faults that end restart nodes, and mend the network. */
   private void keepAway() {
     if (isThirdAway) {
-      SimulatedNetwork.Block block =
-          new SimulatedNetwork.Block(
-              (from, to) -> from.equals(third.id()) || to.equals(third.id()));
-      network().cut(block);
-      time()
-          .after(
-              STEP.toNanos() / 10,
-              () -> {
-                keepAway();
-                network().mend(block);
-              });
+      Runnable mend = cutLinksOf(List.of(third.id()));
+      after(
+          STEP.toNanos() / 10,
+          () -> {
+            keepAway();
+            mend.run();
+          });
     }
   }
 
   private void keepWriting() {
-    ActorNode.Life<Group<String, String, String>> life = all().get(random.nextInt(3)).life();
+    ActorNode.Life<Group<String, String, String>> life = anyNode(random).life();
     if (life != null) {
       String command = "<" + ++writes + ">";
       life.part()
@@ -156,7 +151,7 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
                 }
               });
     }
-    time().after(random.nextLong(STEP.toNanos()), this::keepWriting);
+    after(random.nextLong(STEP.toNanos()), this::keepWriting);
   }
 
   @Override
@@ -209,7 +204,7 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
       pass(Duration.ofMillis(random.nextInt(3_000)));
       copied.crash(anyLoss());
       copied.restart();
-      coverage().count(Case.COPY_STARTED_SEVERAL_TIMES.name(), 1);
+      count(Case.COPY_STARTED_SEVERAL_TIMES);
     }
     pass(Duration.ofMillis(random.nextInt(arrival == 2 ? 6_000 : 1_000)));
     witness.restart();
@@ -224,13 +219,13 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
     String keptAside = "";
     boolean hasVoted = !oldCopies(witness).problems().isEmpty();
     if (hasVoted) {
-      coverage().count(Case.COPY_HAD_VOTED.name(), 1);
-      if (!oldCopies(all().get(random.nextInt(3))).accept(copied.id())) {
+      count(Case.COPY_HAD_VOTED);
+      if (!oldCopies(anyNode(random)).accept(copied.id())) {
         throw new InvariantViolation("I76", "a node does not know that writes may be lost");
       }
       pass(Duration.ofSeconds(2));
     } else if (condition(copied) == ReplicaReport.Condition.OLD_COPY) {
-      coverage().count(Case.COUNTED_AS_LOST_DISK.name(), 1);
+      count(Case.COUNTED_AS_LOST_DISK);
     } else {
       throw new InvariantViolation("I76", "the old copy counts, and no node names a problem");
     }
@@ -265,7 +260,7 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
         if (!keptAside.contains(command)) {
           throw new InvariantViolation("I76", node.id() + " has lost the write " + command);
         }
-        coverage().count(Case.LOST_WRITES_SET_ASIDE.name(), 1);
+        count(Case.LOST_WRITES_SET_ASIDE);
       }
     }
   }
@@ -279,7 +274,7 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
               if (outcome instanceof Outcome.Committed<String> committed) {
                 then.accept(committed.reply());
               } else {
-                time().after(STEP.toNanos(), () -> read(node, then));
+                after(STEP.toNanos(), () -> read(node, then));
               }
             });
   }

@@ -85,7 +85,7 @@ final class OrderedWriter {
 
   /** Makes the next write, or repeats the last if its node has failed. */
   void step() {
-    ActorNode<?> node = world.all().get(random.nextInt(world.all().size()));
+    ActorNode<?> node = world.anyNode(random);
     if (node.life() == null || (busyAt != null && !busyAt.isOver())) {
       return;
     }

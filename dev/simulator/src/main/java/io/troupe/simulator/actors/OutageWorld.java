@@ -142,15 +142,14 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     }
     lateRequests++;
     trace().record(from.value(), "held back", "a request to " + to);
-    time()
-        .after(
-            random.nextLong(longestDelay.toNanos()),
-            () -> {
-              lateRequests--;
-              count(StoreCase.REQUEST_ARRIVED_LATE);
-              trace().record(from.value(), "let go", "a request to " + to);
-              super.post(from, to, parcel);
-            });
+    after(
+        random.nextLong(longestDelay.toNanos()),
+        () -> {
+          lateRequests--;
+          count(StoreCase.REQUEST_ARRIVED_LATE);
+          trace().record(from.value(), "let go", "a request to " + to);
+          super.post(from, to, parcel);
+        });
   }
 
   final void setFreeMib(int node, long mebibytes) {
@@ -214,8 +213,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   final void spread(
       RandomGenerator choice, Duration within, long count, Consumer<NodeProcess> operation) {
     for (int i = 0; i < count; i++) {
-      time()
-          .after(choice.nextLong(within.toNanos()), () -> anyRunning(choice).ifPresent(operation));
+      after(choice.nextLong(within.toNanos()), () -> anyRunning(choice).ifPresent(operation));
     }
   }
 
@@ -230,7 +228,7 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
       if (tries == 300) {
         throw new InvariantViolation("L2", otherwise.get() + " within 90 s after all faults ended");
       }
-      time().after(0, step);
+      after(0, step);
       pass(Duration.ofMillis(300));
     }
   }

@@ -32,9 +32,7 @@ final class Payloads {
     if (!payload.equals(of(id, Integer.parseInt(parts[1])))) {
       world.fail("I33", "object " + id + " is read back altered");
     }
-    if (payload.length() >= LARGE) {
-      world.count(StoreCase.LARGE_OBJECT_READ);
-    }
+    world.countIf(payload.length() >= LARGE, StoreCase.LARGE_OBJECT_READ);
     return id;
   }
 }

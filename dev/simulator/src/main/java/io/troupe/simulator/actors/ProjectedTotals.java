@@ -115,9 +115,7 @@ final class ProjectedTotals implements Workload {
               .formatted(event.sequenceNr(), event.persistenceId(), highest));
     }
     highestHandled.merge(event.persistenceId(), event.sequenceNr(), Math::max);
-    if (!handled.add(new Event(event))) {
-      world.count(ProjectionCase.EVENT_HANDLED_AGAIN);
-    }
+    world.countIf(!handled.add(new Event(event)), ProjectionCase.EVENT_HANDLED_AGAIN);
     return ReplicatedSharding.get(system)
         .entityRefOnce(Tally.TOTAL, TOTAL_IDS.get((int) (amount % 2)), EventKeys.of(TOTALS, event))
         .<String>ask(replyTo -> Tally.add(amount, replyTo), TIMEOUT)

@@ -25,7 +25,6 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Actors at all nodes that recover the id of a {@link RegisterEntity} only to read: plain actors,
@@ -76,17 +75,12 @@ final class Readers {
 
   /** Begins a read about every {@code intervalNanos}, until {@code endNanos}. */
   void keepReading(long intervalNanos, long endNanos) {
-    if (world.time().nowNanos() < endNanos) {
-      read(
-          world.all().get(random.nextInt(world.all().size())).life(),
-          random.nextInt(EntityClients.ENTITIES));
-      world
-          .time()
-          .after(random.nextLong(2 * intervalNanos), () -> keepReading(intervalNanos, endNanos));
-    }
+    world.keepDoing(random, 2 * intervalNanos, endNanos, this::read);
   }
 
-  private void read(ActorNode.@Nullable Life<?> life, int register) {
+  private void read() {
+    ActorNode.Life<?> life = world.anyNode(random).life();
+    int register = random.nextInt(EntityClients.ENTITIES);
     if (life == null
         || !writers.containsKey(String.valueOf(register))
         || !knowsGuests(life.system())) {

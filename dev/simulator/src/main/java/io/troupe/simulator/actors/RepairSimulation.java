@@ -125,7 +125,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
           isVolumeKept = true;
         }
         wipe(node);
-        time().after(STEP.toNanos(), () -> startNode(node));
+        after(STEP.toNanos(), () -> startNode(node));
       }
       case MACHINE_LOST -> wipe(node);
       case ABSENT -> node.crash(Loss.SUFFIX);
@@ -141,7 +141,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
       node.crash(Loss.SUFFIX);
       node.restoreCopy();
       isVolumeBack = true;
-      time().after(STEP.toNanos(), () -> startNode(node));
+      after(STEP.toNanos(), () -> startNode(node));
     }
   }
 
@@ -181,7 +181,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
   private void killAndStart(ActorNode<NodeId> node) {
     if (node.life() != null) {
       node.crash(Loss.SUFFIX);
-      time().after(STEP.toNanos() / 10, () -> startNode(node));
+      after(STEP.toNanos() / 10, () -> startNode(node));
     }
   }
 
@@ -226,7 +226,7 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
           now.members().size() + now.drained().size() < nodes().size(),
           RepairCase.ABSENT_NODE_REPLACED);
     }
-    time().after(STEP.toNanos(), this::watch);
+    after(STEP.toNanos(), this::watch);
   }
 
   private void countAdvice(List<String> problems) {

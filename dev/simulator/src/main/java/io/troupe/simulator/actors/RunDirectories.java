@@ -26,6 +26,14 @@ public final class RunDirectories {
     }
   }
 
+  static void delete(Path directory) {
+    try {
+      Directories.deleteAll(directory);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** Deletes what a process has left that ended in the middle of a run. */
   public static void deleteOf(long pid) throws IOException {
     try (DirectoryStream<Path> left = Files.newDirectoryStream(parent(), prefix(pid) + "*")) {

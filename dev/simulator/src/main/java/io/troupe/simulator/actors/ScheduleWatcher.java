@@ -52,7 +52,7 @@ final class ScheduleWatcher {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    world.time().after(BETWEEN_LOOKS_NANOS, this::watch);
+    world.after(BETWEEN_LOOKS_NANOS, this::watch);
   }
 
   /** All states are in one shard, whose second page then waits for the limit of the rate. */
@@ -84,9 +84,8 @@ final class ScheduleWatcher {
           "a restore would choose %s, which is older than %s"
               .formatted(Manifests.describe(next).id(), Manifests.describe(chosen).id()));
     }
-    if (!next.equals(chosen) && !next.getTakenDuring().isEmpty()) {
-      world.count(BackupCase.CHAINS_OVERLAPPED);
-    }
+    world.countIf(
+        !next.equals(chosen) && !next.getTakenDuring().isEmpty(), BackupCase.CHAINS_OVERLAPPED);
     chosen = next;
   }
 }

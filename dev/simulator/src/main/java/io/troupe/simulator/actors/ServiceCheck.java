@@ -100,9 +100,7 @@ record ServiceCheck(StoreSimulation world) {
               } else if (failure
                   .toString()
                   .contains("short of disk space")) { // refused, and not held
-                world
-                    .time()
-                    .after(LIMIT.toNanos() / 20, () -> probe(process, shards, shard, waiting));
+                world.after(LIMIT.toNanos() / 20, () -> probe(process, shards, shard, waiting));
               }
             });
   }

@@ -99,7 +99,7 @@ final class ShardCopies {
   /** Looks at all replicas now, and then again and again. */
   void keepLooking() {
     copies.stream().filter(copy -> copy.node.life() != null).forEach(this::ask);
-    world.time().after(LOOK_NANOS, this::keepLooking);
+    world.after(LOOK_NANOS, this::keepLooking);
   }
 
   private void ask(Copy copy) {
@@ -161,9 +161,9 @@ final class ShardCopies {
               .filter(copy -> voters.contains(copy.node.id()))
               .filter(copy -> copy.reach() >= 0 && !copy.damage().isAltered(copy.shard))
               .toList();
-      if (sound.stream().anyMatch(copy -> copy.reach() < logStart)) {
-        world.count(RepairCase.STALE_BEYOND_THE_LOGS);
-      }
+      world.countIf(
+          sound.stream().anyMatch(copy -> copy.reach() < logStart),
+          RepairCase.STALE_BEYOND_THE_LOGS);
       if (sound.stream().noneMatch(copy -> copy.reach() >= logStart) && lost.add(shard)) {
         world.trace().record("-", "whole nowhere", shard + describe(shard));
         world.count(RepairCase.SHARD_WHOLE_NOWHERE);
@@ -228,7 +228,7 @@ final class ShardCopies {
                     .formatted(copy.node.id(), copy.shard, before));
           }
         };
-    world.time().after(2 * LOOK_NANOS, check);
+    world.after(2 * LOOK_NANOS, check);
   }
 
   /** Returns a line for each node's copy of a shard. */

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -45,27 +47,18 @@ final class ShardOperator {
 
   /** Has a node give its shards away, or take some again, every now and then. */
   void keepDraining(long endNanos) {
-    if (world.time().nowNanos() < endNanos) {
-      NodeId node = world.nodes().get(random.nextInt(world.nodes().size()));
-      change(node, random.nextBoolean());
-      world.time().after(random.nextLong(2 * BETWEEN_DRAINS_NANOS), () -> keepDraining(endNanos));
-    }
+    Runnable step = () -> change(world.anyNode(random).id(), random.nextBoolean());
+    world.keepDoing(random, 2 * BETWEEN_DRAINS_NANOS, endNanos, step);
   }
 
   /** Asks for another number of replicas every now and then, also in the middle of a change. */
   void keepChangingReplicas(long endNanos) {
-    if (world.time().nowNanos() < endNanos) {
-      int replicas = random.nextInt(3, world.nodes().size() + 1);
-      anybody()
-          .map(life -> ShardingAdmin.get(life.system()).setReplicas(replicas, progress -> {}))
-          .ifPresent(
-              change ->
-                  change.thenAccept(
-                      result -> world.trace().record("operator", "replicas " + replicas, result)));
-      world
-          .time()
-          .after(random.nextLong(BETWEEN_DRAINS_NANOS), () -> keepChangingReplicas(endNanos));
-    }
+    world.keepDoing(random, BETWEEN_DRAINS_NANOS, endNanos, this::changeReplicas);
+  }
+
+  private void changeReplicas() {
+    int replicas = random.nextInt(3, world.nodes().size() + 1);
+    ask("replicas " + replicas, admin -> admin.setReplicas(replicas, progress -> {}));
   }
 
   void admitAll() {
@@ -73,16 +66,18 @@ final class ShardOperator {
   }
 
   private Optional<ActorNode.Life<?>> anybody() {
-    return Optional.ofNullable(world.all().get(random.nextInt(world.all().size())).life());
+    return Optional.ofNullable(world.anyNode(random).life());
   }
 
   private void change(NodeId node, boolean drains) {
     String what = (drains ? "drain " : "admit ") + node;
+    ask(what, admin -> drains ? admin.drain(node) : admin.admit(node));
+  }
+
+  private void ask(String what, Function<ShardingAdmin, CompletionStage<?>> change) {
     anybody()
-        .map(life -> ShardingAdmin.get(life.system()))
-        .map(admin -> drains ? admin.drain(node) : admin.admit(node))
-        .ifPresent(
-            change -> change.thenAccept(result -> world.trace().record("operator", what, result)));
+        .map(life -> change.apply(ShardingAdmin.get(life.system())))
+        .ifPresent(it -> it.thenAccept(result -> world.trace().record("operator", what, result)));
   }
 
   private void record(String what, Object done, Throwable refusal) {
@@ -105,7 +100,7 @@ final class ShardOperator {
       return;
     }
     anybody().ifPresent(life -> open.forEach(group -> renew(node, group, life.groups())));
-    world.time().after(BETWEEN_TRIES_NANOS, () -> renewNext(node));
+    world.after(BETWEEN_TRIES_NANOS, () -> renewNext(node));
   }
 
   private void renew(NodeId node, String name, List<Group<?, ?, ?>> groups) {

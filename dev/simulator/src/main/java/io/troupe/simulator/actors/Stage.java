@@ -4,7 +4,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Troupe;
 import io.troupe.actors.spi.SurroundingsSetup;
-import io.troupe.persistence.Directories;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.NodeClock;
 import io.troupe.simulator.VirtualTime;
@@ -22,12 +21,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.Adapter;
-import org.apache.pekko.serialization.Serialization;
-import org.apache.pekko.serialization.SerializationExtension;
-import org.apache.pekko.serialization.Serializers;
 
 /**
  * Some nodes in one thread, under virtual time. Time goes on only when nothing is left to do, and
@@ -46,7 +40,7 @@ public final class Stage implements AutoCloseable {
   public static final String SYNOD = NAME;
 
   private static final int PORT = 1;
-  private static final String GATEWAY = "/system/troupe/gateway";
+
   private static final Duration ACQUAINTANCE = Duration.ofSeconds(1);
 
   /** The longest real time of a play: one that does not end is a mistake of ours. */
@@ -75,7 +69,7 @@ public final class Stage implements AutoCloseable {
   public Stage(List<NodeId> nodes, long seed, int lossPercent, Audience audience) {
     this.audience = audience;
     this.chance = new SplittableRandom(seed);
-    this.network = new Network(new StageCrew(), audience, chance.split(), lossPercent);
+    this.network = new Network(this, time, audience, chance.split(), lossPercent);
     try {
       this.directory = Files.createTempDirectory("troupe-stage-");
     } catch (IOException e) {
@@ -157,11 +151,7 @@ public final class Stage implements AutoCloseable {
   public void close() {
     network.split(List.of(Set.of()));
     systems.values().forEach(SimulatedSystem::end);
-    try {
-      Directories.deleteAll(directory);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    RunDirectories.delete(directory);
   }
 
   /** Returns what the clock of all nodes shows. */
@@ -219,36 +209,8 @@ public final class Stage implements AutoCloseable {
         .withFallback(ConfigFactory.load());
   }
 
-  private final class StageCrew implements Network.Crew {
-    @Override
-    public long nowNanos() {
-      return time.nowNanos();
-    }
-
-    @Override
-    public void after(long delayNanos, Runnable act) {
-      time.after(delayNanos, act);
-    }
-
-    @Override
-    public boolean isCrashed(NodeId node) {
-      return crashed.contains(node);
-    }
-
-    /** Through the wire format, as between machines. */
-    @Override
-    public void deliver(NodeId from, NodeId to, Object message) {
-      Serialization there = SerializationExtension.get(Adapter.toClassic(systemOf(from).system()));
-      Serialization here = SerializationExtension.get(Adapter.toClassic(systemOf(to).system()));
-      byte[] bytes = there.serialize(message).get();
-      var serializer = there.findSerializerFor(message);
-      Object copy =
-          here.deserialize(
-                  bytes, serializer.identifier(), Serializers.manifestFor(serializer, message))
-              .get();
-      ActorRefResolver.get(systemOf(to).system())
-          .<Object>resolveActorRef("pekko://" + NAME + GATEWAY)
-          .tell(copy);
-    }
+  /** Hands over a message through the wire format, as between machines. */
+  void deliver(NodeId from, NodeId to, Object message) {
+    new Parcel(system(from), Parcel.GATEWAY, message, 0).deliverTo(system(to));
   }
 }

@@ -107,9 +107,7 @@ final class StateWriter implements StoreClient {
         done,
         acknowledged -> {
           world.written(process, name);
-          if (change.value() == DELETED) {
-            world.count(StoreCase.STATE_DELETED);
-          }
+          world.countIf(change.value() == DELETED, StoreCase.STATE_DELETED);
           isDeleted = change.revision() == ANY_REVISION;
           if (!isDeleted) {
             known = change;

@@ -13,7 +13,6 @@ import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
-import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,18 +90,18 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   @Override
   void begin() {
     write(anyRunning(), random.nextInt(SHARDS), () -> {});
-    time().after(random.nextLong(2 * BETWEEN_WRITES_NANOS), this::begin);
+    after(random.nextLong(2 * BETWEEN_WRITES_NANOS), this::begin);
   }
 
   @Override
   void recover() {
     for (int round = 0; round < ROUNDS; round++) {
       awaitHealth();
-      ActorNode<NodeId> victim = node(anyNode());
+      ActorNode<NodeId> victim = anyNode(random);
       Fault fault = List.of(Fault.values()).get(random.nextInt(Fault.values().length));
       trace().record(victim.id().value(), "fault", fault);
       if (random.nextBoolean()) {
-        admin(anyRunning()).drain(anyNode());
+        admin(anyRunning()).drain(anyNode(random).id());
         pass(upTo(1_000));
       }
       Runnable mend = strike(victim, fault);
@@ -123,10 +122,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
     if (fault == Fault.NONE) {
       return () -> {};
     } else if (fault == Fault.ISOLATED) {
-      SimulatedNetwork.Block block =
-          new SimulatedNetwork.Block((from, to) -> from.equals(id) || to.equals(id));
-      network().cut(block);
-      return () -> network().mend(block);
+      return cutLinksOf(List.of(id));
     }
     victim.crash(Loss.EVERYTHING);
     if (fault == Fault.CRASHED) {
@@ -181,7 +177,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   private void askAndStop() {
     for (int operator = 0; operator < OPERATORS; operator++) {
       busyOperators++;
-      time().after(upTo(random.nextBoolean() ? 10 : 3_000).toNanos(), () -> ask(anyNode()));
+      after(upTo(random.nextBoolean() ? 10 : 3_000).toNanos(), () -> ask(anyNode(random).id()));
     }
     await("an operator gets no answer", () -> busyOperators == 0);
   }
@@ -193,30 +189,28 @@ public final class StopSimulation extends ActorWorld<NodeId> {
     CompletableFuture<HealthAnswer> answer = admin(asked).canStop(node).toCompletableFuture();
     CompletionStage<HealthAnswer> heard = answer;
     heard.thenAccept(it -> onAnswer(asked.id(), node, it));
-    time()
-        .after(
-            Duration.ofSeconds(10).toNanos(),
-            () -> {
-              if (answer.complete(HealthAnswer.unless(List.of("no answer")))
-                  && !isOver(asked.id(), life)) {
-                fail("L7", asked.id() + " does not say whether " + node + " may stop");
-              }
-            });
+    after(
+        Duration.ofSeconds(10).toNanos(),
+        () -> {
+          if (answer.complete(HealthAnswer.unless(List.of("no answer")))
+              && !isOver(asked.id(), life)) {
+            fail("L7", asked.id() + " does not say whether " + node + " may stop");
+          }
+        });
   }
 
   private void onAnswer(NodeId asked, NodeId node, HealthAnswer answer) {
     trace().record(asked.value(), "may " + node + " stop", answer);
     coverage().count(answer.isYes() ? YES : NO, 1);
-    time()
-        .after(
-            answer.isYes() ? upTo(random.nextBoolean() ? 10 : 14_000).toNanos() : 0,
-            () -> {
-              if (answer.isYes()) {
-                stopped.add(node);
-                node(node).crash(Loss.NOTHING);
-              }
-              busyOperators--;
-            });
+    after(
+        answer.isYes() ? upTo(random.nextBoolean() ? 10 : 14_000).toNanos() : 0,
+        () -> {
+          if (answer.isYes()) {
+            stopped.add(node);
+            node(node).crash(Loss.NOTHING);
+          }
+          busyOperators--;
+        });
   }
 
   /** L9. */
@@ -264,7 +258,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
               if (result instanceof AdminResult.Done) {
                 done.run();
               } else {
-                time().after(Duration.ofMillis(500).toNanos(), () -> repeat(change, done));
+                after(Duration.ofMillis(500).toNanos(), () -> repeat(change, done));
               }
             });
   }
@@ -285,7 +279,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   }
 
   private static ShardingAdmin admin(ActorNode<NodeId> node) {
-    return ShardingAdmin.get(NodeProcess.of(node).system());
+    return NodeProcess.of(node).admin();
   }
 
   private List<ActorNode<NodeId>> running() {
@@ -299,10 +293,6 @@ public final class StopSimulation extends ActorWorld<NodeId> {
           "L9", "it was called safe to stop " + stopped + ", the last nodes");
     }
     return running.get(random.nextInt(running.size()));
-  }
-
-  private NodeId anyNode() {
-    return nodes().get(random.nextInt(nodes().size()));
   }
 
   private Duration upTo(int millis) {

@@ -3,7 +3,6 @@ package io.troupe.simulator.actors;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.simulator.Loss;
-import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,13 +18,18 @@ sealed interface StoreFault {
     return List.of();
   }
 
-  /** Nodes stand still. */
-  record Paused(List<Integer> nodes) implements StoreFault {
-    @Override
-    public List<Integer> stopped() {
-      return nodes;
-    }
+  /** A fault that stops all the nodes that it strikes. */
+  sealed interface Stopping extends StoreFault {
+    List<Integer> nodes();
 
+    @Override
+    default List<Integer> stopped() {
+      return nodes();
+    }
+  }
+
+  /** Nodes stand still. */
+  record Paused(List<Integer> nodes) implements Stopping {
     @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).pause());
@@ -34,29 +38,15 @@ sealed interface StoreFault {
   }
 
   /** Nodes can reach nobody, not even each other. */
-  record Isolated(List<Integer> nodes) implements StoreFault {
-    @Override
-    public List<Integer> stopped() {
-      return nodes;
-    }
-
+  record Isolated(List<Integer> nodes) implements Stopping {
     @Override
     public Runnable strike(OutageWorld world) {
-      List<NodeId> ids = nodes.stream().map(world.nodes()::get).toList();
-      SimulatedNetwork.Block block =
-          new SimulatedNetwork.Block((from, to) -> ids.contains(from) || ids.contains(to));
-      world.network().cut(block);
-      return () -> world.network().mend(block);
+      return world.cutLinksOf(nodes.stream().map(world.nodes()::get).toList());
     }
   }
 
   /** Nodes are isolated by a network that drops their packets, which TCP then repeats. */
-  record PacketsDropped(List<Integer> nodes) implements StoreFault {
-    @Override
-    public List<Integer> stopped() {
-      return nodes;
-    }
-
+  record PacketsDropped(List<Integer> nodes) implements Stopping {
     @Override
     public Runnable strike(OutageWorld world) {
       Runnable end = new Isolated(nodes).strike(world);
@@ -111,12 +101,7 @@ sealed interface StoreFault {
   }
 
   /** Nodes die, and are started again at the end. One node at least is left. */
-  record Crashed(List<Integer> nodes, Loss loss) implements StoreFault {
-    @Override
-    public List<Integer> stopped() {
-      return nodes;
-    }
-
+  record Crashed(List<Integer> nodes, Loss loss) implements Stopping {
     @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).crash(loss));
@@ -125,12 +110,7 @@ sealed interface StoreFault {
   }
 
   /** The journals of nodes take no writes. */
-  record JournalsFail(List<Integer> nodes) implements StoreFault {
-    @Override
-    public List<Integer> stopped() {
-      return nodes;
-    }
-
+  record JournalsFail(List<Integer> nodes) implements Stopping {
     @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).disk().fill());
@@ -148,12 +128,7 @@ sealed interface StoreFault {
   }
 
   /** The state databases of nodes take no writes and cannot be opened; maybe reads fail, too. */
-  record StatesFail(List<Integer> nodes, boolean alsoReads) implements StoreFault {
-    @Override
-    public List<Integer> stopped() {
-      return nodes;
-    }
-
+  record StatesFail(List<Integer> nodes, boolean alsoReads) implements Stopping {
     @Override
     public Runnable strike(OutageWorld world) {
       nodes.forEach(node -> world.all().get(node).stateDisk().fail(alsoReads, world::count));

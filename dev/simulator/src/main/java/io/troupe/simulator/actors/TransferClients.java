@@ -98,14 +98,12 @@ final class TransferClients {
 
   private void after(long nanos, Runnable step) {
     planned++;
-    world
-        .time()
-        .after(
-            nanos,
-            () -> {
-              planned--;
-              step.run();
-            });
+    world.after(
+        nanos,
+        () -> {
+          planned--;
+          step.run();
+        });
   }
 
   private String anyAccount() {
@@ -145,7 +143,7 @@ final class TransferClients {
     if (request.mustBeAnswered) {
       ask(request, request.command);
       long next = Math.min(4 * pauseNanos, LONGEST_PAUSE_NANOS);
-      world.time().after(pauseNanos, () -> insist(request, next));
+      world.after(pauseNanos, () -> insist(request, next));
     }
   }
 

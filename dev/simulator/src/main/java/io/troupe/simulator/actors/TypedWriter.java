@@ -101,9 +101,7 @@ final class TypedWriter implements StoreClient {
 
   private void tell(String command) {
     if (kind == Kind.ENTITY) {
-      ReplicatedSharding.get(world.anyProcess(random).system())
-          .entityRefFor(TYPE, id)
-          .tell(command);
+      world.anyProcess(random).sharding().entityRefFor(TYPE, id).tell(command);
       return;
     }
     if (home == null || home.isOver()) {
@@ -202,9 +200,7 @@ final class TypedWriter implements StoreClient {
       world.trace().record(process.node().value(), name() + " recovers", last);
       check(state);
       world.count(StoreCase.RECOVERED);
-      if (kind.keepsEvents() && last > MANY_EVENTS) {
-        world.count(StoreCase.RECOVERED_MANY_PAGES);
-      }
+      world.countIf(kind.keepsEvents() && last > MANY_EVENTS, StoreCase.RECOVERED_MANY_PAGES);
     }
 
     private void check(String state) {
@@ -218,9 +214,7 @@ final class TypedWriter implements StoreClient {
 
     private void recoveryFailed(Throwable cause) {
       world.trace().record(process.node().value(), name() + " fails to recover", cause);
-      if (cause instanceof RecoveryTimedOut) {
-        world.count(StoreCase.RECOVERY_TIMED_OUT);
-      }
+      world.countIf(cause instanceof RecoveryTimedOut, StoreCase.RECOVERY_TIMED_OUT);
     }
 
     private void restarts() {

@@ -1,5 +1,7 @@
 package io.troupe.simulator.paxos;
 
+import io.troupe.protocols.paxos.Introduction;
+import io.troupe.protocols.paxos.Standing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -12,13 +14,12 @@ final class Altered {
 
   /** Changes each input. */
   static <I, O> SimulatedRole<I, O> in(SimulatedRole<I, O> real, Function<I, I> change) {
-    return changed(real, (role, input) -> now -> role.on(change.apply(input), now));
+    return changed(real, (input, now) -> real.on(change.apply(input), now));
   }
 
   /** Changes each output, or drops or multiplies it. */
   static <I, O> SimulatedRole<I, O> out(SimulatedRole<I, O> real, Function<O, Stream<O>> change) {
-    return changed(
-        real, (role, input) -> now -> role.on(input, now).stream().flatMap(change).toList());
+    return changed(real, (input, now) -> real.on(input, now).stream().flatMap(change).toList());
   }
 
   /** Confirms every write as soon as it is handed over (P4). */
@@ -26,27 +27,30 @@ final class Altered {
       SimulatedRole<I, O> real, Function<O, Stream<I>> confirmation) {
     return changed(
         real,
-        (role, input) ->
-            now -> {
-              List<O> all = new ArrayList<>();
-              for (O output : role.on(input, now)) {
-                all.add(output);
-                confirmation.apply(output).forEach(it -> all.addAll(role.on(it, now)));
-              }
-              return all;
-            });
+        (input, now) -> {
+          List<O> all = new ArrayList<>();
+          for (O output : real.on(input, now)) {
+            all.add(output);
+            confirmation.apply(output).forEach(it -> all.addAll(real.on(it, now)));
+          }
+          return all;
+        });
   }
 
-  private interface At<O> {
-    List<O> at(long nowNanos);
+  /**
+   * Hides that an acceptor is a member, so that one who hears this thinks that they begin together.
+   */
+  static Introduction asOutsider(Introduction who) {
+    return new Introduction(who.question(), Standing.outside(who.standing().log()), who.ballot());
   }
 
-  private static <I, O> SimulatedRole<I, O> changed(
-      SimulatedRole<I, O> real, BiFunction<SimulatedRole<I, O>, I, At<O>> change) {
+  /** Takes each input with {@code step}, and wakes when the real role does. */
+  static <I, O> SimulatedRole<I, O> changed(
+      SimulatedRole<I, O> real, BiFunction<I, Long, List<O>> step) {
     return new SimulatedRole<>() {
       @Override
       public List<O> on(I input, long nowNanos) {
-        return change.apply(real, input).at(nowNanos);
+        return step.apply(input, nowNanos);
       }
 
       @Override

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Recipe;
-import io.troupe.simulator.group.SimulationResult;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +27,7 @@ class PaxosMutantTest {
    * @param run runs what has it
    * @param invariants one of which is seen to be violated first
    */
-  record Bug(String name, long firstSeed, Run run, Set<String> invariants) {
+  record Bug(String name, long firstSeed, Consumer<Recipe> run, Set<String> invariants) {
     Bug from(long seed) {
       return new Bug(name, seed, run, invariants);
     }
@@ -82,7 +82,7 @@ class PaxosMutantTest {
     return new Bug(
         "synod " + name,
         1,
-        (recipe, trace) -> SynodSimulation.run(recipe, subject, trace),
+        recipe -> SynodSimulation.run(recipe, subject, Optional.empty()),
         Set.of(invariants));
   }
 
@@ -90,7 +90,7 @@ class PaxosMutantTest {
     return new Bug(
         "register " + name,
         1,
-        (recipe, trace) -> RegisterSimulation.run(recipe, subject, trace),
+        recipe -> RegisterSimulation.run(recipe, subject, Optional.empty()),
         Set.of(invariants));
   }
 
@@ -116,15 +116,10 @@ class PaxosMutantTest {
 
   private static Optional<InvariantViolation> violation(Bug bug, long seed) {
     try {
-      bug.run.of(PaxosSimulations.SYNOD.recipe(seed), Optional.empty());
+      bug.run.accept(PaxosSimulations.SYNOD.recipe(seed));
       return Optional.empty();
     } catch (InvariantViolation violation) {
       return Optional.of(violation);
     }
-  }
-
-  /** Runs a recipe. */
-  interface Run {
-    SimulationResult of(Recipe recipe, Optional<Appendable> trace);
   }
 }

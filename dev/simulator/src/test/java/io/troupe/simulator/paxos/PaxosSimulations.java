@@ -97,4 +97,14 @@ public enum PaxosSimulations implements Simulation {
     }
     assertThat(missing(happened)).as("what never happened (L4)").isEmpty();
   }
+
+  /** Runs a seed twice, and compares the traces. */
+  void checkRepeats(long seed) {
+    StringBuilder first = new StringBuilder();
+    StringBuilder second = new StringBuilder();
+    run(recipe(seed), Optional.of(first));
+    run(recipe(seed), Optional.of(second));
+    assertThat(first.length()).isPositive();
+    assertThat(second.toString().equals(first.toString())).isTrue();
+  }
 }

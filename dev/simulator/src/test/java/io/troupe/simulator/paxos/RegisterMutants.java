@@ -10,6 +10,7 @@ import io.troupe.protocols.paxos.register.Holdings;
 import io.troupe.protocols.paxos.register.RegisterEvent;
 import io.troupe.protocols.paxos.register.RegisterInput;
 import io.troupe.protocols.paxos.register.RegisterInput.Received;
+import io.troupe.protocols.paxos.register.RegisterMessage;
 import io.troupe.protocols.paxos.register.RegisterMessage.Erase;
 import io.troupe.protocols.paxos.register.RegisterMessage.Introduced;
 import io.troupe.protocols.paxos.register.RegisterMessage.Promise;
@@ -23,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -33,10 +33,10 @@ final class RegisterMutants {
 
   /** An acceptor answers before its write is durable (P4). */
   static RegisterSubject answersBeforeDurable() {
-    return RegisterSubject.REAL.withAcceptors(
-        (self, quorums, settings, memory, life, now) ->
+    return acceptors(
+        real ->
             Altered.confirmsAtOnce(
-                RegisterSubject.acceptor(self, quorums, settings, memory, life, now),
+                real,
                 output ->
                     output instanceof RegisterOutput.Persist persist
                         ? Stream.of(new RegisterInput.Persisted(persist.write()))
@@ -73,16 +73,11 @@ final class RegisterMutants {
   /** A proposer applies its change to nothing although it found a state. */
   static RegisterSubject startsFromNothing() {
     return proposers(
-        real ->
-            Altered.in(
-                real,
-                input ->
-                    input instanceof Received received
-                            && received.message() instanceof Promise promise
-                        ? new Received(
-                            received.from(),
-                            new Promise(promise.key(), promise.ballot(), LastAccepted.nothing()))
-                        : input));
+        hearing(
+            message ->
+                message instanceof Promise promise
+                    ? new Promise(promise.key(), promise.ballot(), LastAccepted.nothing())
+                    : message));
   }
 
   /** A proposer in a later life begins again where it began the last time (P1). */
@@ -110,48 +105,39 @@ final class RegisterMutants {
 
   /** What may have happened is done once more (P21, P33). */
   static RegisterSubject doesItAgain() {
-    return proposers(DoesItAgain::new);
+    return proposers(RegisterMutants::repeatingUnknown);
   }
 
-  private static final class DoesItAgain implements SimulatedRole<RegisterInput, RegisterOutput> {
-    private final SimulatedRole<RegisterInput, RegisterOutput> real;
-    private final Map<Long, RegisterInput> asked = new HashMap<>();
-
-    private DoesItAgain(SimulatedRole<RegisterInput, RegisterOutput> real) {
-      this.real = real;
-    }
-
-    @Override
-    public List<RegisterOutput> on(RegisterInput input, long nowNanos) {
-      if (input instanceof RegisterInput.Request request) {
-        asked.put(request.id(), request);
-      }
-      List<RegisterOutput> all = new ArrayList<>();
-      for (RegisterOutput output : real.on(input, nowNanos)) {
-        if (output instanceof Finished done && done.outcome() instanceof Unknown) {
-          RegisterInput again = asked.remove(done.id());
-          if (again != null) {
-            all.addAll(real.on(again, nowNanos));
-            continue;
+  private static SimulatedRole<RegisterInput, RegisterOutput> repeatingUnknown(
+      SimulatedRole<RegisterInput, RegisterOutput> real) {
+    Map<Long, RegisterInput> asked = new HashMap<>();
+    return Altered.changed(
+        real,
+        (input, nowNanos) -> {
+          if (input instanceof RegisterInput.Request request) {
+            asked.put(request.id(), request);
           }
-        }
-        all.add(output);
-      }
-      return all;
-    }
-
-    @Override
-    public long wakeAtNanos() {
-      return real.wakeAtNanos();
-    }
+          List<RegisterOutput> all = new ArrayList<>();
+          for (RegisterOutput output : real.on(input, nowNanos)) {
+            if (output instanceof Finished done && done.outcome() instanceof Unknown) {
+              RegisterInput again = asked.remove(done.id());
+              if (again != null) {
+                all.addAll(real.on(again, nowNanos));
+                continue;
+              }
+            }
+            all.add(output);
+          }
+          return all;
+        });
   }
 
   /** An acceptor claims that it never accepted what it rejects. */
   static RegisterSubject deniesWhatItAccepted() {
-    return RegisterSubject.REAL.withAcceptors(
-        (self, quorums, settings, memory, life, now) ->
+    return acceptors(
+        real ->
             Altered.out(
-                RegisterSubject.acceptor(self, quorums, settings, memory, life, now),
+                real,
                 output ->
                     output instanceof Send send && send.message() instanceof Rejected rejected
                         ? Stream.of(
@@ -193,39 +179,35 @@ final class RegisterMutants {
   /** A node with an empty disk takes part as one that begins with the others (P5). */
   static RegisterSubject admitsAWipedNode() {
     return acceptors(
-        real ->
-            new BeginsAnew<>(
-                real,
-                input ->
-                    input instanceof Received received
-                            && received.message() instanceof Introduced answer
-                        ? Optional.of(answer.who())
-                        : Optional.empty(),
-                (input, who) ->
-                    new Received(
-                        ((Received) input).from(), new Introduced(who, Optional.empty()))));
+        hearing(
+            message ->
+                message instanceof Introduced answer
+                    ? new Introduced(Altered.asOutsider(answer.who()), Optional.empty())
+                    : message));
   }
 
   /** A node that lost its disk keeps the promises that it made, and not what it accepted (P5). */
   static RegisterSubject comesBackWithPromisesOnly() {
+    UnaryOperator<Holdings> emptied =
+        it -> new Holdings(it.highest(), it.after(), List.of(), it.isLast());
     return acceptors(
-        real ->
-            Altered.in(
-                real,
-                input ->
-                    input instanceof Received received
-                            && received.message() instanceof Introduced answer
-                        ? new Received(
-                            received.from(),
-                            new Introduced(
-                                answer.who(),
-                                answer
-                                    .held()
-                                    .map(
-                                        it ->
-                                            new Holdings(
-                                                it.highest(), it.after(), List.of(), it.isLast()))))
-                        : input));
+        hearing(
+            message ->
+                message instanceof Introduced answer
+                    ? new Introduced(answer.who(), answer.held().map(emptied))
+                    : message));
+  }
+
+  /** Changes each message that a role receives. */
+  private static UnaryOperator<SimulatedRole<RegisterInput, RegisterOutput>> hearing(
+      UnaryOperator<RegisterMessage> change) {
+    return real ->
+        Altered.in(
+            real,
+            input ->
+                input instanceof Received received
+                    ? new Received(received.from(), change.apply(received.message()))
+                    : input);
   }
 
   private static RegisterSubject acceptors(
@@ -236,10 +218,7 @@ final class RegisterMutants {
   }
 
   private static RegisterSubject proposers(
-      Function<
-              SimulatedRole<RegisterInput, RegisterOutput>,
-              SimulatedRole<RegisterInput, RegisterOutput>>
-          plant) {
+      UnaryOperator<SimulatedRole<RegisterInput, RegisterOutput>> plant) {
     return RegisterSubject.REAL.withProposers(
         (self, quorums, settings, reserved, incarnation, random) ->
             plant.apply(

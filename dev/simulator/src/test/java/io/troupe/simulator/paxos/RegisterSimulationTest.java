@@ -3,7 +3,6 @@ package io.troupe.simulator.paxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.simulator.group.SimulationResult;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Registers under seeds. */
@@ -23,15 +22,6 @@ class RegisterSimulationTest {
 
   @Test
   void the_same_seed_gives_the_same_trace_byte_for_byte() {
-    StringBuilder first = new StringBuilder();
-    StringBuilder second = new StringBuilder();
-
-    RegisterSimulation.run(
-        PaxosSimulations.REGISTERS.recipe(3), RegisterSubject.REAL, Optional.of(first));
-    RegisterSimulation.run(
-        PaxosSimulations.REGISTERS.recipe(3), RegisterSubject.REAL, Optional.of(second));
-
-    assertThat(first.length()).isPositive();
-    assertThat(second.toString().equals(first.toString())).isTrue();
+    PaxosSimulations.REGISTERS.checkRepeats(3);
   }
 }

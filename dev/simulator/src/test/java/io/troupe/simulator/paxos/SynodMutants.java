@@ -20,7 +20,6 @@ import io.troupe.protocols.quorum.Flexible;
 import io.troupe.protocols.quorum.QuorumSystem;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -61,22 +60,24 @@ final class SynodMutants {
 
   /** A proposer takes its own value although it found another (P2c). */
   static SynodSubject proposesItsOwnValue() {
-    return hears(
-        message ->
-            message instanceof Promise promise
-                ? new Promise(promise.ballot(), LastAccepted.nothing())
-                : message);
+    return proposers(
+        hearing(
+            message ->
+                message instanceof Promise promise
+                    ? new Promise(promise.ballot(), LastAccepted.nothing())
+                    : message));
   }
 
   /** A proposer takes the value of any promise, not of the highest (P11). */
   static SynodSubject takesTheValueOfAnyPromise() {
     Ballot lowest = new Ballot(1, new NodeId("a"), 1);
-    return hears(
-        message ->
-            message instanceof Promise promise
-                    && promise.lastAccepted() instanceof Proposal<Bytes> it
-                ? new Promise(promise.ballot(), new Proposal<>(lowest, it.value()))
-                : message);
+    return proposers(
+        hearing(
+            message ->
+                message instanceof Promise promise
+                        && promise.lastAccepted() instanceof Proposal<Bytes> it
+                    ? new Promise(promise.ballot(), new Proposal<>(lowest, it.value()))
+                    : message));
   }
 
   /** A proposer in a later life begins again where it began the last time (P1). */
@@ -88,10 +89,7 @@ final class SynodMutants {
 
   /** Promises of any ballot count for the present one (P2). */
   static SynodSubject countsOldPromises() {
-    return SynodSubject.REAL.withProposers(
-        (self, synod, settings, reserved, incarnation, random) ->
-            new CountsOldPromises(
-                SynodSubject.proposer(self, synod, settings, reserved, incarnation, random)));
+    return proposers(CountsOldPromises::new);
   }
 
   /** Every promise that comes is taken for one of the ballot that was last asked for. */
@@ -160,64 +158,42 @@ final class SynodMutants {
 
   /** A learner takes the first vote for the decision. */
   static SynodSubject learnsFromOneVote() {
+    var plant =
+        hearing(
+            message ->
+                message instanceof Accepted accepted
+                    ? new PaxosMessage.Chosen(accepted.proposal())
+                    : message);
     return SynodSubject.REAL.withLearners(
         (self, synod, settings, nowNanos) ->
-            Altered.in(
-                SynodSubject.learner(self, synod, settings, nowNanos),
-                input ->
-                    input instanceof Received received
-                            && received.message() instanceof Accepted accepted
-                        ? new Received(
-                            received.from(), new PaxosMessage.Chosen(accepted.proposal()))
-                        : input));
+            plant.apply(SynodSubject.learner(self, synod, settings, nowNanos)));
   }
 
   /** A proposer whose ballot is rejected does not come back. */
   static SynodSubject givesUp() {
-    return SynodSubject.REAL.withProposers(
-        (self, synod, settings, reserved, incarnation, random) -> {
-          SimulatedRole<PaxosInput, PaxosOutput> real =
-              SynodSubject.proposer(self, synod, settings, reserved, incarnation, random);
-          return (input, nowNanos) -> real.on(input, nowNanos); // never wakes
-        });
+    return proposers(real -> real::on); // never wakes
   }
 
   /** A node with an empty disk takes part as one that begins with the others (P5). */
   static SynodSubject admitsAWipedNode() {
     return acceptors(
-        real ->
-            new BeginsAnew<>(
-                real,
-                input ->
-                    input instanceof Received received
-                            && received.message() instanceof Introduced answer
-                        ? Optional.of(answer.who())
-                        : Optional.empty(),
-                (input, who) ->
-                    new Received(
-                        ((Received) input).from(), new Introduced(who, Optional.empty()))));
+        hearing(
+            message ->
+                message instanceof Introduced answer
+                    ? new Introduced(Altered.asOutsider(answer.who()), Optional.empty())
+                    : message));
   }
 
   /** A node that lost its disk keeps the promises that it made, and not what it accepted (P5). */
   static SynodSubject comesBackWithPromisesOnly() {
+    UnaryOperator<AcceptorState<Bytes>> emptied =
+        it -> new AcceptorState<>(it.promised(), LastAccepted.nothing());
     return acceptors(
-        real ->
-            Altered.in(
-                real,
-                input ->
-                    input instanceof Received received
-                            && received.message() instanceof Introduced answer
-                        ? new Received(
-                            received.from(),
-                            new Introduced(
-                                answer.who(),
-                                answer
-                                    .state()
-                                    .map(
-                                        it ->
-                                            new AcceptorState<>(
-                                                it.promised(), LastAccepted.nothing()))))
-                        : input));
+        hearing(
+            message ->
+                message instanceof Introduced answer
+                    ? new Introduced(answer.who(), answer.state().map(emptied))
+                    : message));
   }
 
   private static SynodSubject acceptors(
@@ -227,14 +203,23 @@ final class SynodMutants {
             plant.apply(SynodSubject.acceptor(self, synod, settings, memory, life, now)));
   }
 
-  private static SynodSubject hears(Function<PaxosMessage, PaxosMessage> change) {
+  private static SynodSubject proposers(
+      UnaryOperator<SimulatedRole<PaxosInput, PaxosOutput>> plant) {
     return SynodSubject.REAL.withProposers(
         (self, synod, settings, reserved, incarnation, random) ->
-            Altered.in(
-                SynodSubject.proposer(self, synod, settings, reserved, incarnation, random),
-                input ->
-                    input instanceof Received received
-                        ? new Received(received.from(), change.apply(received.message()))
-                        : input));
+            plant.apply(
+                SynodSubject.proposer(self, synod, settings, reserved, incarnation, random)));
+  }
+
+  /** Changes each message that a role receives. */
+  private static UnaryOperator<SimulatedRole<PaxosInput, PaxosOutput>> hearing(
+      UnaryOperator<PaxosMessage> change) {
+    return real ->
+        Altered.in(
+            real,
+            input ->
+                input instanceof Received received
+                    ? new Received(received.from(), change.apply(received.message()))
+                    : input);
   }
 }

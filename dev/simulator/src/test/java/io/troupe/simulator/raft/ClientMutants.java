@@ -13,77 +13,67 @@ final class ClientMutants {
   private ClientMutants() {}
 
   /** A leader answers reads without asking anybody whether it still leads (R2, R31, P30). */
-  static final class ReadsWithoutQuorum extends Sabotaged {
-    ReadsWithoutQuorum(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    public List<Output> on(RaftInput input, long nowNanos) {
-      return input instanceof RaftInput.Read read && real.role() == RoleKind.LEADER
-          ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex()))
-          : super.on(input, nowNanos);
-    }
+  static SimulatedReplica readsWithoutQuorum(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      public List<Output> on(RaftInput input, long nowNanos) {
+        return input instanceof RaftInput.Read read && real.role() == RoleKind.LEADER
+            ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex()))
+            : super.on(input, nowNanos);
+      }
+    };
   }
 
   /** What went into the log is reported as refused (P20). */
-  static final class RefusesWhatItAppended extends Sabotaged {
-    RefusesWhatItAppended(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    Optional<Output> out(Output output) {
-      return Optional.of(
-          output instanceof Output.ProposalAppended appended
-              ? new Output.ProposalRefused(appended.id(), new Refusal.NotLeader(Optional.empty()))
-              : output);
-    }
+  static SimulatedReplica refusesWhatItAppended(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      Optional<Output> out(Output output) {
+        return Optional.of(
+            output instanceof Output.ProposalAppended appended
+                ? new Output.ProposalRefused(appended.id(), new Refusal.NotLeader(Optional.empty()))
+                : output);
+      }
+    };
   }
 
   /** A proposal is appended twice (P21). */
-  static final class ProposesTwice extends Sabotaged {
-    ProposesTwice(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    public List<Output> on(RaftInput input, long nowNanos) {
-      List<Output> outputs = new ArrayList<>(super.on(input, nowNanos));
-      if (input instanceof RaftInput.Propose && real.role() == RoleKind.LEADER) {
-        outputs.addAll(super.on(input, nowNanos));
+  static SimulatedReplica proposesTwice(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      public List<Output> on(RaftInput input, long nowNanos) {
+        List<Output> outputs = new ArrayList<>(super.on(input, nowNanos));
+        if (input instanceof RaftInput.Propose && real.role() == RoleKind.LEADER) {
+          outputs.addAll(super.on(input, nowNanos));
+        }
+        return outputs;
       }
-      return outputs;
-    }
+    };
   }
 
   /** Reads that wait when leadership is lost are never answered (R28). */
-  static final class ForgetsReads extends Sabotaged {
-    ForgetsReads(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    Optional<Output> out(Output output) {
-      return output instanceof Output.ReadRefused refused
-              && refused.reason() instanceof Refusal.NotLeader notLeader
-              && notLeader.leader().isEmpty()
-          ? Optional.empty()
-          : Optional.of(output);
-    }
+  static SimulatedReplica forgetsReads(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      Optional<Output> out(Output output) {
+        return output instanceof Output.ReadRefused refused
+                && refused.reason() instanceof Refusal.NotLeader notLeader
+                && notLeader.leader().isEmpty()
+            ? Optional.empty()
+            : Optional.of(output);
+      }
+    };
   }
 
   /** Whoever is asked answers reads from what it has applied (R31). */
-  static final class ReadsAnywhere extends Sabotaged {
-    ReadsAnywhere(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    public List<Output> on(RaftInput input, long nowNanos) {
-      return input instanceof RaftInput.Read read && real.role() != RoleKind.LEADER
-          ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex()))
-          : super.on(input, nowNanos);
-    }
+  static SimulatedReplica readsAnywhere(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      public List<Output> on(RaftInput input, long nowNanos) {
+        return input instanceof RaftInput.Read read && real.role() != RoleKind.LEADER
+            ? List.of(new Output.ReadReady(List.of(read.id()), real.commitIndex()))
+            : super.on(input, nowNanos);
+      }
+    };
   }
 }

@@ -48,183 +48,163 @@ final class DurabilityMutants {
   }
 
   /** The leader counts its own disk before it has written (R13). */
-  static final class LeaderCountsItselfEarly extends ConfirmsBeforeDurable {
-    LeaderCountsItselfEarly(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    boolean lies(Output.Persist persist) {
-      return real.role() == RoleKind.LEADER;
-    }
+  static SimulatedReplica leaderCountsItselfEarly(SimulatedReplica real) {
+    return new ConfirmsBeforeDurable(real) {
+      @Override
+      boolean lies(Output.Persist persist) {
+        return real.role() == RoleKind.LEADER;
+      }
+    };
   }
 
   /** The vote leaves before it is durable (R10). */
-  static final class VotesBeforeDurable extends ConfirmsBeforeDurable {
-    VotesBeforeDurable(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    boolean lies(Output.Persist persist) {
-      return persist.events().stream().anyMatch(LogEvent.VoteCast.class::isInstance);
-    }
+  static SimulatedReplica votesBeforeDurable(SimulatedReplica real) {
+    return new ConfirmsBeforeDurable(real) {
+      @Override
+      boolean lies(Output.Persist persist) {
+        return persist.events().stream().anyMatch(LogEvent.VoteCast.class::isInstance);
+      }
+    };
   }
 
   /** The vote is not written, only its term (R11). */
-  static final class ForgetsVote extends Sabotaged {
-    ForgetsVote(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    Optional<LogEvent> event(LogEvent event) {
-      return Optional.of(
-          event instanceof LogEvent.VoteCast vote ? new LogEvent.TermStarted(vote.term()) : event);
-    }
+  static SimulatedReplica forgetsVote(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      Optional<LogEvent> event(LogEvent event) {
+        return Optional.of(
+            event instanceof LogEvent.VoteCast vote
+                ? new LogEvent.TermStarted(vote.term())
+                : event);
+      }
+    };
   }
 
   /** A new term is not written (R18). */
-  static final class ForgetsTerm extends Sabotaged {
-    ForgetsTerm(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    Optional<LogEvent> event(LogEvent event) {
-      return event instanceof LogEvent.TermStarted ? Optional.empty() : Optional.of(event);
-    }
+  static SimulatedReplica forgetsTerm(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      Optional<LogEvent> event(LogEvent event) {
+        return event instanceof LogEvent.TermStarted ? Optional.empty() : Optional.of(event);
+      }
+    };
   }
 
   /** Entries are removed in memory only (R16). */
-  static final class ForgetsTruncation extends Sabotaged {
-    ForgetsTruncation(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    Optional<LogEvent> event(LogEvent event) {
-      return event instanceof LogEvent.SuffixTruncated ? Optional.empty() : Optional.of(event);
-    }
+  static SimulatedReplica forgetsTruncation(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      Optional<LogEvent> event(LogEvent event) {
+        return event instanceof LogEvent.SuffixTruncated ? Optional.empty() : Optional.of(event);
+      }
+    };
   }
 
   /** A compaction does not carry the vote over, and the event that held it is deleted. */
-  static final class CompactsVoteAway extends Sabotaged {
-    CompactsVoteAway(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    Optional<LogEvent> event(LogEvent event) {
-      return Optional.of(
-          event instanceof LogEvent.LogCompacted compacted
-              ? new LogEvent.LogCompacted(
-                  compacted.snapshot(),
-                  compacted.start(),
-                  compacted.members(),
-                  compacted.term(),
-                  Vote.NOT_VOTED,
-                  compacted.incarnation(),
-                  compacted.log())
-              : event);
-    }
+  static SimulatedReplica compactsVoteAway(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      Optional<LogEvent> event(LogEvent event) {
+        return Optional.of(
+            event instanceof LogEvent.LogCompacted compacted
+                ? new LogEvent.LogCompacted(
+                    compacted.snapshot(),
+                    compacted.start(),
+                    compacted.members(),
+                    compacted.term(),
+                    Vote.NOT_VOTED,
+                    compacted.incarnation(),
+                    compacted.log())
+                : event);
+      }
+    };
   }
 
   /** The log is compacted before the snapshot is durable (R20). */
-  static final class CompactsBeforeSnapshotIsDurable extends Sabotaged {
-    CompactsBeforeSnapshotIsDurable(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    List<Output> out(RaftInput input, List<Output> outputs, long nowNanos) {
-      List<Output> all = new ArrayList<>(outputs);
-      for (Output output : outputs) {
-        if (output instanceof Output.TakeSnapshot take) {
-          all.addAll(real.on(new RaftInput.SnapshotTaken(take.position()), nowNanos));
+  static SimulatedReplica compactsBeforeSnapshotIsDurable(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      List<Output> out(RaftInput input, List<Output> outputs, long nowNanos) {
+        List<Output> all = new ArrayList<>(outputs);
+        for (Output output : outputs) {
+          if (output instanceof Output.TakeSnapshot take) {
+            all.addAll(real.on(new RaftInput.SnapshotTaken(take.position()), nowNanos));
+          }
         }
+        return all;
       }
-      return all;
-    }
+    };
   }
 
   /** A snapshot of a machine that has gone on meanwhile (R21). */
-  static final class TakesSnapshotLate extends Sabotaged {
-    private Optional<Output> delayed = Optional.empty();
+  static SimulatedReplica takesSnapshotLate(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      private Optional<Output> delayed = Optional.empty();
 
-    TakesSnapshotLate(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    List<Output> out(RaftInput input, List<Output> outputs, long nowNanos) {
-      List<Output> all = new ArrayList<>();
-      for (Output output : outputs) {
-        all.add(output);
-        if (output instanceof Output.Apply) {
-          delayed.ifPresent(all::add);
-          delayed = Optional.empty();
-        } else if (output instanceof Output.TakeSnapshot) {
-          all.remove(output);
-          delayed = Optional.of(output);
+      @Override
+      List<Output> out(RaftInput input, List<Output> outputs, long nowNanos) {
+        List<Output> all = new ArrayList<>();
+        for (Output output : outputs) {
+          all.add(output);
+          if (output instanceof Output.Apply) {
+            delayed.ifPresent(all::add);
+            delayed = Optional.empty();
+          } else if (output instanceof Output.TakeSnapshot) {
+            all.remove(output);
+            delayed = Optional.of(output);
+          }
         }
+        return all;
       }
-      return all;
-    }
+    };
   }
 
   /** An incomplete snapshot is taken for the whole (R20). */
-  static final class InstallsHalfASnapshot extends Sabotaged {
-    InstallsHalfASnapshot(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    RaftInput in(RaftInput input) {
-      return input instanceof RaftInput.SnapshotChunkStored stored
-          ? new RaftInput.SnapshotChunkStored(stored.file(), stored.nextOffset(), true)
-          : input;
-    }
+  static SimulatedReplica installsHalfASnapshot(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      RaftInput in(RaftInput input) {
+        return input instanceof RaftInput.SnapshotChunkStored stored
+            ? new RaftInput.SnapshotChunkStored(stored.file(), stored.nextOffset(), true)
+            : input;
+      }
+    };
   }
 
   /** A snapshot is installed, but the machine is not told (R20). */
-  static final class ForgetsToRestore extends Sabotaged {
-    private boolean started;
+  static SimulatedReplica forgetsToRestore(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      private boolean started;
 
-    ForgetsToRestore(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    List<Output> out(RaftInput input, List<Output> outputs, long nowNanos) {
-      List<Output> all = new ArrayList<>(outputs);
-      if (started) {
-        all.removeIf(Output.RestoreSnapshot.class::isInstance);
+      @Override
+      List<Output> out(RaftInput input, List<Output> outputs, long nowNanos) {
+        List<Output> all = new ArrayList<>(outputs);
+        if (started) {
+          all.removeIf(Output.RestoreSnapshot.class::isInstance);
+        }
+        started = true;
+        return all;
       }
-      started = true;
-      return all;
-    }
+    };
   }
 
   /** The log is compacted up to its end, whatever the snapshot covers (R16, R20). */
-  static final class CompactsTooMuch extends Sabotaged {
-    CompactsTooMuch(SimulatedReplica real) {
-      super(real);
-    }
-
-    @Override
-    Optional<LogEvent> event(LogEvent event) {
-      return Optional.of(
-          event instanceof LogEvent.LogCompacted compacted
-              ? new LogEvent.LogCompacted(
-                  compacted.snapshot(),
-                  real.last(),
-                  compacted.members(),
-                  compacted.term(),
-                  compacted.vote(),
-                  compacted.incarnation(),
-                  compacted.log())
-              : event);
-    }
+  static SimulatedReplica compactsTooMuch(SimulatedReplica real) {
+    return new Sabotaged(real) {
+      @Override
+      Optional<LogEvent> event(LogEvent event) {
+        return Optional.of(
+            event instanceof LogEvent.LogCompacted compacted
+                ? new LogEvent.LogCompacted(
+                    compacted.snapshot(),
+                    real.last(),
+                    compacted.members(),
+                    compacted.term(),
+                    compacted.vote(),
+                    compacted.incarnation(),
+                    compacted.log())
+                : event);
+      }
+    };
   }
 }

@@ -54,8 +54,7 @@ class ExplorationTest {
   }
 
   private static void find(String name) {
-    Mutant mutant =
-        Mutants.ALL.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+    Mutant mutant = Mutants.named(name);
     InvariantViolation found =
         catchThrowableOfType(
             InvariantViolation.class,

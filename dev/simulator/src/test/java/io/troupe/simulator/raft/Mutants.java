@@ -18,31 +18,22 @@ final class Mutants {
               "I12",
               "I11"),
           Mutant.of(
-              "leader counts itself early", DurabilityMutants.LeaderCountsItselfEarly::new, "I11"),
-          Mutant.of("votes before durable", DurabilityMutants.VotesBeforeDurable::new, "I6", "I9"),
-          Mutant.of("forgets its vote", DurabilityMutants.ForgetsVote::new, "I9"),
-          Mutant.of("forgets its term", DurabilityMutants.ForgetsTerm::new, "I6"),
-          Mutant.of(
-              "forgets a truncation", DurabilityMutants.ForgetsTruncation::new, "I3", REPLICA),
-          Mutant.of(
-              "compacts its vote away", DurabilityMutants.CompactsVoteAway::new, "I9", REPLICA),
+              "leader counts itself early", DurabilityMutants::leaderCountsItselfEarly, "I11"),
+          Mutant.of("votes before durable", DurabilityMutants::votesBeforeDurable, "I6", "I9"),
+          Mutant.of("forgets its vote", DurabilityMutants::forgetsVote, "I9"),
+          Mutant.of("forgets its term", DurabilityMutants::forgetsTerm, "I6"),
+          Mutant.of("forgets a truncation", DurabilityMutants::forgetsTruncation, "I3", REPLICA),
+          Mutant.of("compacts its vote away", DurabilityMutants::compactsVoteAway, "I9", REPLICA),
           Mutant.of(
               "compacts before the snapshot is durable",
-              DurabilityMutants.CompactsBeforeSnapshotIsDurable::new,
+              DurabilityMutants::compactsBeforeSnapshotIsDurable,
               "I15"),
+          Mutant.of("takes a snapshot late", DurabilityMutants::takesSnapshotLate, "I15", "I20"),
+          Mutant.of("installs half a snapshot", DurabilityMutants::installsHalfASnapshot, "I15"),
           Mutant.of(
-              "takes a snapshot late", DurabilityMutants.TakesSnapshotLate::new, "I15", "I20"),
-          Mutant.of(
-              "installs half a snapshot", DurabilityMutants.InstallsHalfASnapshot::new, "I15"),
-          Mutant.of(
-              "forgets to restore",
-              DurabilityMutants.ForgetsToRestore::new,
-              "I8",
-              "I15",
-              "I20",
-              "L2"),
-          Mutant.of("grants every vote", MessageMutants.GrantsEveryVote::new, "I9", "I1"),
-          Mutant.of("hides who relies on it", MessageMutants.HidesWhoReliesOnIt::new, "I17", "I18")
+              "forgets to restore", DurabilityMutants::forgetsToRestore, "I8", "I15", "I20", "L2"),
+          Mutant.of("grants every vote", MessageMutants::grantsEveryVote, "I9", "I1"),
+          Mutant.of("hides who relies on it", MessageMutants::hidesWhoReliesOnIt, "I17", "I18")
               .foundBy(5213),
           Mutant.of("supports a deposed leader", ShellBug.SUPPORTS_A_DEPOSED_LEADER, "I17", "I18")
               .foundBy(66),
@@ -59,32 +50,27 @@ final class Mutants {
           Mutant.of("ignores drift", ShellBug.IGNORES_DRIFT, "I17", "I18"),
           Mutant.of(
                   "calls every election a hand-over",
-                  MessageMutants.CallsEveryElectionAHandOver::new,
+                  MessageMutants::callsEveryElectionAHandOver,
                   "I17",
                   "I18")
               .foundBy(266),
-          Mutant.of("votes for any log", MessageMutants.VotesForAnyLog::new, "I10", "I4"),
-          Mutant.of("counts old votes", MessageMutants.CountsOldVotes::new, "I1", "I4")
-              .foundBy(268),
-          Mutant.of("acknowledges too much", MessageMutants.AcknowledgesTooMuch::new, "I12", "I11"),
+          Mutant.of("votes for any log", MessageMutants::votesForAnyLog, "I10", "I4"),
+          Mutant.of("counts old votes", MessageMutants::countsOldVotes, "I1", "I4").foundBy(268),
+          Mutant.of("acknowledges too much", MessageMutants::acknowledgesTooMuch, "I12", "I11"),
+          Mutant.of("accepts what it rejects", MessageMutants::acceptsWhatItRejects, "I12", "I11"),
+          Mutant.of("commits what it sends", MessageMutants::commitsWhatItSends, "I11", "I5"),
           Mutant.of(
-              "accepts what it rejects", MessageMutants.AcceptsWhatItRejects::new, "I12", "I11"),
-          Mutant.of("commits what it sends", MessageMutants.CommitsWhatItSends::new, "I11", "I5"),
-          Mutant.of(
-                  "confirms reads by old answers",
-                  MessageMutants.ConfirmsReadsByOldAnswers::new,
-                  "I18")
+                  "confirms reads by old answers", MessageMutants::confirmsReadsByOldAnswers, "I18")
               .foundBy(2160),
-          Mutant.of("never steps down", MessageMutants.NeverStepsDown::new, "L2", "I18")
-              .foundBy(329),
-          Mutant.of("applies out of order", MessageMutants.AppliesOutOfOrder::new, "I8", "I5"),
-          Mutant.of("reads without a quorum", ClientMutants.ReadsWithoutQuorum::new, "I18"),
-          Mutant.of("refuses what it appended", ClientMutants.RefusesWhatItAppended::new, "I21"),
-          Mutant.of("proposes twice", ClientMutants.ProposesTwice::new, "I21"),
-          Mutant.of("forgets reads", ClientMutants.ForgetsReads::new, "L2"),
+          Mutant.of("never steps down", MessageMutants::neverStepsDown, "L2", "I18").foundBy(329),
+          Mutant.of("applies out of order", MessageMutants::appliesOutOfOrder, "I8", "I5"),
+          Mutant.of("reads without a quorum", ClientMutants::readsWithoutQuorum, "I18"),
+          Mutant.of("refuses what it appended", ClientMutants::refusesWhatItAppended, "I21"),
+          Mutant.of("proposes twice", ClientMutants::proposesTwice, "I21"),
+          Mutant.of("forgets reads", ClientMutants::forgetsReads, "L2"),
           Mutant.inGroup(
               "commits old terms by counting",
-              MessageMutants.CommitsOldTermsByCounting::new,
+              MessageMutants::commitsOldTermsByCounting,
               "I11",
               "I5",
               "I13"),
@@ -122,21 +108,25 @@ final class Mutants {
               REPLICA),
           Mutant.of(
                   "takes any log for the first",
-                  MessageMutants.TakesAnyLogForTheFirst::new,
+                  MessageMutants::takesAnyLogForTheFirst,
                   "I1",
                   "I4",
                   "I5",
                   "I11",
                   "I13")
               .foundBy(19),
-          Mutant.of("ignores incarnations", MessageMutants.IgnoresIncarnations::new, "L2", "I11")
+          Mutant.of("ignores incarnations", MessageMutants::ignoresIncarnations, "L2", "I11")
               .foundBy(675),
           Mutant.inGroup(
-              "counts one vote for two", MessageMutants.CountsOneVoteForTwo::new, "I1", "I4"),
-          Mutant.of("reads anywhere", ClientMutants.ReadsAnywhere::new, "I18"),
-          Mutant.of("compacts too much", DurabilityMutants.CompactsTooMuch::new, "I15"),
+              "counts one vote for two", MessageMutants::countsOneVoteForTwo, "I1", "I4"),
+          Mutant.of("reads anywhere", ClientMutants::readsAnywhere, "I18"),
+          Mutant.of("compacts too much", DurabilityMutants::compactsTooMuch, "I15"),
           Mutant.of("answers after the batch", ShellBug.ANSWERS_AFTER_THE_BATCH, "L1"),
           Mutant.of("mixes two leaders' snapshots", ShellBug.MIXES_SNAPSHOTS, "I20").foundBy(471));
 
   private Mutants() {}
+
+  static Mutant named(String name) {
+    return ALL.stream().filter(each -> each.name().equals(name)).findFirst().orElseThrow();
+  }
 }

@@ -23,7 +23,14 @@ abstract class Sabotaged implements SimulatedReplica {
 
   /** Changes an input. */
   RaftInput in(RaftInput input) {
-    return input;
+    return input instanceof RaftInput.Received received
+        ? new RaftInput.Received(received.from(), received.header(), heard(received.message()))
+        : input;
+  }
+
+  /** Changes a message that is received. */
+  RaftMessage heard(RaftMessage message) {
+    return message;
   }
 
   /** Changes what came out. */

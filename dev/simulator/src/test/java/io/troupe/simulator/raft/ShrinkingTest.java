@@ -64,11 +64,7 @@ class ShrinkingTest {
 
   @Test
   void a_failure_is_reported_shrunken_with_all_that_one_needs() {
-    Mutant mutant =
-        Mutants.ALL.stream()
-            .filter(each -> each.name().equals("grants every vote"))
-            .findFirst()
-            .orElseThrow();
+    Mutant mutant = Mutants.named("grants every vote");
     Shrunk shrunk = shrink(mutant);
 
     InvariantViolation reported =
