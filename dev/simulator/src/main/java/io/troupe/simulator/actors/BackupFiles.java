@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -112,12 +113,13 @@ final class BackupFiles {
           Retention.apply(opened, store, Duration.ofDays(1), later),
           List.of());
       Files.delete(file);
+      for (BackupTarget.Entry old : before) { // an old file is no leftover of a failed backup
+        Files.setLastModifiedTime(Path.of(target).resolve(old.name()), FileTime.fromMillis(0));
+      }
       Backup last = take(target, false);
-      world.expect(
-          "I36",
-          "the retention",
-          Retention.apply(opened, store, Duration.ofDays(30), later),
-          List.of());
+      int files = opened.list("").size();
+      Retention.apply(opened, store, Duration.ofDays(30), later);
+      world.expect("I36", "the count of files after a retention", opened.list("").size(), files);
       Retention.apply(opened, store, Duration.ofDays(1), later);
       world.expect("I36", "the target", new Catalog(opened).list(why -> {}), List.of(last));
       world.expect("I36", "the verification", verify(target), List.of());

@@ -9,7 +9,6 @@ import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.simulator.actors.Chapter.Whim;
 import io.troupe.simulator.actors.Model.Reading;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -19,7 +18,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -228,10 +226,6 @@ final class Ledgers implements Workload {
         instanceof AdminResult.Done)) {
       return; // an unknown id is refused
     }
-    Predicate<byte[]> hasId = it -> new String(it, StandardCharsets.UTF_8).contains(id);
-    world.all().stream()
-        .flatMap(node -> node.states().entrySet().stream())
-        .filter(it -> hasId.test(it.getKey()) || hasId.test(it.getValue()))
-        .forEach(it -> world.fail("I33", "a disk still has the erased " + id));
+    world.requireOnNoDisk(id);
   }
 }

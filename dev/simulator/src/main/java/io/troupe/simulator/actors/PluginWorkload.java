@@ -88,7 +88,7 @@ final class PluginWorkload implements Workload {
     }
   }
 
-  /** I33: an id that could not be read back is refused. */
+  /** I33: an id that could not be read back is refused, and an erasure reaches large values. */
   @Override
   public void exercise() {
     for (String id : List.of("half \ud83d", "\ude42 half", "x".repeat(Shard.MAX_ID_BYTES + 1))) {
@@ -99,6 +99,12 @@ final class PluginWorkload implements Workload {
           world.get(write.handle((done, failure) -> failure == null ? "done" : "a refusal")),
           "a refusal");
     }
+    world.get(
+        StateWriter.storeAt(world.anyProcess(random))
+            .upsertObject("large|1", 1, "secret".repeat(5_000), ""));
+    new StoredRows(world).flush();
+    world.done(random, admin -> admin.erase("large", "1", it -> {}));
+    world.requireOnNoDisk("secret");
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.sharding.EntityPage;
+import io.troupe.sharding.Mend;
 import io.troupe.sharding.Views;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.RecoveredStates;
 import io.troupe.simulator.actors.Model.Reading;
+import io.troupe.simulator.actors.Outages.Outage;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,6 +61,13 @@ final class QueryWorkload implements Workload {
         3L * bursts,
         at -> world.watch(at, any(feeds).read(at, Duration.ofSeconds(3L * random.nextInt(2)))));
     world.spread(random, length, 6L * bursts, at -> world.watch(at, any(reads).apply(at, anyId())));
+  }
+
+  /** A live query lasts through each outage. */
+  @Override
+  public void meet(Outage outage) {
+    NodeProcess at = world.anyProcess(random);
+    world.watch(at, any(newFeeds()).read(at, outage.length()));
   }
 
   private <T> T any(List<T> some) {
@@ -246,6 +255,18 @@ final class QueryWorkload implements Workload {
     }
     for (String id : List.of("events|a", "state|d", anyId(), anyId())) {
       reads.forEach(read -> world.answerOf(random, at -> read.apply(at, id)));
+    }
+    if (world.has(Ingredient.LEDGERS)) {
+      var found =
+          world.done(
+              random, admin -> admin.findFailing(Ledger.EVENTS.name(), Optional.empty(), it -> {}));
+      List<String> ids =
+          world.answerOf(random, at -> all(at, Views.get(at.system()).entities(Ledger.EVENTS)));
+      world.expect(
+          "I32",
+          "the search for failing entities",
+          found,
+          new Mend.Findings(ids.size(), Map.of(), Optional.empty()));
     }
   }
 

@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Outages.Outage;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -405,6 +406,15 @@ class StoreSimulation extends OutageWorld {
             requireFault("a read fails with " + failure);
           }
         });
+  }
+
+  /** I33: no key and no value has a text that was erased. */
+  void requireOnNoDisk(String text) {
+    Predicate<byte[]> hasText = it -> new String(it, StandardCharsets.UTF_8).contains(text);
+    all().stream()
+        .flatMap(node -> node.states().entrySet().stream())
+        .filter(it -> hasText.test(it.getKey()) || hasText.test(it.getValue()))
+        .forEach(it -> fail("I33", "a disk still has the erased " + text));
   }
 
   /** A write of a client was acknowledged. */
