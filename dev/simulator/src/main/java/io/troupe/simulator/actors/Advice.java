@@ -11,6 +11,7 @@ enum Advice {
   RECOVER("the shards \\[(.*?)] have lost the disks of a majority"),
   RESTORE("no node has a whole state of the shards \\[(.*?)]"),
   START_TYPES("the nodes \\[([^]]*)] lack entity types that get messages"),
+  START_TYPES_ON_LEADER("node (\\S+) leads shards but has not started the entity types"),
   REPLACE_AGAIN("replaced within a day.*run `troupe nodes replace (.*?)`"),
   REPLACE("run `troupe nodes replace (.*?)`");
 

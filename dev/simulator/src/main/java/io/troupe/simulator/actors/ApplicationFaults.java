@@ -80,12 +80,15 @@ final class ApplicationFaults implements Workload {
 
   /**
    * Starts the withheld types on the nodes that health names. A move waits without a limit for a
-   * type that gets messages.
+   * type that gets messages. A leader gets its types only for the audit.
    */
   private void followHealth() {
     List<NodeProcess> running = world.processes();
-    List<String> named =
-        running.stream().flatMap(at -> Advice.START_TYPES.in(at.problems()).stream()).toList();
+    List<String> problems = running.stream().flatMap(at -> at.problems().stream()).toList();
+    List<String> named = new ArrayList<>(Advice.START_TYPES.in(problems));
+    if (world.isResting()) {
+      named.addAll(Advice.START_TYPES_ON_LEADER.in(problems));
+    }
     running.stream()
         .filter(at -> named.contains(at.node().value()))
         .flatMap(at -> Stream.ofNullable(withheld.remove(at.system())))

@@ -119,7 +119,13 @@ final class FanIn implements Workload {
   }
 
   private void checkOrder() {
-    requireOnceInOrder("I41", TIMERS);
+    if (world.has(Ingredient.SMALL_LIMITS)) {
+      // Stashed timers give their places up in crowded queues, and the next leader lacks their
+      // order.
+      TIMERS.forEach(timer -> requireOnceInOrder("I41", List.of(timer)));
+    } else {
+      requireOnceInOrder("I41", TIMERS);
+    }
     IntStream.range(0, SENDERS)
         .forEach(i -> requireOnceInOrder("I40", SENDS.stream().map(send -> send + i).toList()));
   }

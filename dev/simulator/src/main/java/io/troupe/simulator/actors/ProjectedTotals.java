@@ -9,6 +9,7 @@ import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.spi.ProjectionSlot;
+import io.troupe.sharding.spi.ProjectionStatus;
 import io.troupe.sharding.spi.StoredProjections;
 import io.troupe.simulator.InvariantViolation;
 import java.time.Duration;
@@ -191,11 +192,11 @@ final class ProjectedTotals implements Workload {
   private void pauseAndResume() {
     world.pass(Duration.ofSeconds(6)); // a change of the ranges may be under way
     rest();
-    world.awaitNone("the projection lags:", () -> lag() == 0 ? List.of() : List.of(lag()));
+    awaitLag(0);
     withEachSlot(ProjectionSlot::pause);
     int before = handled.size();
     world.spread(random, Duration.ofMillis(200), 5, this::add);
-    world.insist(() -> {}, () -> lag() == 5, () -> "the lag of 5 events is " + lag());
+    awaitLag(5);
     world.pass(Duration.ofSeconds(1));
     world.expect("I60", "the count of a paused handler", handled.size(), before);
     withEachSlot(ProjectionSlot::resume);
@@ -215,12 +216,24 @@ final class ProjectedTotals implements Workload {
                 .thenCompose(all -> Stages.all(all.stream().map(step))));
   }
 
-  private long lag() {
+  /** A lag counts one page of each shard, and says if more may wait. */
+  private void awaitLag(long events) {
+    world.awaitNone(
+        "the lag of " + events + " events is",
+        () -> {
+          List<ProjectionStatus.Lag> lags = lags();
+          long sum = lags.stream().mapToLong(ProjectionStatus.Lag::waiting).sum();
+          boolean isCutOff =
+              sum < events && lags.stream().anyMatch(it -> it.hasMore() && it.waiting() > 0);
+          return sum == events || isCutOff ? List.of() : List.of(lags);
+        });
+  }
+
+  private List<ProjectionStatus.Lag> lags() {
     return world.answerOf(random, at -> new StoredProjections(at.system()).statusOfAll()).stream()
         .filter(it -> it.name().equals(TOTALS))
         .flatMap(it -> it.lag().stream())
-        .mapToLong(it -> it.waiting())
-        .sum();
+        .toList();
   }
 
   /** The offsets have gone back to those of the backup. */

@@ -285,8 +285,7 @@ class StoreSimulation extends OutageWorld {
     checks.audit();
     checks.auditMetrics();
     new ServiceCheck(this).requireNoneStopped();
-    Predicate<String> counts = it -> !has(Ingredient.LATE_TYPES) || !it.contains("entity types");
-    awaitNone("health still says", () -> complaints().stream().filter(counts).toList());
+    awaitNone("health still says", this::complaints);
     isResting = false;
   }
 

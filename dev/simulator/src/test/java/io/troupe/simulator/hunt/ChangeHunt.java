@@ -83,10 +83,8 @@ record ChangeHunt(int seed, int count, int seconds, PrintStream out) {
     List<Map.Entry<Long, String>> fixed = StoreSimulations.fixedRuns();
     try (WorkerJvm jvm =
         new WorkerJvm(
-            ChangeHunt.class,
-            "-XX:TieredStopAtLevel=1",
-            "-Dclass=" + change.inClass(),
-            "-Dplace=" + change.place())) {
+            ChangeHunt.class, "-Dclass=" + change.inClass(), "-Dplace=" + change.place())) {
+
       while (System.nanoTime() - endNanos < 0) {
         var next = runs < fixed.size() ? fixed.get(runs) : Map.entry((long) runs, "store");
         runs++;

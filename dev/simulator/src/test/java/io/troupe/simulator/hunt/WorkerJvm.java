@@ -41,6 +41,7 @@ final class WorkerJvm implements AutoCloseable {
             "-ea",
             "-Xmx2g",
             "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1", // the optimising compiler would take nearly half of the CPU
             "-XX:+ExitOnOutOfMemoryError",
             "-XX:MetaspaceSize=256m",
             "-XX:ReservedCodeCacheSize=256m"));
