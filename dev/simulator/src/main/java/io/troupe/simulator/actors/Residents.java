@@ -29,7 +29,6 @@ import org.apache.pekko.cluster.typed.SingletonActor;
 final class Residents implements Workload {
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "resident");
   private static final List<String> REMEMBERED = List.of("r1", "r2", "r3", "r4", "r5");
-  private static final List<String> KEPT_ALIVE = List.of("singleton", "worker 0", "worker 1");
 
   private final StoreSimulation world;
   private final RandomGenerator random;
@@ -92,7 +91,11 @@ final class Residents implements Workload {
   @Override
   public void settle() {
     silent.addAll(REMEMBERED);
-    silent.addAll(KEPT_ALIVE);
+    silent.add("singleton");
+    // A worker waits until a dead node is downed, and simulated nodes have no Pekko Cluster.
+    if (world.processes().size() == world.nodes().size()) {
+      silent.addAll(List.of("worker 0", "worker 1"));
+    }
     world.insist(
         () -> startEntities(world.anyProcess(random)),
         silent::isEmpty,
