@@ -1,10 +1,12 @@
 package io.troupe.sharding.internal.pekko;
 
+import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.scaladsl.StashBuffer;
 import org.apache.pekko.persistence.typed.internal.BehaviorSetup;
+import org.apache.pekko.persistence.typed.internal.InternalProtocol;
 import scala.runtime.BoxedUnit;
 
 /**
@@ -19,6 +21,19 @@ final class StaleAnswers {
       Pattern.compile("[$]((Journal|Snapshotter)Response|(Get|Upsert|Delete)(Success|Failure))");
 
   private StaleAnswers() {}
+
+  /** Throws if this version of Pekko does not fit. */
+  static void check() {
+    PekkoFeature.expect(
+        isAnswer(InternalProtocol.JournalResponse.class)
+            && isAnswer(InternalProtocol.SnapshotterResponse.class)
+            && !isAnswer(InternalProtocol.IncomingCommand.class),
+        "the answers in a stash cannot be told from commands");
+  }
+
+  private static boolean isAnswer(Class<?> message) {
+    return ANSWER.matcher(message.getName()).find();
+  }
 
   /**
    * Call it on the actor's thread, when the actor is about to take its permit.
@@ -40,7 +55,7 @@ final class StaleAnswers {
           messages.add(message);
           return BoxedUnit.UNIT;
         });
-    if (messages.removeIf(it -> ANSWER.matcher(it.getClass().getName()).find())) {
+    if (messages.removeIf(it -> isAnswer(it.getClass()))) {
       stash.clear();
       messages.forEach(stash::stash);
     }

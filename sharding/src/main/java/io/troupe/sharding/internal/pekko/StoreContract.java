@@ -65,8 +65,11 @@ public enum StoreContract {
   FAILING_ENTITIES(
       "to list the typed entities that cannot recover",
       Artifact.PERSISTENCE_TYPED,
-      "TypedRecovery",
-      system -> TypedRecovery.check()),
+      "StaleAnswers TypedRecovery",
+      system -> {
+        StaleAnswers.check();
+        TypedRecovery.check();
+      }),
   RUNNING_STATES(
       "to show the states of running entities",
       Artifact.PERSISTENCE_TYPED,
