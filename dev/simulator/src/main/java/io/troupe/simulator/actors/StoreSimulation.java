@@ -144,6 +144,7 @@ class StoreSimulation extends OutageWorld {
     }
     audit();
     if (has(Ingredient.EXPIRY)) {
+      noteFault(); // the clocks leap over the quiet time, which ends leases as a pause does
       new StoredRows(this).requireExpiry();
     }
   }
