@@ -10,6 +10,7 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -30,6 +31,7 @@ final class MachineActor {
   private final SlowMachineWarning slowness;
   private final ActorRef<ReplicaCommand> replica;
   private final ActorRef<SnapshotCommand> files;
+  private final LongSupplier nanoTime;
   private final LongConsumer done;
   private final StashBuffer<MachineCommand> stash;
 
@@ -38,6 +40,7 @@ final class MachineActor {
       Set<Long> skippedIndexes,
       ActorRef<ReplicaCommand> replica,
       ActorRef<SnapshotCommand> files,
+      LongSupplier nanoTime,
       LongConsumer done,
       ActorContext<MachineCommand> actor,
       StashBuffer<MachineCommand> stash) {
@@ -47,6 +50,7 @@ final class MachineActor {
     this.slowness = new SlowMachineWarning(group.id());
     this.replica = replica;
     this.files = files;
+    this.nanoTime = nanoTime;
     this.done = done;
     this.stash = stash;
     snapshots.open(group.isOnDisk());
@@ -64,6 +68,7 @@ final class MachineActor {
       Set<Long> skippedIndexes,
       ActorRef<ReplicaCommand> replica,
       ActorRef<SnapshotCommand> files,
+      LongSupplier nanoTime,
       LongConsumer done) {
     return Behaviors.setup(
         actor ->
@@ -72,7 +77,7 @@ final class MachineActor {
                 stash -> {
                   try {
                     return new MachineActor(
-                            group, skippedIndexes, replica, files, done, actor, stash)
+                            group, skippedIndexes, replica, files, nanoTime, done, actor, stash)
                         .running();
                   } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
                     return fail(replica, MachineFailure.ofDisk("opening its state", thrown));
@@ -83,10 +88,10 @@ final class MachineActor {
   private Behavior<MachineCommand> running() {
     return Behaviors.receiveMessage(
         command -> {
-          long startedNanos = System.nanoTime();
+          long startedNanos = nanoTime.getAsLong();
           Behavior<MachineCommand> next = handle(command);
           if (isBatch(command)) {
-            slowness.batchTook(Duration.ofNanos(System.nanoTime() - startedNanos));
+            slowness.batchTook(Duration.ofNanos(nanoTime.getAsLong() - startedNanos));
             done.accept(runner.writePauseNanos());
           }
           return next;

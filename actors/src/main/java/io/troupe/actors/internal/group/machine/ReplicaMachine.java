@@ -48,7 +48,12 @@ public final class ReplicaMachine {
     ActorRef<MachineCommand> actor =
         replica.spawn(
             MachineActor.create(
-                group, context.settings().skippedIndexes(), self, self.narrow(), backlog::done),
+                group,
+                context.settings().skippedIndexes(),
+                self,
+                self.narrow(),
+                context.surroundings()::nanoTime,
+                backlog::done),
             "machine",
             group.isOnDisk() ? TroupeDispatcher.DISK_MACHINES : TroupeDispatcher.SELECTOR);
     replica.watchWith(

@@ -10,8 +10,11 @@ import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
 import io.troupe.protocols.LogPosition;
 import java.io.InputStream;
+import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +27,7 @@ class MachineActorTest {
   private final ActorTestKit kit = ActorTestKit.create();
   private final TestProbe<ReplicaCommand> replica = kit.createTestProbe(ReplicaCommand.class);
   private final TestProbe<SnapshotCommand> snapshots = kit.createTestProbe(SnapshotCommand.class);
+  private final AtomicLong nanos = new AtomicLong();
   private final ActorRef<MachineCommand> machine =
       kit.spawn(
           MachineActor.create(
@@ -31,6 +35,7 @@ class MachineActorTest {
               Set.of(),
               replica.getRef(),
               snapshots.getRef(),
+              () -> nanos.addAndGet(321_000_000),
               pauseNanos -> {}));
 
   @AfterEach
@@ -50,6 +55,18 @@ class MachineActorTest {
     assertThat(restoring()).isEqualTo(SECOND);
     machine.tell(new MachineCommand.Restored(SECOND));
     snapshots.expectMessage(prune);
+  }
+
+  @Test
+  void the_clock_of_the_node_decides_whether_a_machine_is_slow() {
+    LoggingTestKit.warn("group ledger: its state machine took 321 ms")
+        .expect(
+            kit.system(),
+            () -> {
+              machine.tell(new MachineCommand.Query(List.of()));
+              machine.tell(new MachineCommand.Query(List.of()));
+              return null;
+            });
   }
 
   private LogPosition restoring() {
