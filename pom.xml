@@ -767,6 +767,8 @@
       <properties>
         <tests.tags>network</tests.tags>
         <tests.excludedTags></tests.excludedTags>
+        <!-- They bound how long nodes are silent, so the nodes of one class need all of the CPU. -->
+        <tests.concurrent>false</tests.concurrent>
       </properties>
     </profile>
     <!-- All tests on the pure-Java LevelDB, as on ARM; the processes that they start inherit it. -->

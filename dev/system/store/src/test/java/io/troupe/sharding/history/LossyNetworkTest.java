@@ -11,11 +11,9 @@ import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /** A network that is slow and loses packets, but has no fault. A busy machine causes elections. */
 @Tag("network")
-@Isolated
 class LossyNetworkTest {
   private static final Duration LENGTH = ofSeconds(Integer.getInteger("troupe.soak.seconds", 20));
 

@@ -19,13 +19,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * A node has missed much, and returns behind a link of 40 Mbit/s, with callers and a projection.
  */
 @Tag("network")
-@Isolated
 class SlowLinkTest {
   private static final int MEGABYTES = Integer.getInteger("troupe.megabytes", 80);
   private static final String NODE = Ballast.READER;
