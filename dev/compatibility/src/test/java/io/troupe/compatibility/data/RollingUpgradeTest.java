@@ -75,9 +75,10 @@ class RollingUpgradeTest {
           Arguments.of(Release.LATEST, usual),
           Arguments.of(Release.LATEST, pureJava),
           Arguments.of(Release.FIFTH, usual),
-          Arguments.of(Release.FOURTH, pureJava));
+          Arguments.of(Release.FOURTH, pureJava),
+          Arguments.of(Release.SECOND, usual));
     }
-    return List.of(Arguments.of(Release.LATEST, mixed), Arguments.of(Release.SECOND, usual));
+    return List.of(Arguments.of(Release.LATEST, mixed));
   }
 
   @ParameterizedTest
