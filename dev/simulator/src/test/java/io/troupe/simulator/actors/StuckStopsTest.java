@@ -12,6 +12,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -24,6 +25,7 @@ import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,6 +82,24 @@ class StuckStopsTest extends StoreSteps {
     world.pass(SOON);
 
     assertThat(seen).containsSubsequence("throws", "first", "second");
+  }
+
+  @Test
+  @Given(settings = "pekko.persistence.state.plugin = troupe.sharding.durable-state")
+  void the_answer_to_the_write_of_a_durable_state_holds_up_no_command_after_a_restart() {
+    Duration pause = Duration.ofSeconds(1);
+    entities =
+        it ->
+            Behaviors.supervise(Behaviors.<String>setup(FailingState::new))
+                .onFailure(SupervisorStrategy.restartWithBackoff(pause, pause, 0));
+    world.tell("a", "fail");
+    world.await("no command", () -> seen.contains("fail"));
+    world.pass(pause.dividedBy(2));
+    running.tell("first");
+    running.tell("second");
+    world.pass(SOON);
+
+    assertThat(seen).containsExactly("starts", "fail", "starts", "first", "second");
   }
 
   @Test
@@ -212,6 +232,35 @@ class StuckStopsTest extends StoreSteps {
     return Behaviors.supervise(
             Behaviors.<String>setup(context -> new Throwing(entity, context.getSelf())))
         .onFailure(strategy);
+  }
+
+  /** Fails during a write, as it does not handle the end of a child that it watches. */
+  private final class FailingState extends DurableStateBehavior<String, String> {
+    private final ActorContext<String> context;
+
+    FailingState(ActorContext<String> context) {
+      super(PersistenceId.of(StoreWorld.TYPE.name(), "a"));
+      this.context = context;
+      running = context.getSelf();
+      seen.add("starts");
+    }
+
+    @Override
+    public String emptyState() {
+      return "";
+    }
+
+    @Override
+    public org.apache.pekko.persistence.typed.state.javadsl.CommandHandler<String, String>
+        commandHandler() {
+      return (state, command) -> {
+        seen.add(command);
+        if (command.equals("fail")) {
+          context.watch(context.spawnAnonymous(Behaviors.setup(child -> Behaviors.stopped())));
+        }
+        return Effect().persist(command);
+      };
+    }
   }
 
   /** Gets the stop signal during a write, and throws after that write. */
