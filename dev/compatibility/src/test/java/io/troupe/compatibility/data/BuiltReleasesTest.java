@@ -53,9 +53,8 @@ class BuiltReleasesTest {
   }
 
   /**
-   * Returns a case for each JVM. The sample is the latest release, as {@link StoredDataTest} opens
-   * the data of all. In the sample, only the last scenario of a JVM is killed right after its last
-   * write. With {@code releases.rest}, each other scenario has a JVM of its own.
+   * Returns a case for each JVM. In the sample, only the last scenario of a JVM is killed right
+   * after its last write. With {@code releases.rest}, each other scenario has a JVM of its own.
    */
   static List<Arguments> jvms() {
     List<Arguments> jvms = new ArrayList<>();
@@ -63,7 +62,7 @@ class BuiltReleasesTest {
       for (Engine engine : Engine.values()) {
         List<Scenario> scenarios =
             release.scenarios().stream().filter(it -> it.writers().contains(engine)).toList();
-        boolean isInSample = release.equals(Release.LATEST);
+        boolean isInSample = engine == Engine.NATIVE || release.equals(Release.LATEST);
         if (Release.TRIES_REST) {
           List<Scenario> rest = isInSample ? scenarios.subList(0, scenarios.size() - 1) : scenarios;
           rest.forEach(it -> jvms.add(Arguments.of(release, List.of(it), engine)));
