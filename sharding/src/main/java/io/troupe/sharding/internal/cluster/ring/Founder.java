@@ -66,7 +66,7 @@ final class Founder {
     boolean isOff = mayFoundUntil.equals(Instant.MIN);
     return CompletableFuture.completedStage(
         Optional.of(
-            "this node has found no store, and troupe.sharding.%s. Check troupe.data-dir and the seed nodes. %s only to begin with an empty store"
+            "this node has found no store, and troupe.sharding.%s. Check troupe.data-dir and the seed nodes. %s only to begin with an empty store, or to restore a backup"
                 .formatted(
                     isOff
                         ? "may-found is off"
