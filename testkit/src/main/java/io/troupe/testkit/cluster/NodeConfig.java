@@ -35,6 +35,10 @@ final class NodeConfig {
             gossip-interval = 100ms
             leader-actions-interval = 100ms
           }
+          pekko.actor {
+            mailbox.latest-join.mailbox-type = io.troupe.testkit.cluster.LatestJoinMailbox
+            deployment."/cluster/core/daemon".mailbox = pekko.actor.mailbox.latest-join
+          }
           pekko.management.http { hostname = "127.0.0.1", port = 0 }
           troupe.gateway.direct { port = 0, bind-port = "" }
           """);
