@@ -198,14 +198,15 @@ public final class DirectConnection {
         });
   }
 
+  /** Publishes the connection last, so that a sender sees its address and no outdated warning. */
   private void onReady(OutgoingChannel channel, InetAddress address) {
+    host.onConnected(address);
+    warning.connected();
     isGivenUp = false;
     hasConnected = true;
     readyNanos = System.nanoTime();
     ready = channel;
     frames = new Frames(channel);
-    host.onConnected(address);
-    warning.connected();
     if (isClosed) {
       channel.closeAtOnce();
     }
@@ -222,7 +223,6 @@ public final class DirectConnection {
     ready = null;
     frames = null;
     if (!isClosed) {
-
       dialer.after(pauseMillis, this::open);
     }
   }

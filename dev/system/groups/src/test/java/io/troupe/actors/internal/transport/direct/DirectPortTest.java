@@ -20,6 +20,8 @@ import io.troupe.protocols.support.SupportTiming;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -39,6 +41,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
@@ -313,6 +316,34 @@ class DirectPortTest {
         untilAsserted(() -> assertThat(connection.send(envelope(0))).isTrue());
       }
     }
+  }
+
+  @Test
+  void a_connection_takes_nothing_before_its_address_is_noted() throws IOException {
+    try (DirectPort here = open(0);
+        ServerSocket there = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      PeerHost host = here.hostOf(ADDRESS);
+      DirectConnection connection =
+          here.connect(THERE, host, new DirectAccess(there.getLocalPort(), 7), 6);
+      try (Socket node = there.accept()) {
+        assertThat(node.getInputStream().readNBytes(12)).hasSize(12);
+
+        synchronized (host) {
+          node.getOutputStream().write(HexFormat.of().parseHex("bffffffffffffff8"));
+          untilAsserted(() -> assertThat(blocksAThread(host)).isTrue());
+
+          assertThat(connection.send(envelope(0))).isFalse();
+          assertThat(connection.present()).isEmpty();
+        }
+        untilAsserted(() -> assertThat(connection.send(envelope(0))).isTrue());
+      }
+    }
+  }
+
+  private static boolean blocksAThread(Object lock) {
+    return Stream.of(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false, 0))
+        .map(ThreadInfo::getLockInfo)
+        .anyMatch(it -> it != null && it.getIdentityHashCode() == System.identityHashCode(lock));
   }
 
   @Test
