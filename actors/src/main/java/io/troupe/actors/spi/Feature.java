@@ -155,6 +155,8 @@ public enum Feature {
   CLONE_DETECTION(6),
   /** A node answers the token of a direct connection that asks for that. */
   ANSWERED_CONNECTIONS(6),
+  /** An erasure in steps removes an entity's sends and timers before its events or its state. */
+  DELIVERIES_ERASED_FIRST(6),
   ;
 
   private final int level;

@@ -51,6 +51,7 @@ final class Ledgers implements Workload {
 
   private final StoreSimulation world;
   private final RandomGenerator random;
+  private final Erasures erasures;
   private final int eventsPerSnapshot;
   private final boolean remembers;
   private final boolean backsOff;
@@ -60,6 +61,7 @@ final class Ledgers implements Workload {
   Ledgers(StoreSimulation world) {
     this.world = world;
     this.random = world.stream("ledgers");
+    this.erasures = new Erasures(world, StoreCase.ENTITY_ERASED);
     this.eventsPerSnapshot = List.of(3, 15, 1_000).get(random.nextInt(3));
     this.remembers = random.nextInt(3) == 0 && world.has(Ingredient.TRAITS);
     this.backsOff = random.nextBoolean();
@@ -161,7 +163,7 @@ final class Ledgers implements Workload {
     if (percent < 4) {
       String erased = percent < 2 || KEPT.contains(id) ? ERASED.get(percent % 2) : id;
       world.model().erasing(erased);
-      world.sendErasure(at, erased, StoreCase.ENTITY_ERASED);
+      erasures.begin(at, erased);
     } else if (percent < 25) {
       read(at, KEPT.get(percent % KEPT.size()), book -> {});
     } else {
@@ -206,7 +208,13 @@ final class Ledgers implements Workload {
   }
 
   @Override
+  public void restored(long backupNanos) {
+    erasures.restored(backupNanos);
+  }
+
+  @Override
   public void settle() {
+    erasures.finish(random);
     readAll(ALL, "", List::size);
   }
 

@@ -72,6 +72,7 @@ final class MendWorkload implements Workload {
   private record Order(String id, MendStatus status, Mend mend, Case kind, long to) {}
 
   private final StoreSimulation world;
+  private final Erasures erasures;
   private final URI target;
   private final RandomGenerator choice;
   private final List<Attempt> attempts = new ArrayList<>();
@@ -84,6 +85,7 @@ final class MendWorkload implements Workload {
 
   MendWorkload(StoreSimulation world) {
     this.world = world;
+    this.erasures = new Erasures(world, Case.ERASED_BESIDE_MENDS);
     this.choice = world.stream("mends");
     this.target = world.path("mends").toUri();
   }
@@ -109,7 +111,7 @@ final class MendWorkload implements Workload {
     int percent = choice.nextInt(100);
 
     if (percent < 3) {
-      world.sendErasure(process, ERASED.get(percent % 2), Case.ERASED_BESIDE_MENDS);
+      erasures.begin(process, ERASED.get(percent % 2));
     } else if (percent < 10) {
       int number = ++askedBackups;
       whenDone(

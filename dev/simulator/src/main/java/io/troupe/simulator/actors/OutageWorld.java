@@ -8,9 +8,6 @@ import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ShardingAdmin;
-import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.Erase;
-import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
@@ -293,25 +290,5 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     if (!found.equals(expected)) {
       throw new InvariantViolation(invariant, what + " gives " + found + " instead of " + expected);
     }
-  }
-
-  /** Sends the commands of an erasure. The entity may be started again afterwards. */
-  final void sendErasure(NodeProcess process, String id, Enum<?> whenDone) {
-    EraseEntity.Builder entity =
-        EraseEntity.newBuilder()
-            .setType(id.substring(0, id.indexOf('|')))
-            .setEntityId(Ledger.entityIdOf(id));
-    Command stop = Command.newBuilder().setEraseEntity(entity).build();
-    Command erase = Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build();
-    process
-        .shards()
-        .map(shards -> shards.of(id))
-        .filter(shard -> shard.supports(Feature.ROWS))
-        .ifPresent(
-            shard ->
-                shard
-                    .write(stop)
-                    .thenCompose(stopped -> shard.write(erase))
-                    .thenRun(() -> count(whenDone)));
   }
 }

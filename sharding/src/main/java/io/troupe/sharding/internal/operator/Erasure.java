@@ -14,7 +14,6 @@ import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.store.Command;
-import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.ReadState;
@@ -168,11 +167,10 @@ final class Erasure {
 
   /** Each command removes some rows. All complete one future: a chain would overflow the stack. */
   private void erase(String id, CompletableFuture<Boolean> wasKnown) {
-    Erase erase = Erase.newBuilder().setPersistenceId(id).build();
+    Shard shard = shards.of(id);
     steps
         .pace()
-        .run(
-            BackgroundWork.PURGES, () -> write(shards.of(id), Command.newBuilder().setErase(erase)))
+        .run(BackgroundWork.PURGES, () -> write(shard, shard.erasureOf(id)))
         .whenComplete(
             (reply, failure) -> {
               if (failure != null) {
@@ -184,8 +182,7 @@ final class Erasure {
               } else {
                 wasKnown.completeExceptionally(
                     new IllegalStateException(
-                        "not all of the entity's receipts, sends and timers are erased yet: ask"
-                            + " for the erasure again"));
+                        "not all of the entity's data is erased yet: ask for the erasure again"));
               }
             });
   }

@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.store.ChangedTopics;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.PassOffset;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -347,6 +348,15 @@ public final class Shard {
    */
   public CompletionStage<Page> readHere(Query query) {
     return page(query, next -> isHere() ? group.readLocalUnlessBehind(next) : group.read(next));
+  }
+
+  /** Returns the command for one step of the erasure of a persistence id. */
+  public Command.Builder erasureOf(String id) {
+    return Command.newBuilder()
+        .setErase(
+            Erase.newBuilder()
+                .setPersistenceId(id)
+                .setDeliveriesFirst(supports(Feature.DELIVERIES_ERASED_FIRST)));
   }
 
   /** Returns the query for a page of about so many items, or more while old nodes may answer. */

@@ -112,7 +112,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
       }
       case REMEMBER -> parts.remembered.change(command.getRemember());
       case CUT_STEP -> parts.holds.apply(command.getCutStep());
-      case ERASE -> parts.erasedIds.erase(command.getErase().getPersistenceId());
+      case ERASE -> parts.erasedIds.erase(command.getErase());
       case ERASE_ENTITY -> {
         EraseEntity erase = command.getEraseEntity();
         link.announce(it -> it.onErased(erase.getType(), erase.getEntityId()));
@@ -216,7 +216,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
     return switch (command.getBodyCase()) {
       case CLAIM -> parts.events.repeatedClaim(command.getClaim());
       case LOAD -> parts.loading.status();
-      case ERASE -> parts.erasedIds.wasErased(command.getErase().getPersistenceId());
+      case ERASE -> parts.erasedIds.repeated(command.getErase());
       case DROP_DELIVERY -> DROPPED;
       case APPEND, SAVE_SNAPSHOT, CHANGE_STATE, COPY_EVENTS, MEND, HOLD_ENTITY -> Replies.DONE;
       case DELETE_EVENTS, DELETE_SNAPSHOTS, ERASE_ENTITY, REMEMBER, CLAIM_TYPE -> Replies.DONE;

@@ -176,6 +176,12 @@ public final class Commands {
   }
 
   public static Command erase(String id) {
+    return Command.newBuilder()
+        .setErase(Erase.newBuilder().setPersistenceId(id).setDeliveriesFirst(true))
+        .build();
+  }
+
+  public static Command eraseBelowLevel6(String id) {
     return Command.newBuilder().setErase(Erase.newBuilder().setPersistenceId(id)).build();
   }
 

@@ -298,7 +298,8 @@ class ShardFormatTest {
     Command write = first.build();
     requireGolden(
         "shard-level-5-first-writes.txt",
-        List.of(write, Commands.erase("a|1"), write, Commands.claim("a|1", 2, 1), write));
+        List.of(
+            write, Commands.eraseBelowLevel6("a|1"), write, Commands.claim("a|1", 2, 1), write));
   }
 
   private static Command hold(String id, long hold, HoldEntity.Step step) {
@@ -381,7 +382,7 @@ class ShardFormatTest {
         List.of(
             request(1, 1, 1, FIRST.append("a|1", 1, 2, "red")),
             request(1, 2, 2, remember("a", false, "1")),
-            request(1, 3, 3, Commands.erase("a|1")),
+            request(1, 3, 3, Commands.eraseBelowLevel6("a|1")),
             request(1, 4, 4, Commands.eraseEntity("a", "1"))));
   }
 

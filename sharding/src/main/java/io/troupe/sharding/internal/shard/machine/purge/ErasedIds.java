@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.shard.machine.purge;
 
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Done;
+import io.troupe.sharding.internal.proto.store.Erase;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
@@ -32,12 +33,22 @@ public record ErasedIds(
     ErasedEventsPurge erasedEvents,
     ChangeIndex changes) {
 
+  /**
+   * Takes one step of an erasure. The events and the state go with the last send or timer, or a
+   * timer that is left would fire in the id's next incarnation.
+   */
+  public Reply erase(Erase command) {
+    String id = command.getPersistenceId();
+    boolean hadDeliveries = command.getDeliveriesFirst() && rows.eraseSomeDeliveries(id);
+    return hadDeliveries && rows.hasDeliveries(id) ? wasErased(id) : erase(id, hadDeliveries);
+  }
+
   /** Unfinished uploads are dropped, as they may have anything; their senders begin again. */
-  public Reply erase(String id) {
+  private Reply erase(String id, boolean hadDeliveries) {
     StreamRecord stream = events.stream(id);
     boolean hadSnapshots = snapshots.erase(id);
     boolean hadState = states.erase(id);
-    boolean hadRows = rows.eraseSome(id);
+    boolean hadRows = rows.eraseSome(id) || hadDeliveries;
     boolean wasListed = changes.lists(id); // also after its last snapshot is deleted
     changes.erased(id);
     boolean hadRecord = !stream.equals(StreamRecord.getDefaultInstance());
@@ -77,10 +88,22 @@ public record ErasedIds(
   }
 
   /**
+   * Answers a step that was taken before. A step that may have left the events asks for a further
+   * one, because the rows that it has left may have been delivered meanwhile.
+   */
+  public Reply repeated(Erase command) {
+    Reply.Builder reply = wasErased(command.getPersistenceId()).toBuilder();
+    if (command.getDeliveriesFirst()) {
+      reply.getDoneBuilder().setHasMoreRows(true);
+    }
+    return reply.build();
+  }
+
+  /**
    * Answers with 1 if anything of an id was ever erased, and else with 0. The answer also says
    * whether rows are left for a further command.
    */
-  public Reply wasErased(String id) {
+  private Reply wasErased(String id) {
     Done.Builder done =
         Done.newBuilder()
             .setNewest(events.erasedNumber(id).isPresent() ? 1 : 0)

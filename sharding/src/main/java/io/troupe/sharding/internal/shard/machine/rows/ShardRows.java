@@ -322,6 +322,20 @@ public final class ShardRows implements RowWriter {
     return hadDeliveries || hadReceipts;
   }
 
+  /** Removes a bounded number of an id's sends and timers, and returns whether there were any. */
+  public boolean eraseSomeDeliveries(String id) {
+    boolean hadAny = waiting.removeSome(id);
+    if (hadAny) {
+      noteChange(id);
+    }
+    return hadAny;
+  }
+
+  /** Returns whether an id has a send or a timer. */
+  public boolean hasDeliveries(String id) {
+    return waiting.hasAny(id);
+  }
+
   /** Returns whether an id has a receipt, a send or a timer. */
   public boolean hasAny(String id) {
     return waiting.hasAny(id) || receipts.hasAny(id);

@@ -17,7 +17,9 @@ import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import io.troupe.sharding.internal.shard.machine.OneShard;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,6 +48,13 @@ class ErasedIdsTest {
   @AfterEach
   void close() {
     shard.close();
+  }
+
+  @Test
+  void the_command_of_level_6_has_its_golden_bytes() throws IOException {
+    assertThat(HexFormat.of().formatHex(erase("a|1").getErase().toByteArray()))
+        .isEqualTo(
+            Files.readString(Path.of("src/test/resources/golden/erase-level-6.txt")).strip());
   }
 
   @Test

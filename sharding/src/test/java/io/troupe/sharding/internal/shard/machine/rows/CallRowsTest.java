@@ -4,6 +4,7 @@ import static io.troupe.sharding.internal.shard.machine.CallCommands.call;
 import static io.troupe.sharding.internal.shard.machine.CallCommands.giveUp;
 import static io.troupe.sharding.internal.shard.machine.CallCommands.outcome;
 import static io.troupe.sharding.internal.shard.machine.Commands.erase;
+import static io.troupe.sharding.internal.shard.machine.Commands.eraseBelowLevel6;
 import static io.troupe.sharding.internal.shard.machine.Commands.object;
 import static io.troupe.sharding.internal.shard.machine.Commands.request;
 import static io.troupe.sharding.internal.shard.machine.RowCommands.TIME;
@@ -155,7 +156,7 @@ class CallRowsTest {
     List<Delivery> ended = apply(outcome(id, "failed"));
     assertThat(steer(id, DropDelivery.Action.FAIL)).isEqualTo(ended);
     assertThat(shard.link().calls().getKinds(0).getFailing()).isZero();
-    apply(erase(ANNA));
+    apply(eraseBelowLevel6(ANNA));
     assertThat(shard.link().calls().getKindsList()).isEmpty();
     assertBytesAre(GOLDEN.resolveSibling("shard-level-5-steering.txt"));
   }

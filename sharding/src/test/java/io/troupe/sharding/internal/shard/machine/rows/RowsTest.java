@@ -66,6 +66,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A shard stores receipts, sends and timers with the writes of its entities. */
 class RowsTest {
@@ -364,8 +366,9 @@ class RowsTest {
     assertThat(generationOfRows(ANNA)).isEqualTo(2);
   }
 
-  @Test
-  void an_erasure_removes_many_rows_in_steps_and_leaves_the_id_nowhere() {
+  @ParameterizedTest
+  @CsvSource({"5, 3", "6, 4"})
+  void an_erasure_removes_many_rows_in_steps_and_leaves_the_id_nowhere(int level, int steps) {
     beginGeneration(1);
     for (int i = 0; i < 1_100; i++) {
       Rows.Builder rows = keyed(given("k" + i), TIME + i).addSends(send("Account|bob", "x"));
@@ -374,11 +377,15 @@ class RowsTest {
     DeliveryId send = deliveriesOf(shard, ANNA).get(0).getId();
     write(writeRows("Account|bob", received(send, OneShard.SHARDS, 1, TIME)));
 
-    Command first = numbered(erase(ANNA));
+    Command erase = level == 6 ? erase(ANNA) : Commands.eraseBelowLevel6(ANNA);
+    Command first = numbered(erase);
     assertThat(shard.applyAll(List.of(first, first)))
-        .allMatch(reply -> reply.getDone().getHasMoreRows() && reply.getDone().getNewest() == 1);
-    assertThat(apply(erase(ANNA)).getDone().getHasMoreRows()).isTrue();
-    assertThat(apply(erase(ANNA))).isEqualTo(Replies.done(1));
+        .allMatch(reply -> reply.getDone().getHasMoreRows())
+        .allMatch(reply -> reply.getDone().getNewest() == (level == 6 ? 0 : 1));
+    for (int step = 2; step < steps; step++) {
+      assertThat(apply(erase).getDone().getHasMoreRows()).isTrue();
+    }
+    assertThat(apply(erase)).isEqualTo(Replies.done(1));
 
     assertThat(shard.link().deliveries()).isEqualTo(WaitingDeliveries.NONE);
     assertThat(stateOf(shard, "Account|bob", keyOf(send)).getIsUsed()).isTrue();
@@ -388,6 +395,41 @@ class RowsTest {
             (key, value) ->
                 assertThat(ISO_8859_1.decode(key.duplicate()) + " " + ISO_8859_1.decode(value))
                     .doesNotContain("anna"));
+  }
+
+  @Test
+  void an_erasure_leaves_no_timer_without_the_events_that_have_set_it() {
+    writeEventAndTimers(1_001);
+    beginGeneration(1);
+
+    assertThat(apply(erase(ANNA)).getDone().getHasMoreRows()).isTrue();
+    assertThat(deliveriesOf(shard, ANNA)).hasSize(1);
+    assertThat(shard.events(ANNA)).containsExactly(1L);
+    assertThat(generationOfRows(ANNA)).isEqualTo(1);
+
+    assertThat(apply(erase(ANNA))).isEqualTo(Replies.done(1));
+    assertThat(deliveriesOf(shard, ANNA)).isEmpty();
+    assertThat(shard.events(ANNA)).isEmpty();
+  }
+
+  @Test
+  void a_repeated_step_does_not_end_an_erasure_whose_last_timer_has_gone_meanwhile() {
+    writeEventAndTimers(1_001);
+    Command step = request(2, 1, 1, erase(ANNA));
+    shard.apply(step);
+    String last = deliveriesOf(shard, ANNA).get(0).getId().getTimer();
+    write(with(WRITER.append(ANNA, 2, 2), rows().addTimers(cancel(last))));
+
+    assertThat(shard.apply(step).getDone().getHasMoreRows()).isTrue();
+    assertThat(apply(erase(ANNA))).isEqualTo(Replies.done(1));
+    assertThat(shard.events(ANNA)).isEmpty();
+  }
+
+  private void writeEventAndTimers(int timers) {
+    write(WRITER.append(ANNA, 1, 1));
+    for (int i = 0; i < timers; i++) {
+      write(writeRows(ANNA, rows().addTimers(timer("t" + i, i))));
+    }
   }
 
   @Test
