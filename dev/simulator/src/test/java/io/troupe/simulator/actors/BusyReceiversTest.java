@@ -4,11 +4,15 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.sharding.internal.shard.client.ShardHandOver;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends and timers whose receivers are busy, stash them, or cannot be reached; in virtual time. */
 @Steps.Given(nodes = 1)
@@ -234,6 +238,33 @@ class BusyReceiversTest extends StoreSteps {
     tell("a", "timer 20000 open");
 
     timeUntil("a", 402);
+    assertThat(tallies.eventsOf("a")).containsSubsequence(timers);
+  }
+
+  /** Each time has the timers' latest attempts in another order. */
+  @ParameterizedTest
+  @CsvSource({"3, 2000, 7", "3, 2000, 9", "3, 2000, 38", "32, 10, 20"})
+  @Tag("ci")
+  @Given(settings = "troupe.sharding.shards = 2")
+  void stashed_timers_keep_their_order_when_a_hand_over_is_called_off(
+      int count, int apartMillis, int afterSeconds) {
+    List<String> timers = IntStream.range(0, count).mapToObj(i -> "gated " + i).toList();
+    timers.forEach(
+        timer -> tell("a", "timer " + apartMillis * timers.indexOf(timer) + " " + timer));
+    Tallies others = new Tallies("Other");
+    others.init(world.system(0));
+    IntStream.range(0, 10).forEach(i -> others.tell(world.system(0), "o" + i, "start"));
+    world.pass(ofSeconds(afterSeconds));
+
+    ShardHandOver handOver = world.get(world.store(0).shards().open()).of("Tally|a").handOver();
+    handOver.addWorkers("Tally", () -> {}); // so that this type stops in a step of its own
+    Iterator<Boolean> isWanted = List.of(true, false).iterator();
+    assertThat(world.get(handOver.prepare(isWanted::next))).isFalse();
+    world.pass(ofSeconds(3));
+    assertThat(tallies.startsOf("a")).isEqualTo(2);
+    tell("a", "open");
+
+    assertThat(timeUntil("a", 2 * count + 1)).isLessThan(ofSeconds(1));
     assertThat(tallies.eventsOf("a")).containsSubsequence(timers);
   }
 

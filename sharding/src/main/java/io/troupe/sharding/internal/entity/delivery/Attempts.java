@@ -118,7 +118,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
     if (shard.supports(Feature.SEEDS_AND_GROUPS) || !delivery.getSeed().isEmpty()) {
       keying.setSeed(Seeds.of(delivery));
     }
-    Keyed keyed = new Keyed(keying.build(), delivery.getCommand());
+    Keyed keyed = new Keyed(keying.build(), delivery.getCommand(), delivery.getDue());
     LimitedEntityRef<Object> entity =
         new LimitedEntityRef<>(
             region,

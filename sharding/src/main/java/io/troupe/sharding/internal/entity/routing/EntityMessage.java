@@ -45,6 +45,11 @@ public record EntityMessage(
         entityId, opened, number, sinceNanos, sender, envelope, isUnderLease, ask, trace);
   }
 
+  EntityMessage withNumber(long other) {
+    return new EntityMessage(
+        entityId, content, other, sinceNanos, sender, envelope, isUnderLease, ask, trace);
+  }
+
   /** Returns whether this is an ask with a key, which its route repeats. */
   boolean isKeyedAsk() {
     return content instanceof Keyed && sender != null;

@@ -1,11 +1,22 @@
 package io.troupe.sharding.internal.entity.routing;
 
 import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Messages that wait for a place to go to, in the order of their numbers. Belongs to a region. */
 final class HeldMessages {
+  private static final Comparator<EntityMessage> BY_TIMER =
+      Comparator.comparing(
+          message -> (Keyed) message.content(),
+          Comparator.comparingLong(Keyed::dueMillis)
+              .thenComparingLong(it -> it.keying().getKey().getTimer().getNumber()));
+
   private final PriorityQueue<EntityMessage> held =
       new PriorityQueue<>(Comparator.comparingLong(EntityMessage::number));
 
@@ -63,6 +74,30 @@ final class HeldMessages {
           }
           return isDelivery;
         });
+  }
+
+  /**
+   * Lets each entity's timers trade their numbers, so that a new host gets them by their times. The
+   * attempts of stashed timers are renewed in any order. The timers go to {@link #overdue}, as the
+   * other messages must stay in the order of their age.
+   */
+  void sortTimers() {
+    Map<String, List<EntityMessage>> byEntity =
+        Stream.concat(held.stream(), overdue.stream())
+            .filter(HeldMessages::isTimer)
+            .collect(Collectors.groupingBy(EntityMessage::entityId));
+    held.removeIf(HeldMessages::isTimer);
+    overdue.removeIf(HeldMessages::isTimer);
+    for (List<EntityMessage> timers : byEntity.values()) {
+      Iterator<Long> numbers = timers.stream().map(EntityMessage::number).sorted().iterator();
+      timers.stream()
+          .sorted(BY_TIMER)
+          .forEachOrdered(timer -> overdue.add(timer.withNumber(numbers.next())));
+    }
+  }
+
+  private static boolean isTimer(EntityMessage message) {
+    return message.content() instanceof Keyed keyed && keyed.keying().getKey().hasTimer();
   }
 
   /** Drops the messages that have waited too long. */

@@ -9,8 +9,13 @@ import org.apache.pekko.actor.NoSerializationVerificationNeeded;
  * sender, if it has one, is the {@code replyTo} of the ask.
  *
  * @param command a {@code Serialized} if it comes from a shard or from another node
+ * @param dueMillis the time of a timer, by which its route sorts it. Other nodes do not get it
  */
-public record Keyed(Keying keying, Object command) implements NoSerializationVerificationNeeded {
+public record Keyed(Keying keying, Object command, long dueMillis)
+    implements NoSerializationVerificationNeeded {
+  public Keyed(Keying keying, Object command) {
+    this(keying, command, 0);
+  }
 
   /** Returns whether this is a send or a timer, whose sender needs no reply. */
   public boolean isDelivery() {
@@ -24,6 +29,6 @@ public record Keyed(Keying keying, Object command) implements NoSerializationVer
   /** Returns the same for a host that must look whether an earlier copy was handled. */
   Keyed repeated(boolean isReminder) {
     return new Keyed(
-        keying.toBuilder().setIsFirst(false).setIsReminder(isReminder).build(), command);
+        keying.toBuilder().setIsFirst(false).setIsReminder(isReminder).build(), command, dueMillis);
   }
 }

@@ -303,6 +303,9 @@ public final class Route {
 
   private void use(@Nullable Host next) {
     unanswered.leaveHost(held::add);
+    if (next != null) {
+      held.sortTimers();
+    }
     host = next;
     heldAfterPart = 0;
     hasHostLeft = false;
