@@ -58,11 +58,6 @@ class ProjectionsTest {
     Waiting.get(claim.release(Optional.empty(), Optional.of(new ArithmeticException("secret"))));
 
     JsonNode failing = until("it fails", () -> worker("mail"), it -> it.hasNonNull("failure"));
-    String metrics =
-        until(
-            "metrics show it",
-            () -> node.get("/metrics").body(),
-            it -> it.matches("(?s).*troupe_projection_failing\\{[^}]*mail[^}]*} 1.0.*"));
 
     assertThat(failing.get("state").asText()).isEqualTo("failing");
     assertThat(failing.get("failure").asText()).isEqualTo("java.lang.ArithmeticException");
@@ -73,12 +68,20 @@ class ProjectionsTest {
     assertThat(node.get("/troupe/projections", "Authorization", "Bearer w-" + TOKEN).body())
         .contains("failing")
         .doesNotContain("anna", "Arithmetic");
-    assertThat(metrics).containsPattern("troupe_projection_waiting\\{[^}]*mail[^}]*} 2.0");
-    assertThat(all("(?m)^# TYPE (troupe_projection_\\w+) gauge", metrics))
-        .containsExactlyInAnyOrderElementsOf(
-            all(
-                "(?m)^\\| `(troupe_projection_\\w+)`",
-                Files.readString(Path.of("../../../docs/reference/metrics.md"))));
+    List<String> documented =
+        all(
+            "(?m)^\\| `(troupe_projection_\\w+)`",
+            Files.readString(Path.of("../../../docs/reference/metrics.md")));
+    // Gauges are registered one by one, so a scrape may have only some of them.
+    Waiting.untilAsserted(
+        () -> {
+          String metrics = node.get("/metrics").body();
+          assertThat(metrics)
+              .containsPattern("troupe_projection_failing\\{[^}]*mail[^}]*} 1.0")
+              .containsPattern("troupe_projection_waiting\\{[^}]*mail[^}]*} 2.0");
+          assertThat(all("(?m)^# TYPE (troupe_projection_\\w+) gauge", metrics))
+              .containsExactlyInAnyOrderElementsOf(documented);
+        });
 
     assertThat(post("pause", "{'name': 'mail'}").json().get("keys")).hasSize(1);
     assertThat(worker("mail").get("state").asText()).isEqualTo("paused");
