@@ -141,6 +141,10 @@ class ErasureTest {
       untilPresent("a file has it", () -> filesWithSecret("node-1").stream().findAny());
       Shard shard = get(StoreNode.get(system).shards().open()).of("Diary|" + SECRET);
       setTimers(shard, 2_500);
+      get(shard.write(shard.erasureOf("Diary|" + SECRET).build()));
+      assertThat(get(shard.newest("Diary|" + SECRET, 0)).getDone().getNewest())
+          .as("its events stay as long as it has timers")
+          .isPositive();
 
       assertThat(done(admin.erase("Diary", SECRET, progress -> {}))).isEmpty();
 
