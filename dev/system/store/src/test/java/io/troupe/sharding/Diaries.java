@@ -40,6 +40,9 @@ final class Diaries {
 
   final Map<String, Integer> recoveries = new ConcurrentHashMap<>();
 
+  /** Runs whenever the behavior of an id is created, for its actor or for a trial. */
+  final Map<String, Runnable> onCreation = new ConcurrentHashMap<>();
+
   /** For an id with "adapted", the adapter fails in place of the serializer. */
   private record Saved(String id, int renames, String state) implements Serializable {
     Object readResolve() throws InvalidObjectException {
@@ -86,6 +89,7 @@ final class Diaries {
     private Diary(EntityTypeKey<Write> type, String id) {
       super(type.name() + "|" + id);
       this.id = id;
+      onCreation.getOrDefault(id, () -> {}).run();
     }
 
     @Override

@@ -490,6 +490,30 @@ class LastingMendTest {
     assertThat(node.read("busy").replace("-", "")).isEqualTo("ab" + sent);
   }
 
+  /**
+   * The deletion stands for one that the entity's retention has begun before the entity stopped.
+   */
+  @Test
+  void a_deletion_that_arrives_while_the_entity_rests_does_not_refuse_its_mend() {
+    String id = "diary|tidy";
+    write("tidy", "a", "s", "s", "b");
+    Waiting.until("it has both snapshots", () -> node.snapshots(id).size() == 2);
+    Mend.Plan plan = node.plan(TO_FIRST, "tidy");
+    Shard shard = get(StoreNode.get(node.system()).shards().open()).of(id);
+    // The first deletion makes the mend plan again at rest, and the second outdates that plan.
+    diaries.onCreation.put(
+        "tidy",
+        () -> node.deleteSnapshots(id, shard.link().entityHolds().of(id).isEmpty() ? 2 : 3));
+
+    Mend.Result result =
+        done(node.admin().mend(TO_FIRST.evenIfWritten(), plan.versions(), it -> {}));
+
+    diaries.onCreation.clear();
+    assertThat(result.mended()).as("%s", result).containsExactly("tidy");
+    assertThat(node.snapshots(id)).containsExactly(4L);
+    assertThat(write("tidy")).isEqualTo("a");
+  }
+
   @Test
   void a_busy_entity_is_rewound_only_on_the_word_that_it_may_lose_its_latest_writes() {
     node.write("rewound", "ab");
@@ -503,7 +527,7 @@ class LastingMendTest {
         node.admin().mend(mend.evenIfWritten(), plan.versions(), it -> {}).toCompletableFuture();
     String sent = writeUntil(result, "rewound");
 
-    assertThat(done(result).mended()).containsExactly("rewound");
+    assertThat(done(result).mended()).as("%s", get(result)).containsExactly("rewound");
     assertThat(node.read("rewound")).matches("a(x\\d+)*");
     assertThat(sent).endsWith(node.read("rewound").substring(1));
   }

@@ -56,9 +56,14 @@ final class Hold {
         .thenCompose(paused -> StoredEntity.statusOf(shard, id))
         .thenCompose(
             status ->
-                status.getStoppedFor() == number || hasLasted(STOP_TIME)
+                hasStopped(status) || hasLasted(STOP_TIME)
                     ? completedStage(status)
                     : awaitStop(next));
+  }
+
+  /** Returns whether the entity's actor has ended for this hold. */
+  boolean hasStopped(MendStatus status) {
+    return status.getStoppedFor() == number;
   }
 
   /** Refuses a mend that would stop an entity that has got its messages again. */

@@ -23,6 +23,7 @@ import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.MendEntity;
 import io.troupe.sharding.internal.proto.store.MendStatus;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
@@ -62,6 +63,9 @@ public final class MendRun {
   private static final int ENTITIES_AT_ONCE = 32;
   private static final int ENTITIES_IN_STEP = 250;
   private static final int HALF_VERSION_CHARS = 8;
+
+  /** An actor that stops does not wait for its deletions, nor a classic actor for its snapshots. */
+  private static final int MAX_LATE_WRITES = 5;
 
   /**
    * The plan for an entity that needs the mend.
@@ -210,23 +214,21 @@ public final class MendRun {
       Consumer<Decision> check) {
     StoredEntity stored = first.trials().stored();
     if (!stored.shard().supports(Feature.MEND_HOLDS)) {
-      return write(first);
+      return writeWithRetries(completedStage(Optional.of(first)), again, check, 0);
     }
     Hold hold = new Hold(stored, store.run().newRequest() | 1, steps);
     return hold.begin()
         .thenCompose(
-            status ->
-                status.getVersion() == stored.status().getVersion()
-                    ? completedStage(Optional.of(first))
-                    : again.get())
-        .thenCompose(
-            last -> {
-              if (last.isEmpty()) {
-                return completedStage(false);
-              }
-              check.accept(last.get());
-              hold.requireLasts();
-              return write(last.get());
+            status -> {
+              CompletionStage<Optional<Decision>> plan =
+                  status.getVersion() == stored.status().getVersion()
+                      ? completedStage(Optional.of(first))
+                      : again.get();
+              return writeWithRetries(
+                  plan,
+                  again,
+                  check.andThen(checked -> hold.requireLasts()),
+                  hold.hasStopped(status) ? MAX_LATE_WRITES : 0);
             })
         .whenComplete(
             (isWritten, failure) -> {
@@ -236,7 +238,32 @@ public final class MendRun {
             });
   }
 
-  private CompletionStage<Boolean> write(Decision decision) {
+  /** Plans again if the entity's records have changed between the plan and its write. */
+  private CompletionStage<Boolean> writeWithRetries(
+      CompletionStage<Optional<Decision>> plan,
+      Supplier<CompletionStage<Optional<Decision>>> again,
+      Consumer<Decision> check,
+      int retries) {
+    return plan.thenCompose(
+        decision -> {
+          if (decision.isEmpty()) {
+            return completedStage(false);
+          }
+          check.accept(decision.get());
+          return write(decision.get())
+              .thenCompose(
+                  reply -> {
+                    if (!reply.hasRefused()) {
+                      return completedStage(true);
+                    } else if (retries == 0) {
+                      throw new Refusal("it has written during the mend: repeat the mend");
+                    }
+                    return writeWithRetries(again.get(), again, check, retries - 1);
+                  });
+        });
+  }
+
+  private CompletionStage<Reply> write(Decision decision) {
     StoredEntity stored = decision.trials().stored();
     MendEntity.Builder mend =
         decision
@@ -248,16 +275,7 @@ public final class MendRun {
             .setRequest(request.text())
             .setTimestamp(store.run().currentMillis());
     job.beginChanges();
-    return stored
-        .shard()
-        .write(Command.newBuilder().setMend(mend).build())
-        .thenApply(
-            reply -> {
-              if (reply.hasRefused()) {
-                throw new Refusal("it has written during the mend: repeat the mend");
-              }
-              return true;
-            });
+    return stored.shard().write(Command.newBuilder().setMend(mend).build());
   }
 
   private CompletionStage<?> run(String activity, Collection<String> entityIds, Step step) {
