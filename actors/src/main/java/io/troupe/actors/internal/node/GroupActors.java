@@ -78,6 +78,7 @@ final class GroupActors {
                 storage,
                 resources,
                 node.witness(),
+                node.incarnations(),
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 new ReplicaActor.Neighbors(users, gateway, supervisor)));
   }

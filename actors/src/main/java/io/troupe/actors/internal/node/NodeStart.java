@@ -5,6 +5,7 @@ import io.troupe.actors.internal.common.ByteBudget;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.DebuggedClock;
 import io.troupe.actors.internal.common.TroupeDispatcher;
+import io.troupe.actors.internal.group.replica.ReplicaIncarnations;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.SerializationCheck;
 import io.troupe.actors.internal.transport.ArteryReconnection;
@@ -47,6 +48,13 @@ import org.slf4j.LoggerFactory;
 final class NodeStart {
   private static final Logger LOG = LoggerFactory.getLogger(NodeStart.class);
   static final String INCARNATION = "incarnation";
+
+  /**
+   * If the clock was set back, a run skips so many numbers, which the {@link ReplicaIncarnations}
+   * of the last run may have used. A restart takes about as many milliseconds, so the clock catches
+   * up.
+   */
+  private static final long STARTS_OF_A_REPLICA = 1_000;
 
   private final ActorSystem<?> system;
   private final Surroundings surroundings;
@@ -168,7 +176,8 @@ final class NodeStart {
         level,
         port,
         certificate,
-        witness);
+        witness,
+        new ReplicaIncarnations(incarnation));
   }
 
   private void use(DebuggedClock clock, UUID directory, long incarnation) {
@@ -232,7 +241,8 @@ final class NodeStart {
   private long nextIncarnation(DataDirectory directory) throws IOException {
     Path file = directory.resolve(INCARNATION);
     long last = Files.exists(file) ? ByteBuffer.wrap(DurableFile.readAll(file)).getLong() : 0;
-    long next = Math.max(last + 1, surroundings.currentTimeMillis());
+    long now = surroundings.currentTimeMillis();
+    long next = now < last ? last + STARTS_OF_A_REPLICA : Math.max(last + 1, now);
     byte[] bytes = ByteBuffer.allocate(Long.BYTES).putLong(next).array();
     DurableFile.write(file, out -> out.write(bytes));
     return next;

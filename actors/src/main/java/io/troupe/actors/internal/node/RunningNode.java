@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.node;
 
+import io.troupe.actors.internal.group.replica.ReplicaIncarnations;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.internal.transport.history.Witness;
@@ -26,4 +27,5 @@ record RunningNode(
     Compatibility compatibility,
     Optional<DirectPort> direct,
     Optional<OwnCertificate> certificate,
-    Witness witness) {}
+    Witness witness,
+    ReplicaIncarnations incarnations) {}

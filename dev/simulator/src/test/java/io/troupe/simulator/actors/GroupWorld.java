@@ -50,6 +50,7 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
   private final List<Further> further;
   private final Runnable test;
   private long lastCommand;
+  private Duration clockError = Duration.ZERO;
 
   /**
    * @param settings of the group
@@ -185,5 +186,15 @@ final class GroupWorld extends ActorWorld<Group<String, String, String>> {
         () ->
             get(replica.readLocal("all")) instanceof Outcome.Committed<String> read
                 && read.reply().equals(String.valueOf(count)));
+  }
+
+  /** Sets the time of day of all nodes wrong. */
+  void setClockError(Duration error) {
+    clockError = error;
+  }
+
+  @Override
+  Duration timeOfDayAhead(NodeId node) {
+    return clockError;
   }
 }

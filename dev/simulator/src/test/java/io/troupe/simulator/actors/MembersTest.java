@@ -173,6 +173,32 @@ class MembersTest extends GroupSteps {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @OwnWorld
+  void a_node_whose_clock_was_set_back_takes_its_deleted_replica_again(boolean restarts) {
+    run(
+        List.of(CALLER),
+        "",
+        () -> {
+          world.write("n1");
+          Config others =
+              ConfigFactory.parseString("voters = [n1, n2, n3], raft.begin-groups = off");
+          for (int hours : List.of(0, 6, 0, -6, -12)) {
+            world.setClockError(Duration.ofHours(hours));
+            if (restarts && hours < 0) {
+              lose("n4");
+              world.restart("n4");
+            }
+            world.get(Troupe.get(world.system("n4")).startReplica(world.group("n4").id(), others));
+            change("n1", "n1", "n2", "n3", "n4");
+            change("n1", "n1", "n2", "n3");
+            awaitDeletion("n4", others);
+          }
+          assertThat(world.count("n4")).isOne();
+        });
+  }
+
   @Test
   @Given(nodes = 6)
   void a_node_that_was_away_while_the_group_moved_finds_it_and_can_delete_its_replica() {

@@ -93,7 +93,9 @@ final class Replica {
     this.copies = new Copies(setup, self, peers, step);
     raft.limitCopies(copies);
     this.received = new ForwardedRequests(context, queries, setup.group().replies());
-    Forwarding forwarding = new Forwarding(context, queries, gateway, incarnation << 20);
+    // Incarnations may differ by only one. The clock keeps the ids of two busy ones apart.
+    long firstId = Math.max(incarnation, context.surroundings().currentTimeMillis()) << 20;
+    Forwarding forwarding = new Forwarding(context, queries, gateway, firstId);
     this.router = new RequestRouter(context, raft, step, forwarding, users);
     this.memberCheck = new MemberCheck(context, raft, router);
     this.membersChange = new MembersChange(step);

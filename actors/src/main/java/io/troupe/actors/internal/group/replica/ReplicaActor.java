@@ -57,6 +57,7 @@ public final class ReplicaActor {
       ReplicaStorage storage,
       NodeResources node,
       Witness witness,
+      ReplicaIncarnations incarnations,
       Promises promises,
       Neighbors neighbors) {
     /** Returns the file that says that this replica failed a safety check. */
@@ -189,7 +190,7 @@ public final class ReplicaActor {
             setup.promises(),
             data.catchUp());
     long earlier = Math.max(recovered.state().incarnation(), firstLogName);
-    long incarnation = Math.max(earlier + 1, context.surroundings().currentTimeMillis());
+    long incarnation = setup.incarnations().next(context.group(), earlier);
     OldCopyGuard guard = new OldCopyGuard(setup.witness(), context.group(), raft, firstLogName);
     Replica replica = new Replica(setup, actor.getSelf(), data, raft, guard, incarnation);
     replica.start(stored.reaches(raft.log().snapshot()));
