@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  *       names them, with the same term, so logs match exactly where they matched before.
  *   <li>The group's number is computed from the voters. A node with other voters is not heard.
  *   <li>Every such log has the name 1, and the members say so. A log that is begun later is named
- *       by the time of day, and gets the completed entry from a leader. So a new disk is never
+ *       by its incarnation, and gets the completed entry from a leader. So a new disk is never
  *       taken for an old one, and does not count until its member is renewed.
  * </ul>
  *
