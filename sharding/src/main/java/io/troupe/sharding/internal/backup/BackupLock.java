@@ -32,6 +32,15 @@ final class BackupLock {
   private static final int MAX_ATTEMPTS = 10;
   private static final Duration PAUSE = Duration.ofMillis(500);
 
+  /** Another backup has the lock. */
+  static final class Busy extends Refusal {
+    private static final long serialVersionUID = 1;
+
+    private Busy(NodeId holder) {
+      super(JobRunner.busy("a backup", holder));
+    }
+  }
+
   private final RingClient ring;
   private final ReplicaHost host;
   private final NodeId self;
@@ -69,7 +78,7 @@ final class BackupLock {
   CompletionStage<BackupRun> take(long id) {
     BackupRun run = BackupRun.newBuilder().setNode(self.value()).setId(id).build();
     if (!own.compareAndSet(null, run)) {
-      return CompletableFuture.failedStage(busy(self));
+      return CompletableFuture.failedStage(new Busy(self));
     }
     return begin(BeginBackup.newBuilder().setRun(run), 1)
         .whenComplete(
@@ -88,14 +97,19 @@ final class BackupLock {
               if (running.equals(begin.getRun())) {
                 return CompletableFuture.completedStage(running);
               } else if (holderIn(state).isPresent() || attempt == MAX_ATTEMPTS) {
-                throw busy(new NodeId(running.getNode()));
+                throw new Busy(new NodeId(running.getNode()));
               }
-              return begin(begin.setReplaces(running), attempt + 1);
+              return isAbandoned(state)
+                  .thenCompose(
+                      isFree -> begin(isFree ? begin.setReplaces(running) : begin, attempt + 1));
             });
   }
 
-  private static Refusal busy(NodeId node) {
-    return new Refusal(JobRunner.busy("a backup", node));
+  /** Nodes that have just met count as reachable only after some heartbeats, so this waits. */
+  private CompletionStage<Boolean> isAbandoned(RingState state) {
+    return state.getBackups().getRunning().getNode().equals(self.value())
+        ? CompletableFuture.completedStage(true)
+        : steps.pause(PAUSE).thenApply(paused -> holderIn(state).isEmpty());
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.backup;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Stages;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Job;
@@ -107,14 +108,21 @@ final class BackupRunner {
         .orElse(CompletableFuture.completedStage(target));
   }
 
-  /** Takes the next backup of the schedule. Returns why that failed; empty if it did not. */
+  /**
+   * Takes the next backup of the schedule. Returns why that failed; empty if it did not, or if
+   * another backup came first.
+   */
   CompletionStage<Optional<String>> onSchedule(URI target) {
     return run(new Request(target, false, true, unwatched()))
         .whenComplete(
             (taken, failure) ->
                 retention.afterBackup(
                     Optional.ofNullable(taken).flatMap(it -> it.asked().manifest())))
-        .handle((taken, failure) -> Optional.ofNullable(failure).map(Job::reasonOf));
+        .handle(
+            (taken, failure) ->
+                Optional.ofNullable(failure)
+                    .filter(it -> !(Stages.causeOf(it) instanceof BackupLock.Busy))
+                    .map(Job::reasonOf));
   }
 
   private static Job unwatched() {

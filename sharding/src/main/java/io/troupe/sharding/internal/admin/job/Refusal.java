@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.admin.job;
 
 /** Ends a job that leaves everything as it was. The message tells the operator why, and the fix. */
-public final class Refusal extends RuntimeException {
+public class Refusal extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   public Refusal(String message) {
