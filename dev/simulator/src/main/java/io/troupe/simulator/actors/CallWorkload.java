@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.DeliveryName;
 import io.troupe.sharding.DurableEffects;
@@ -316,8 +317,7 @@ final class CallWorkload implements Workload {
   private void operate(NodeProcess at) {
     int percent = choice.nextInt(100);
     if (percent < 3) {
-      StuckDeliveries.readAll(at.system(), DeliveryFilter.ALL, Optional.empty(), 3)
-          .ifPresent(page -> page.thenAccept(it -> it.items().forEach(row -> steer(at, row))));
+      steerSome(at);
     } else if (percent < 4) {
       provider.goDown(Duration.ofMillis(choice.nextLong(10_000)));
     } else if (percent < 6) {
@@ -328,6 +328,14 @@ final class CallWorkload implements Workload {
           Stream.generate(() -> drawOrder(choice)).limit(percent < 25 ? 3 : 1).toList();
       Ledger.at(at, Ledgers.BUSY.get(choice.nextInt(Ledgers.BUSY.size())))
           .tell(CallLine.rowOf(orders));
+    }
+  }
+
+  /** A store that crashes while it is founded has no rows until its level has risen. */
+  private void steerSome(NodeProcess at) {
+    if (ReplicaHost.get(at.system()).compatibility().supports(Feature.ROWS)) {
+      StuckDeliveries.readAll(at.system(), DeliveryFilter.ALL, Optional.empty(), 3)
+          .ifPresent(page -> page.thenAccept(it -> it.items().forEach(row -> steer(at, row))));
     }
   }
 
