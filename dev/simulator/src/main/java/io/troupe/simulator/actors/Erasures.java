@@ -32,7 +32,7 @@ final class Erasures {
 
   void begin(NodeProcess at, String id) {
     Erasure erasure = new Erasure(id);
-    if (send(at, erasure)) {
+    if (world.scenario().allowsErasuresUnderLoad() && send(at, erasure)) {
       begun.add(erasure);
     }
   }

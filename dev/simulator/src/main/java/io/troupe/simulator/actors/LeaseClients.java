@@ -74,7 +74,7 @@ final class LeaseClients implements Workload {
   }
 
   private CompletionStage<?> step(Owner owner) {
-    if (random.nextInt(50) == 0) {
+    if (random.nextInt(50) == 0 && world.scenario().allowsErasuresUnderLoad()) {
       return erase(owner.process());
     } else if (owner.lease().checkLease() || random.nextInt(10) == 0) {
       isReleased |= owner.lease().checkLease();

@@ -111,13 +111,17 @@ final class Outages {
    * must then reach back to that node's state, or a shard is whole nowhere. {@link
    * RepairSimulation} has such shards.
    */
-  private boolean mayOutrunTheSoundReplica(List<Outage> all) {
+  static boolean mayOutrunTheSoundReplica(List<Outage> all) {
     List<StoreFault> faults = all.stream().flatMap(outage -> outage.faults().stream()).toList();
-    return mayBeDamaged.size() > 1
-        && faults.stream().anyMatch(StoreFault.StatesDamaged.class::isInstance)
-        && faults.stream()
-            .map(StoreFault::stopped)
-            .anyMatch(stopped -> !stopped.isEmpty() && Collections.disjoint(stopped, mayBeDamaged));
+    return faults.stream()
+        .anyMatch(
+            fault ->
+                fault instanceof StoreFault.StatesDamaged damaged
+                    && damaged.nodes().size() > 1
+                    && faults.stream()
+                        .map(StoreFault::stopped)
+                        .anyMatch(
+                            it -> !it.isEmpty() && Collections.disjoint(it, damaged.nodes())));
   }
 
   private Outage drawOutage() {

@@ -95,6 +95,11 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
     return first.plan().faults().size() + outages.size();
   }
 
+  /** An erasure empties the logs, so none may overlap with outages that need long logs. */
+  boolean allowsErasuresUnderLoad() {
+    return !Outages.mayOutrunTheSoundReplica(outages);
+  }
+
   boolean hasLeases() {
     return first.settings().getBoolean("troupe.sharding.raft.leases");
   }
