@@ -43,7 +43,7 @@ public enum StoreSimulations implements Simulation {
   /** Returns the seeds and ingredients of the tests' runs. The first few have all ingredients. */
   public static List<Map.Entry<Long, String>> fixedRuns() throws IOException {
     return PlantedBugsTest.rows("/store-runs.txt")
-        .map(it -> Map.entry(Long.valueOf(it[1]), "with=" + it[2]))
+        .map(it -> Map.entry(Long.valueOf(it[1]), "with=" + it[2].split("/", 2)[0]))
         .toList();
   }
 
