@@ -3,7 +3,9 @@ package io.troupe.simulator.raft;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LogEvent;
 import io.troupe.protocols.raft.PersistentState;
+import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.simulator.InvariantViolation;
 import java.util.HashMap;
@@ -81,7 +83,24 @@ final class AckCheck implements Check {
       }
       if (leaders.isAtLeastAsUpToDateAs(node.largestAccepted)) {
         node.largestAccepted = leaders;
+        node.acceptedInTerm = accepted.term();
       }
+    }
+  }
+
+  /**
+   * The leader of a later term may replace acknowledged entries, and yet another leader may commit
+   * them without this node (Figure 8). I13 judges that removal, and the node owes only the rest.
+   */
+  @Override
+  public void deciding(ObservedNode node, RaftInput cause, LogEvent event) {
+    if (event instanceof LogEvent.SuffixTruncated truncated
+        && truncated.fromIndex() <= node.largestAccepted.index()
+        && cause instanceof RaftInput.Received received
+        && received.message().term() > node.acceptedInTerm) {
+      ObservedLog kept = node.log.copy();
+      kept.truncateFrom(truncated.fromIndex());
+      node.largestAccepted = kept.last();
     }
   }
 

@@ -35,8 +35,10 @@ final class ObservedNode {
   /** The largest term in any message that left the node in any of its lives. */
   long largestTermSent;
 
-  /** The largest index it acknowledged in any of its lives. */
+  /** The largest index it acknowledged in any of its lives, and no later leader replaced. */
   LogPosition largestAccepted = LogPosition.ORIGIN;
+
+  long acceptedInTerm;
 
   /**
    * The members that it goes by when the next step begins; in a step, commits come before changes.

@@ -54,6 +54,11 @@ class RaftSimulationTest {
   }
 
   @Test
+  void a_follower_need_not_have_acknowledged_entries_that_a_later_leader_has_replaced() {
+    assertThatNoException().isThrownBy(() -> RAFT.run(379718041));
+  }
+
+  @Test
   void a_follower_without_a_state_installs_a_snapshot_although_its_leader_is_gone() {
     assertThatNoException().isThrownBy(() -> RAFT.run(814552926));
   }
