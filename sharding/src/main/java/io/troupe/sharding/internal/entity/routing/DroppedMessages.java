@@ -53,7 +53,12 @@ public final class DroppedMessages {
         });
   }
 
+  /** Counts and publishes a message, but no send or timer: its shard tries that again. */
   public void add(EntityMessage message, String reason) {
+    if (message.content() instanceof Keyed keyed && keyed.isDelivery()) {
+      LOG.debug("sends or timers to type {} must be tried again: {}", Printable.of(type), reason);
+      return;
+    }
     counts.merge(reason, 1, Integer::sum);
     publish.accept(message, reason);
   }

@@ -11,6 +11,9 @@ import io.troupe.sharding.internal.entity.routing.RegionMessage.Origin;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
 import io.troupe.sharding.internal.pekko.OpenAsks;
 import io.troupe.sharding.internal.proto.entity.Keying;
+import io.troupe.sharding.internal.proto.rows.CommandKey;
+import io.troupe.sharding.internal.proto.rows.SendKey;
+import io.troupe.sharding.internal.proto.rows.TimerKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,9 +44,10 @@ class RouteTest {
       Map.of(OLD, new ArrayList<>(), NEXT, new ArrayList<>());
   private final Set<NodeId> reachable = new HashSet<>(got.keySet());
   private final AtomicLong clock = new AtomicLong();
+  private final List<EntityMessage> dropped = new ArrayList<>();
   private final Backlog backlog =
       new Backlog(
-          new DroppedMessages("type", (message, reason) -> {}),
+          new DroppedMessages("type", (message, reason) -> dropped.add(message)),
           MAX_HELD,
           LONGEST,
           true,
@@ -330,9 +334,29 @@ class RouteTest {
         .containsExactly(false, true, true, true);
   }
 
+  @Test
+  void a_held_ask_that_times_out_is_published_as_dropped_but_no_send_or_timer_is() {
+    route.leaderIs(Optional.empty());
+    sendKeyed("ask");
+    sendKeyed("send", CommandKey.newBuilder().setSend(SendKey.getDefaultInstance()));
+    sendKeyed("timer", CommandKey.newBuilder().setTimer(TimerKey.getDefaultInstance()));
+
+    clock.addAndGet(Duration.ofHours(1).toNanos());
+    route.retry();
+
+    assertThat(backlog.size()).isZero();
+    assertThat(dropped).map(it -> ((Keyed) it.content()).command()).containsExactly("ask");
+  }
+
   private void sendKeyed(String text) {
+    sendKeyed(text, CommandKey.newBuilder().setGiven(text));
+  }
+
+  private void sendKeyed(String text, CommandKey.Builder key) {
     Keyed keyed =
-        new Keyed(Keying.newBuilder().setIsFirst(true).setTimeoutMillis(300_000).build(), text);
+        new Keyed(
+            Keying.newBuilder().setKey(key).setIsFirst(true).setTimeoutMillis(300_000).build(),
+            text);
     route.send(
         new EntityMessage(
             "k",
