@@ -77,6 +77,12 @@ public interface HostedGroup<C, Q, R> extends Group<C, Q, R> {
   void offerLeadership(NodeId target);
 
   /**
+   * Sends the next requests to {@code node}, which serves them or names the leader. Does nothing if
+   * this node knows the leader. A group may have moved away from all members that this node knows.
+   */
+  default void askForLeaderAt(NodeId node) {}
+
+  /**
    * Names the nodes that should follow this one in a hand-over without a target, as at a shutdown.
    * If none of them is a voter with nearly the whole log, any voter follows.
    *

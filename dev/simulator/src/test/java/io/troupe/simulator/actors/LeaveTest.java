@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -165,6 +166,40 @@ class LeaveTest extends StoreSteps {
     voters.forEach(node -> awaitEnd(node));
     requireWrites();
     awaitHolders(3);
+  }
+
+  @Test
+  @Tag("ci")
+  @Given(nodes = 8)
+  void a_voter_that_was_down_while_all_other_voters_left_finds_the_store() {
+    returnAfterOtherVotersLeft(
+        1,
+        node -> {
+          world.node(node).crash(Loss.EVERYTHING);
+          return world.node(node)::restart;
+        });
+  }
+
+  @Test
+  @Tag("ci")
+  @Given(nodes = 8, settings = "troupe.sharding.replicas = 5")
+  void two_voters_that_were_cut_off_and_know_only_each_other_find_the_store() {
+    returnAfterOtherVotersLeft(2, world::cutOff);
+  }
+
+  private void returnAfterOtherVotersLeft(int absent, Function<Integer, Runnable> fault) {
+    List<Integer> voters = placement().ringVoters().stream().map(world.nodes()::indexOf).toList();
+    List<Runnable> mends = voters.subList(0, absent).stream().map(fault).toList();
+    List<Integer> leaving = voters.subList(absent, voters.size());
+    leaving.forEach(node -> world.shutDown(node));
+    leaving.forEach(node -> awaitEnd(node));
+
+    mends.forEach(Runnable::run);
+
+    for (int node : voters.subList(0, absent)) {
+      world.await("a node is not ready", () -> world.admin(node).readiness().isYes());
+    }
+    requireWrites();
   }
 
   @Test

@@ -26,7 +26,8 @@ public sealed interface ClientCommand extends ReplicaCommand
         ClientCommand.ConfirmLeader,
         ClientCommand.GoOnAlone,
         ClientCommand.HandOver,
-        ClientCommand.OfferLeadership {
+        ClientCommand.OfferLeadership,
+        ClientCommand.AskForLeaderAt {
   /**
    * Answer a query from this replica's state as it is, however old.
    *
@@ -124,4 +125,7 @@ public sealed interface ClientCommand extends ReplicaCommand
 
   /** The same, but only if {@code target} could lead at once. */
   record OfferLeadership(NodeId target) implements ClientCommand {}
+
+  /** See {@link io.troupe.actors.spi.HostedGroup#askForLeaderAt}. */
+  record AskForLeaderAt(NodeId node) implements ClientCommand {}
 }

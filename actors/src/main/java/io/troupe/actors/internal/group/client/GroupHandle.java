@@ -256,6 +256,11 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
   }
 
   @Override
+  public void askForLeaderAt(NodeId node) {
+    callers.tell(new ClientCommand.AskForLeaderAt(requireNonNull(node, "node")));
+  }
+
+  @Override
   public CompletionStage<Members> changeMembers(Collection<NodeId> voters) {
     return change(Members.of(voters).voters(), Optional.empty(), List.of());
   }

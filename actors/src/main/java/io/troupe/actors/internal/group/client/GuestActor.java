@@ -98,6 +98,8 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
       onInput(happened.input());
     } else if (command instanceof ClientCommand.Retire retire) {
       retire.done().complete(Done.getInstance());
+    } else if (command instanceof ClientCommand.AskForLeaderAt ask) {
+      search.follow(Optional.of(search.confirmed().orElse(ask.node())));
     } else if (command instanceof PeerMessage.Forwarded misdirected) {
       misdirected.from().refuse(noReplica(), search.confirmed());
     } else {

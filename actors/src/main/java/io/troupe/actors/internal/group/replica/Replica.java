@@ -206,6 +206,8 @@ final class Replica {
       handOver.begin(asked);
     } else if (command instanceof ClientCommand.OfferLeadership offer) {
       handOver.offer(offer.target());
+    } else if (command instanceof ClientCommand.AskForLeaderAt ask) {
+      router.askForLeaderAt(ask.node());
     } else if (command instanceof ClientCommand.Retire retire) {
       memberCheck.refuse(retire);
     } else {

@@ -170,6 +170,12 @@ final class RequestRouter {
     suggested = nodes;
   }
 
+  void askForLeaderAt(NodeId node) {
+    if (!hasLeader && search.confirmed().isEmpty()) {
+      search.follow(Optional.of(node));
+    }
+  }
+
   /** Returns the node to ask for the leader, even if this replica takes itself for a member. */
   NodeId searchTarget() {
     return search.target().orElse(context.self());

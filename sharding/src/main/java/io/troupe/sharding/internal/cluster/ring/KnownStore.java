@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A node's answer to a founder that has asked for its store.
+ * A node's answer to a peer that has asked for its store, mostly a founder.
  *
  * @param listsFounder whether the founder is a member of that store, or would join it on its return
  * @param voters of that store's ring group

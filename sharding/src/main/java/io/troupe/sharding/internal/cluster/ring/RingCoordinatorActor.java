@@ -64,7 +64,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private record Propose(Optional<String> objection) implements Event {}
 
-  private record AskedForStore(NodeId founder) implements Event {}
+  private record AskedForStore(NodeId peer) implements Event {}
 
   private record ToldOfStore(NodeId peer, KnownStore store) implements Event {}
 
@@ -112,6 +112,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private final OwnMembership membership;
   private final AbsentNodes absentNodes;
   private final StoreIdentity identity = new StoreIdentity();
+  private final RingSearch search = new RingSearch();
   private RingState state = RingState.getDefaultInstance();
   private Leadership leadership = new Leadership(0, Optional.empty());
 
@@ -166,7 +167,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .onMessage(Tick.class, tick -> onTick())
         .onMessage(Propose.class, propose -> propose(propose.objection()))
         .onMessage(Poll.class, poll -> poll())
-        .onMessage(AskedForStore.class, asked -> tellStore(asked.founder()))
+        .onMessage(AskedForStore.class, asked -> tellStore(asked.peer()))
         .onMessage(ToldOfStore.class, this::onToldOfStore)
         .onMessage(TurnedAway.class, turned -> endIfSecondStore(turned.by(), turned.store()))
         .onMessage(Reported.class, this::onReported)
@@ -205,6 +206,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     RingState answer = polled.state().orElse(null);
     if (answer == null) {
       mayBeRecovered = true;
+      search.nextPeer(state, setup.host().reachablePeers().keySet()).ifPresent(this::askForStore);
       return this;
     } else if (!answer.hasTable()
         || StoreIdentity.differs(state, answer)
@@ -249,7 +251,13 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onToldOfStore(ToldOfStore told) {
-    if (told.store().foundedMillis() != state.getFoundedMillis()) {
+    if (RingSearch.namesOtherVoters(state, told.store())) {
+      setup.ring().askForLeaderAt(told.peer());
+    }
+    if (!StoreIdentity.checks(setup.self().node(), state, setup.strangers().isRestored())
+        .test(told.peer())) {
+      return this;
+    } else if (told.store().foundedMillis() != state.getFoundedMillis()) {
       setup
           .host()
           .linkTo(told.peer())
@@ -344,7 +352,11 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     heard.addAll(setup.strangers().nodes());
     identity
         .toAsk(setup.self().node(), state, heard, setup.strangers().isRestored())
-        .forEach(peer -> setup.notes().send(peer, QUESTION, ""));
+        .forEach(this::askForStore);
+  }
+
+  private void askForStore(NodeId peer) {
+    setup.notes().send(peer, QUESTION, "");
   }
 
   /** With the record in the ring file, a node knows of the restore before it meets a peer. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,15 +36,19 @@ final class StoreIdentity {
    */
   List<NodeId> toAsk(NodeId self, RingState own, Set<NodeId> peers, boolean asksAll) {
     ofPeers.keySet().retainAll(peers);
-    if (!asksAll && !RingRecords.nodes(own.getFounding()).contains(self)) {
-      return List.of();
-    }
-    List<NodeId> members = RingRecords.nodes(own.getMembersList());
     return peers.stream()
-        .filter(peer -> asksAll || !members.contains(peer))
+        .filter(checks(self, own, asksAll))
         .filter(peer -> answerOf(peer, own.getFoundedMillis()).isEmpty())
         .sorted()
         .toList();
+  }
+
+  /** Returns a test for the peers whose store this node checks; see {@link #toAsk}. */
+  static Predicate<NodeId> checks(NodeId self, RingState own, boolean asksAll) {
+    if (asksAll || !RingRecords.nodes(own.getFounding()).contains(self)) {
+      return peer -> asksAll;
+    }
+    return Predicate.not(RingRecords.nodes(own.getMembersList())::contains);
   }
 
   private Optional<KnownStore> answerOf(NodeId peer, long foundedMillis) {
