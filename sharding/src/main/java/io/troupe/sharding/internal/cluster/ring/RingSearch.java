@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the ring group when the voters that this node knows do not answer: they may all have left
- * while this node was away. A peer must first say which store it belongs to, so that no command
- * goes to another store. Belongs to the coordinator.
+ * while this node was away. A peer must first say which store it belongs to, as a peer of another
+ * store would name its own leader. Belongs to the coordinator.
  */
 final class RingSearch {
   private @Nullable NodeId asked;

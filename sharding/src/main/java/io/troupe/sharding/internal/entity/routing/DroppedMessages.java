@@ -31,6 +31,9 @@ public final class DroppedMessages {
   /** The number of messages since the last report, by reason. */
   private final Map<String, Integer> counts = new TreeMap<>();
 
+  /** The same for sends and timers. */
+  private final Map<String, Integer> delayed = new TreeMap<>();
+
   DroppedMessages(String type, BiConsumer<EntityMessage, String> publish) {
     this.type = type;
     this.publish = publish;
@@ -53,10 +56,10 @@ public final class DroppedMessages {
         });
   }
 
-  /** Counts and publishes a message, but no send or timer: its shard tries that again. */
+  /** Counts and publishes a message. A send or timer is only logged, as its shard keeps it. */
   public void add(EntityMessage message, String reason) {
     if (message.content() instanceof Keyed keyed && keyed.isDelivery()) {
-      LOG.debug("sends or timers to type {} must be tried again: {}", Printable.of(type), reason);
+      delayed.merge(reason, 1, Integer::sum);
       return;
     }
     counts.merge(reason, 1, Integer::sum);
@@ -65,7 +68,7 @@ public final class DroppedMessages {
 
   /** Returns whether nothing is left to report. */
   public boolean isEmpty() {
-    return counts.isEmpty();
+    return counts.isEmpty() && delayed.isEmpty();
   }
 
   /** Logs how many messages were dropped since the last report. */
@@ -78,5 +81,13 @@ public final class DroppedMessages {
                 Printable.of(type),
                 reason));
     counts.clear();
+    delayed.forEach(
+        (reason, count) ->
+            LOG.warn(
+                "{} sends or timers to entities of type {} will be tried again: {}",
+                count,
+                Printable.of(type),
+                reason));
+    delayed.clear();
   }
 }

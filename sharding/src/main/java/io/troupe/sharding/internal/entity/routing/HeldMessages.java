@@ -67,7 +67,7 @@ final class HeldMessages {
   void failDeliveries(String why) {
     held.removeIf(
         message -> {
-          boolean isDelivery = message.content() instanceof Keyed keyed && keyed.isDelivery();
+          boolean isDelivery = isDelivery(message);
           if (isDelivery) {
             backlog.release();
             KeyedAnswer.failed(why).sendFor(message);
@@ -96,6 +96,10 @@ final class HeldMessages {
     }
   }
 
+  private static boolean isDelivery(EntityMessage message) {
+    return message.content() instanceof Keyed keyed && keyed.isDelivery();
+  }
+
   private static boolean isTimer(EntityMessage message) {
     return message.content() instanceof Keyed keyed && keyed.keying().getKey().hasTimer();
   }
@@ -113,7 +117,10 @@ final class HeldMessages {
     }
     while (!overdue.isEmpty() && backlog.isGivenUp(overdue.element())) {
       backlog.release();
-      backlog.drop(overdue.remove(), why);
+      EntityMessage late = overdue.remove();
+      if (!isDelivery(late)) { // the shard of a send or timer notices the timeout itself
+        backlog.drop(late, why);
+      }
     }
   }
 }

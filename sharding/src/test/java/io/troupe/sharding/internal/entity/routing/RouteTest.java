@@ -348,6 +348,21 @@ class RouteTest {
     assertThat(dropped).map(it -> ((Keyed) it.content()).command()).containsExactly("ask");
   }
 
+  @Test
+  void a_timer_that_finds_the_region_full_is_logged_but_not_published() {
+    route.leaderIs(Optional.empty());
+    for (int i = 0; i <= MAX_HELD; i++) {
+      sendKeyed("timer", CommandKey.newBuilder().setTimer(TimerKey.getDefaultInstance()));
+    }
+    clock.addAndGet(Duration.ofHours(1).toNanos());
+    route.retry();
+
+    assertThat(dropped).isEmpty();
+    assertThat(backlog.isEmpty()).as("nothing is left to log").isFalse();
+    backlog.report();
+    assertThat(backlog.isEmpty()).isTrue();
+  }
+
   private void sendKeyed(String text) {
     sendKeyed(text, CommandKey.newBuilder().setGiven(text));
   }
