@@ -31,6 +31,15 @@ class SlowLinkTest {
   /** Longer than the timeout of an ask. */
   private static final Duration FOR_LAST_ANSWERS = Duration.ofSeconds(6);
 
+  /**
+   * The nodes run without the optimizing compiler, and so without the CPU's instructions for
+   * AES-GCM. With that cipher, the cores would be the bottleneck instead of the link.
+   */
+  private static final String CHACHA20 =
+      """
+      pekko.remote.artery.ssl.config-ssl-engine.enabled-algorithms = [TLS_CHACHA20_POLY1305_SHA256]
+      """;
+
   @Test
   void a_node_that_is_filled_stays_reachable_and_answers() throws IOException {
     run("slow-link", "");
@@ -38,7 +47,7 @@ class SlowLinkTest {
 
   @Test
   void it_does_so_with_tls(@TempDir Path keys) throws IOException {
-    run("slow-link.tls", TlsKeys.create(keys, BridgedCluster.NODES));
+    run("slow-link.tls", TlsKeys.create(keys, BridgedCluster.NODES) + CHACHA20);
   }
 
   private static void run(String name, String settings) throws IOException {
