@@ -90,7 +90,7 @@ class MendingManualTest {
   }
 
   private void mendFailing(JvmGroup nodes, Iterator<String> commands, List<String> page) {
-    assertThat(run(commands.next()).done())
+    assertThat(tryAll(commands.next()))
         .contains("cannot recover: 10 of 10000", "anna: at event 42", "Smith, John: at event 2");
     assertThat(
             run(commands.next())
@@ -101,7 +101,7 @@ class MendingManualTest {
         .hasSize(5)
         .isSubsetOf(page);
     assertThat(run(commands.next()).done()).contains("1 mended");
-    assertThat(run(commands.next()).done()).contains("failing.txt: 9");
+    assertThat(tryAll(commands.next())).contains("failing.txt: 9");
     assertThat(run(commands.next()).done()).contains("9 mended");
     assertThat(run("troupe entities account --failing").out()).doesNotContain("unknown currency");
     assertThat(order(nodes, "node-3", "read failing")).isEqualTo("{100=9, 4100=1}");
@@ -137,6 +137,15 @@ class MendingManualTest {
     long deposits = Long.parseLong(busy[0]);
     assertThat(deposits).isPositive();
     assertThat(busy[1]).isEqualTo("{%d=5}".formatted((2 + deposits) * ReleaseMain.DEPOSIT));
+  }
+
+  /** Runs a search with {@code --try-all}, which always says what it has left out. */
+  private String tryAll(String command) {
+    Ran ran = run(command);
+    assertThat(ran.exitCode()).as("%s", ran).isZero();
+    assertThat(ran.err().lines())
+        .containsExactly("entities with another persistence id than account|ID were not tried");
+    return ran.out();
   }
 
   private Ran run(String command) {
