@@ -195,7 +195,7 @@ final class DueQueues {
       ReceiverQueue queue = queueOf(delivery, arrival);
       line.returned.add(queue);
       change(queue, () -> queue.add(delivery, arrival, isUntried, room()));
-    } else if (isOfFew && stragglers != null && stragglers.hasCounted(delivery)) {
+    } else if (isOfFew && stragglers != null && stragglers.hasFullCount(delivery)) {
       arrive(delivery, arrival, isUntried);
     } else {
       line.add(DueKind.receiverOf(delivery), place, place);

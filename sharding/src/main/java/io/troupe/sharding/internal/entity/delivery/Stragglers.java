@@ -31,6 +31,8 @@ final class Stragglers {
   /** The time by which all stragglers were due. */
   private long dueMillis;
 
+  private boolean hasEndedFirstScan;
+
   Stragglers(DueKind kind) {
     this.kind = kind;
     Arrays.fill(first, DuePlace.AFTER_ALL);
@@ -44,8 +46,20 @@ final class Stragglers {
     dueMillis = nowMillis;
   }
 
-  boolean hasCounted(Delivery delivery) {
+  /**
+   * Returns whether a low count shows that the delivery is one of few. During the first scan,
+   * receivers with a backlog have low counts too, and would take the turns of the stragglers.
+   */
+  boolean hasFullCount(Delivery delivery) {
+    return hasEndedFirstScan && hasCounted(delivery);
+  }
+
+  private boolean hasCounted(Delivery delivery) {
     return DuePlace.of(delivery).isBefore(uncounted);
+  }
+
+  private boolean isCountBehind() {
+    return kind.dueAt(uncounted) <= dueMillis;
   }
 
   /** Returns at least the number of counted deliveries that have the same receiver. */
@@ -75,6 +89,7 @@ final class Stragglers {
       }
       uncounted = range.until();
     }
+    hasEndedFirstScan |= !isCountBehind();
     for (int rank = 0; rank < first.length; rank++) {
       if (range.covers(first[rank])) {
         first[rank] = last[rank].isBefore(range.until()) ? DuePlace.AFTER_ALL : range.until();
@@ -90,7 +105,7 @@ final class Stragglers {
   Optional<DuePlace> nextRead(int fullRank) {
     for (int rank = 0; rank < first.length; rank++) {
       if (!first[rank].equals(DuePlace.AFTER_ALL)) {
-        if (kind.dueAt(uncounted) <= dueMillis) {
+        if (isCountBehind()) {
           return Optional.of(uncounted);
         }
         return rank < fullRank ? Optional.of(first[rank]) : Optional.empty();

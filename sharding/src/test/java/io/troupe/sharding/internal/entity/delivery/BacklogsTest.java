@@ -129,6 +129,13 @@ class BacklogsTest {
   }
 
   @Test
+  void receivers_with_a_backlog_do_not_pass_for_stragglers_while_a_new_leader_counts() {
+    random.setSeed(1_868_884); // the stall ends 133 ms after a change of leader
+
+    stallAmidSingles(DueKind.FAILED, 5_000, 8);
+  }
+
+  @Test
   @Tag("ci")
   void receivers_with_few_sends_are_found_among_50_000_with_a_backlog() {
     stallAmidSingles(DueKind.NEW_SENDS, 50_000, 6);
