@@ -31,7 +31,10 @@ final class Stragglers {
   /** The time by which all stragglers were due. */
   private long dueMillis;
 
-  private boolean hasEndedFirstScan;
+  /**
+   * The first scan counts what was due by this time, so that later deliveries cannot prolong it.
+   */
+  private long firstScanUntilMillis = Long.MAX_VALUE;
 
   Stragglers(DueKind kind) {
     this.kind = kind;
@@ -44,6 +47,7 @@ final class Stragglers {
     first[rank] = first[rank].min(from);
     last[rank] = last[rank].max(to);
     dueMillis = nowMillis;
+    firstScanUntilMillis = Math.min(firstScanUntilMillis, nowMillis);
   }
 
   /**
@@ -51,15 +55,11 @@ final class Stragglers {
    * receivers with a backlog have low counts too, and would take the turns of the stragglers.
    */
   boolean hasFullCount(Delivery delivery) {
-    return hasEndedFirstScan && hasCounted(delivery);
+    return kind.dueAt(uncounted) > firstScanUntilMillis && hasCounted(delivery);
   }
 
   private boolean hasCounted(Delivery delivery) {
     return DuePlace.of(delivery).isBefore(uncounted);
-  }
-
-  private boolean isCountBehind() {
-    return kind.dueAt(uncounted) <= dueMillis;
   }
 
   /** Returns at least the number of counted deliveries that have the same receiver. */
@@ -89,7 +89,6 @@ final class Stragglers {
       }
       uncounted = range.until();
     }
-    hasEndedFirstScan |= !isCountBehind();
     for (int rank = 0; rank < first.length; rank++) {
       if (range.covers(first[rank])) {
         first[rank] = last[rank].isBefore(range.until()) ? DuePlace.AFTER_ALL : range.until();
@@ -105,7 +104,7 @@ final class Stragglers {
   Optional<DuePlace> nextRead(int fullRank) {
     for (int rank = 0; rank < first.length; rank++) {
       if (!first[rank].equals(DuePlace.AFTER_ALL)) {
-        if (isCountBehind()) {
+        if (kind.dueAt(uncounted) <= dueMillis) {
           return Optional.of(uncounted);
         }
         return rank < fullRank ? Optional.of(first[rank]) : Optional.empty();

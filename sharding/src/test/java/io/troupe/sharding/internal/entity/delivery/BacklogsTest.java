@@ -136,6 +136,20 @@ class BacklogsTest {
   }
 
   @Test
+  void later_stragglers_do_not_prolong_the_first_scan() {
+    begin(DueKind.TIMERS);
+    Delivery early = set("early", now);
+    DuePlace late = DuePlace.of(set("late", now + 10));
+    Stragglers stragglers = new Stragglers(kind);
+    stragglers.add(0, DuePlace.of(early), DuePlace.of(early), now);
+
+    stragglers.add(0, late, late, now + 10);
+    stragglers.read(new DueFeed.Range(kind.index(), DuePlace.BEFORE_ALL, late, List.of(early)));
+
+    assertThat(stragglers.hasFullCount(early)).isTrue();
+  }
+
+  @Test
   @Tag("ci")
   void receivers_with_few_sends_are_found_among_50_000_with_a_backlog() {
     stallAmidSingles(DueKind.NEW_SENDS, 50_000, 6);
