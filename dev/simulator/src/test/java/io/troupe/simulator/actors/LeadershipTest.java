@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.Leadership;
 import io.troupe.protocols.NodeId;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who leads a group, and who is told so. */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
@@ -93,6 +96,59 @@ class LeadershipTest extends GroupSteps {
     world.group(first).transferLeadership(Optional.of(new NodeId(second)));
     world.until("the transfer to " + second, () -> world.status(second).role() == LEADER);
     assertThat(asked).contains(false);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @Given(nodes = 5, settings = "raft.leases = on")
+  void a_removed_leader_does_not_resume_its_users_if_its_target_is_no_member(
+      boolean haveUsersFinished) {
+    String first = world.awaitLeader();
+    CompletableFuture<Done> finished = new CompletableFuture<>();
+    if (haveUsersFinished) {
+      finished.complete(Done.getInstance());
+    }
+    List<Leadership> seen = removeDuringTransfer(first, "n5", finished);
+
+    finished.complete(Done.getInstance());
+    world.pass(Duration.ofMillis(500));
+
+    assertThat(seen).noneMatch(news -> news.isOf(new NodeId(first)));
+    assertThat(seen).anyMatch(news -> news.leader().isPresent());
+  }
+
+  @Test
+  @Given(nodes = 4, settings = "raft.leases = on")
+  void a_removed_leader_does_not_resume_its_users_if_its_target_dies() {
+    String first = world.awaitLeader();
+    CompletableFuture<Done> finished = new CompletableFuture<>();
+    List<Leadership> seen = removeDuringTransfer(first, voterBut(first), finished);
+
+    world.kill(voterBut(first));
+    finished.complete(Done.getInstance());
+    world.until("another leader", () -> !world.awaitLeader().equals(first));
+
+    assertThat(seen).isNotEmpty().noneMatch(news -> news.isOf(new NodeId(first)));
+  }
+
+  /** Replaces the leader by n4. Returns the list that gets all later news for its users. */
+  private List<Leadership> removeDuringTransfer(
+      String leader, String target, CompletableFuture<Done> finished) {
+    world.write(leader);
+    List<Leadership> seen = new ArrayList<>();
+    world.group(leader).watchLeader(seen::add);
+    seen.clear();
+    world.group(leader).beforeHandOver(mayRefuse -> finished);
+    world.group(leader).transferLeadership(Optional.of(new NodeId(target)));
+    world.pass(Duration.ofMillis(10));
+    List<NodeId> others =
+        Stream.of("n1", "n2", "n3", "n4")
+            .filter(it -> !it.equals(leader))
+            .map(NodeId::new)
+            .toList();
+    world.get(world.group(leader).changeMembers(others));
+    world.until("the removal", () -> world.status(leader).members().voters().equals(others));
+    return seen;
   }
 
   @Test

@@ -131,11 +131,20 @@ final class HandOver {
     return Math.min(giveUpNanos, preference.dueNanos());
   }
 
-  /** Gives up a transfer that has taken too long. */
+  /**
+   * Gives up a transfer that has taken too long. A leader that is no voter tries any voter next. It
+   * does not resume its users, because Raft soon ends its leadership without waiting for them.
+   */
   void expire(long nowNanos) {
-    if (nowNanos >= giveUpNanos) {
+    if (nowNanos < giveUpNanos) {
+      return;
+    }
+    if (isVoter()) {
       resumeUsers();
       end();
+    } else {
+      end();
+      leave();
     }
   }
 
@@ -194,11 +203,15 @@ final class HandOver {
   /** Leads on, unless a hand-over that cannot be refused was asked for meanwhile. */
   private void goOn() {
     isRunning = false;
-    if (waiting.isEmpty() && raft.members().quorums().contains(context.self())) {
+    if (waiting.isEmpty() && isVoter()) {
       resumeUsers();
     } else {
       begin(Optional.empty(), false);
     }
+  }
+
+  private boolean isVoter() {
+    return raft.members().quorums().contains(context.self());
   }
 
   /** Users that have finished go on if they hear that this replica leads. */
