@@ -34,5 +34,10 @@
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

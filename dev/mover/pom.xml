@@ -79,6 +79,11 @@
       <version>3.5.11</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-testing</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
