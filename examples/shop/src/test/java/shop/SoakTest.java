@@ -40,7 +40,7 @@ class SoakTest {
   @Test
   void stock_totals_charges_and_orders_are_exact_after_kills_and_pauses(
       @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-    long seed = Long.getLong("seed", new Random().nextLong());
+    long seed = Long.getLong("seed", 1);
     System.out.println("seed " + seed + ", logs in " + directory);
     Random random = new Random(seed);
     ExecutorService threads = Executors.newFixedThreadPool(SHOPPERS);

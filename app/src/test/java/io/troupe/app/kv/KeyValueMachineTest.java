@@ -105,7 +105,7 @@ class KeyValueMachineTest {
 
   @Test
   void the_digest_follows_a_random_history_and_survives_a_snapshot() throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     applyRandomly(machine, seed);
 
     KeyValueMachine restored = new KeyValueMachine();

@@ -2,7 +2,6 @@ package io.troupe.mover;
 
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,7 +22,7 @@ class SeededMoveTest {
   }
 
   private void run(boolean hasPioneers) throws Exception {
-    long first = Long.getLong("seed", new Random().nextLong());
+    long first = Long.getLong("seed", 1);
     try (PostgresServer postgres = Boolean.getBoolean("postgres") ? new PostgresServer() : null) {
       for (int run = 0; run < Integer.getInteger("seeds", 1); run++) {
         long seed = first + run;

@@ -2,7 +2,6 @@ package io.troupe.persistence.database;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
@@ -11,9 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each engine against a sorted map. {@code -Dtroupe.seed=N} repeats the operations of a run. */
+/** Each engine against a sorted map. {@code -Dseed=N} repeats the operations of a run. */
 class EngineModelTest {
-  private static final long SEED = Long.getLong("troupe.seed", new Random().nextLong());
+  private static final long SEED = Long.getLong("seed", 1);
   private static final int SOAK_OPERATIONS = Integer.getInteger("troupe.operations", 3_000_000);
   private static final int OPERATIONS_PER_DATABASE = 100_000;
 

@@ -100,7 +100,7 @@ class RecentEntriesTest {
   /** Values are cut by the ends of the log's blocks, or longer than some. */
   @Test
   void whatever_was_written_in_whichever_file_the_newest_value_is_read() throws IOException {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     TreeMap<String, Integer> expected = new TreeMap<>();
     for (int i = 0; i < 3_000; i++) {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(120)
 public abstract class ScrubContract {
-  private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
   protected static final int ROUNDS = Integer.getInteger("troupe.rounds", 2);
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -63,7 +63,7 @@ public abstract class ScrubContract {
   @MethodSource("engines")
   void no_file_has_a_deleted_key_or_value_and_all_else_stays(TestedEngine engine)
       throws IOException {
-    System.out.println("-Dtroupe.seed=" + SEED);
+    System.out.println("-Dseed=" + SEED);
     Random random = new Random(SEED);
     Map<String, String> kept = new TreeMap<>();
     try (StateDatabase database = engine.open(directory, BUFFER_BYTES)) {

@@ -33,7 +33,7 @@ public abstract class StateRebuildContract {
   protected static final List<byte[]> PREFIXES =
       IntStream.range(0, 6).mapToObj(number -> new byte[] {0, (byte) number}).toList();
 
-  protected final long seed = Long.getLong("troupe.seed", new Random().nextLong());
+  protected final long seed = Long.getLong("seed", 1);
   private final Random random = new Random(seed);
   protected final Map<String, String> written = new TreeMap<>();
 

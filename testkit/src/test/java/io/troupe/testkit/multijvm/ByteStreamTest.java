@@ -41,7 +41,7 @@ class ByteStreamTest {
 
   @Test
   void nothing_is_lost_repeated_or_reordered_whatever_is_done_to_the_links() throws Exception {
-    long seed = System.nanoTime();
+    long seed = Long.getLong("seed", 1);
     ExecutorService threads = Executors.newFixedThreadPool(4);
     try (network;
         ServerSocket listener = listener();

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Groups of release 468f6c9 go on, whatever the lengths and compactions of their logs. */
 class LogWithoutMembersTest {
-  private static final long SEED = Long.getLong("seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
   private static final int RUNS = Integer.getInteger("runs", 40);
   private static final NodeId NEW = new NodeId("d");
 

@@ -23,8 +23,8 @@ import troupe.shaded.protobuf.ByteString;
 
 /** Whatever bytes arrive, they are a valid object or a {@link WireFormatException}. */
 class HostileBytesTest {
-  /** Fixed, so that a build does not fail by luck; try others with -Dtroupe.seed. */
-  private static final long SEED = Long.getLong("troupe.seed", 20_261_123);
+  /** Fixed, so that a build does not fail by luck; try others with -Dseed. */
+  private static final long SEED = Long.getLong("seed", 20_261_123);
 
   static Stream<String> names() {
     return GoldenFilesTest.names();
@@ -62,7 +62,7 @@ class HostileBytesTest {
       for (int flips = 1 + random.nextInt(4); flips > 0; flips--) {
         mutant[random.nextInt(mutant.length)] = (byte) random.nextInt(256);
       }
-      assertValidOrRefused(golden.with(mutant), "-Dtroupe.seed=" + SEED);
+      assertValidOrRefused(golden.with(mutant), "-Dseed=" + SEED);
     }
   }
 
@@ -86,7 +86,7 @@ class HostileBytesTest {
       byte[] bytes = new byte[random.nextInt(64)];
       random.nextBytes(bytes);
       assertValidOrRefused(
-          new Encoded(WireSerializer.IDENTIFIER, manifest, bytes), "-Dtroupe.seed=" + SEED);
+          new Encoded(WireSerializer.IDENTIFIER, manifest, bytes), "-Dseed=" + SEED);
     }
   }
 

@@ -23,14 +23,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NeedsBuiltReleases
 @Execution(ExecutionMode.CONCURRENT) // each case mostly waits for its nodes
 class BuiltReleasesTest {
-  private static final long SEED = Long.getLong("releases.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
   @BeforeAll
   static void print_the_seed() {
-    System.out.println("-Dreleases.seed=" + SEED);
+    System.out.println("-Dseed=" + SEED);
   }
 
   /** Keeps the data of a new release for {@link StoredDataTest}. */

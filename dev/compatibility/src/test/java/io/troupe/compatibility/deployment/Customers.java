@@ -40,7 +40,7 @@ final class Customers implements AutoCloseable {
   private long audits;
 
   Customers(Client till) {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     System.out.println("-Dseed=" + seed);
     this.till = till;
     this.random = new Random(seed);

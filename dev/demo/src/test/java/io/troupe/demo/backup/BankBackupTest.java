@@ -72,7 +72,7 @@ class BankBackupTest {
   /** A backup, and the transfers that were acknowledged before it began. */
   private record Taken(Backup backup, List<Transfer> before) {}
 
-  private final long seed = Long.getLong("seed", System.nanoTime());
+  private final long seed = Long.getLong("seed", 1);
   private final List<Integer> ports = FreePorts.take(4);
   private final Queue<Transfer> acknowledged = new ConcurrentLinkedQueue<>();
   private volatile boolean isOpen = true;

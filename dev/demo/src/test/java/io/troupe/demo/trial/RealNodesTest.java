@@ -18,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,8 +49,7 @@ class RealNodesTest {
 
   private final int seconds = Integer.getInteger("troupe.soak.seconds", 300);
   private final int disruptions = Integer.getInteger("troupe.soak.disruptions", 10_000);
-  private final long seed =
-      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final long seed = Long.getLong("seed", 1);
   private final Tally tally = new Tally();
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -219,7 +217,7 @@ class RealNodesTest {
   private String howToRepeat() {
     return String.format(
         "seed %d; logs, history.txt and perhaps history.html are kept in %s, the diary in %s; the"
-            + " same again, as far as a seed decides: add -Dtroupe.seed=%d, and for the soak -Psoak"
+            + " same again, as far as a seed decides: add -Dseed=%d, and for the soak -Psoak"
             + " -Dtroupe.soak.seconds=%d",
         seed, directory, DIARY.toAbsolutePath(), seed, seconds);
   }

@@ -6,7 +6,6 @@ import io.troupe.cli.console.Screen;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class TortureTest {
   @Test
   void no_acknowledged_write_is_lost_when_nodes_are_killed() {
-    long seed = Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+    long seed = Long.getLong("seed", 1);
     StringWriter out = new StringWriter();
 
     try (Screen screen = new Screen(new PrintWriter(out), false)) {

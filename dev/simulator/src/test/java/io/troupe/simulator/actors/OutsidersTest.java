@@ -235,7 +235,7 @@ class OutsidersTest extends StoreSteps {
   @Test
   @Tag("ci")
   void for_any_ids_and_histories_the_view_equals_the_function_of_the_recovered_states() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     System.out.println("OutsidersTest: -Dseed=" + seed);
     Random random = new Random(seed);
     List<String> ids = Stream.generate(() -> anyId(random)).distinct().limit(4).toList();

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("ci")
 class DamagedFilesTest {
-  private static final long SEED = Long.getLong("troupe.seed", 1);
+  private static final long SEED = Long.getLong("seed", 1);
   private static final int FLIPS = Integer.getInteger("troupe.damages", 60);
   private static final int STEPS = 40;
   private static final byte[] ALL = {};
@@ -44,7 +44,7 @@ class DamagedFilesTest {
 
   @BeforeEach
   void writeTables() throws IOException {
-    System.out.println("-Dtroupe.seed=" + SEED);
+    System.out.println("-Dseed=" + SEED);
     for (int table = 0; table < 2; table++) {
       try (StateDatabase database = open()) {
         Steps.write(database, STEPS / 2);

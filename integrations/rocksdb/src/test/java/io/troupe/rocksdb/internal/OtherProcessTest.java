@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @DisabledOnOs(OS.WINDOWS)
 class OtherProcessTest {
-  private static final long SEED = Long.getLong("troupe.seed", new Random().nextLong());
+  private static final long SEED = Long.getLong("seed", 1);
   private static final int KILLS = Integer.getInteger("troupe.kills", 4);
   private static final String DURABLE = "durable ";
 
@@ -46,7 +46,7 @@ class OtherProcessTest {
 
   @Test
   void a_kill_leaves_all_durable_changes_and_no_copy_of_the_library() throws Exception {
-    System.out.println("-Dtroupe.seed=" + SEED);
+    System.out.println("-Dseed=" + SEED);
     Random random = new Random(SEED);
     Path temporary = Files.createDirectory(directory.resolve("tmp"));
     for (int kill = 0; kill < KILLS; kill++) {

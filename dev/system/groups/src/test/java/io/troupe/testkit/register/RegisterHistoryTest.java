@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What clients of three nodes see, while one of the nodes stops and comes back. */
 class RegisterHistoryTest {
-  private static final long SEED = Long.getLong("troupe.seed", 20_261_125);
+  private static final long SEED = Long.getLong("seed", 20_261_125);
   private static final int CLIENTS = 6;
   private static final int OPERATIONS = 60;
   private static final String SETTINGS =
@@ -77,10 +77,10 @@ class RegisterHistoryTest {
     History<Input<String, String>, Output<String>> history = recorder.history();
 
     assertThat(history.operations().stream().filter(it -> !it.isUnknown()).count())
-        .as("operations with an outcome, -Dtroupe.seed=%d", SEED)
+        .as("operations with an outcome, -Dseed=%d", SEED)
         .isGreaterThan(CLIENTS * OPERATIONS / 4);
     assertThat(LinearizabilityChecker.check(new KeyValueMap<>(), history, Bounds.standard()))
-        .as("-Dtroupe.seed=%d", SEED)
+        .as("-Dseed=%d", SEED)
         .isInstanceOf(Verdict.Linearizable.class);
   }
 

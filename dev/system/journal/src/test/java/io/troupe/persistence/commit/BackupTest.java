@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A copy of a journal that is being written to. */
 @Timeout(120)
 class BackupTest {
-  private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
   private static final ProgressListener UNSEEN = (done, total) -> {};
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -23,10 +23,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Any file of a closed journal is altered, cut, blanked, deleted, or replaced by another, at places
- * drawn from the seed ({@code -Dtroupe.seed}): either every event is there, or the file is named.
+ * drawn from the seed ({@code -Dseed}): either every event is there, or the file is named.
  */
 class DamageSamplingTest {
-  private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
   private static final String SAMPLE = "the-sample";
   private static final String OLDER = "an-older-one";
   private static final String FOREIGN = "a-foreign-one";

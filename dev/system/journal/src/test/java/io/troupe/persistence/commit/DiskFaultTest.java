@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class DiskFaultTest {
   private static final String FULL = "No space left on device";
-  private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;

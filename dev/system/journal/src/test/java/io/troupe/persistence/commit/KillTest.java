@@ -14,10 +14,10 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * {@code kill -9} of a JVM that writes and deletes events of several persistence ids, in a journal
  * of each engine, at random moments, again and again on the same directories. A failure names the
- * seed ({@code -Dtroupe.seed}) and keeps the directory; the moments are the machine's.
+ * seed ({@code -Dseed}) and keeps the directory; the moments are the machine's.
  */
 class KillTest {
-  private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;

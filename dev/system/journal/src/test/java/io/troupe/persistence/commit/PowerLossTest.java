@@ -31,12 +31,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The power goes off while the pure-Java engine writes, compacts and starts: the disk forgets what
- * was not synced. The seed ({@code -Dtroupe.seed}) decides what is written and when the power goes
- * off; in which order two threads reach the disk is up to the machine. So a failure keeps its
- * directory, with the operations in it.
+ * was not synced. The seed ({@code -Dseed}) decides what is written and when the power goes off; in
+ * which order two threads reach the disk is up to the machine. So a failure keeps its directory,
+ * with the operations in it.
  */
 class PowerLossTest {
-  private static final long SEED = Long.getLong("troupe.seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;

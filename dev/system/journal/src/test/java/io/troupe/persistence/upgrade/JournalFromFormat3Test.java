@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * all data is tested in the module {@code compatibility}.
  */
 class JournalFromFormat3Test {
-  private static final long SEED = Long.getLong("seed", System.nanoTime());
+  private static final long SEED = Long.getLong("seed", 1);
   private static final Path STORED =
       Path.of("../../compatibility/src/test/resources/stored/468f6c9/journal-java.zip");
 

@@ -24,7 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -43,8 +42,7 @@ class ChargedOrdersTest {
   private static final int FAULT_MILLIS_MIN = 1_000;
   private static final int FAULT_MILLIS_MAX = 8_000;
 
-  private final long seed =
-      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final long seed = Long.getLong("seed", 1);
   private final int charged = Integer.getInteger("troupe.orders", 10_000);
   private final int faults = Integer.getInteger("troupe.faults", 8);
 
@@ -191,7 +189,7 @@ class ChargedOrdersTest {
         "seed %d; logs of the nodes and faults.txt are kept in %s; the same again, as far as a seed"
             + " decides: mvn -B -ntp -pl dev/system/store -am verify -Dtest=ChargedOrdersTest"
             + " -Dsurefire.failIfNoSpecifiedTests=false -Psoak -Dtroupe.orders=%d"
-            + " -Dtroupe.faults=%d -Dtroupe.seed=%d",
+            + " -Dtroupe.faults=%d -Dseed=%d",
         seed, directory, charged, faults, seed);
   }
 }

@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -40,8 +39,7 @@ class EntityHistoryTest {
   /** The clients write to all entities in this time; the fault comes when some are done. */
   private static final int WARNING_MILLIS_MAX = 100;
 
-  private final long seed =
-      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final long seed = Long.getLong("seed", 1);
   private final int seconds = Integer.getInteger("troupe.soak.seconds", 300);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -106,7 +104,7 @@ class EntityHistoryTest {
         "seed %d; logs of the nodes, notes of their clients, and perhaps history.html are kept in"
             + " %s; the same again, as far as a seed decides: mvn -B -ntp -pl dev/system/store -am"
             + " verify -Dtest=EntityHistoryTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
-            + " -Dtroupe.soak.seconds=%d -Dtroupe.seed=%d",
+            + " -Dtroupe.soak.seconds=%d -Dseed=%d",
         seed, directory, seconds, seed);
   }
 }

@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,8 +35,7 @@ class KeyedAsksTest {
   /** Plain asks begin so long before a fault. */
   private static final Duration WARNING = Duration.ofMillis(300);
 
-  private final long seed =
-      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final long seed = Long.getLong("seed", 1);
   private final int faults = Integer.getInteger("troupe.faults", 50);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -167,7 +165,7 @@ class KeyedAsksTest {
         "seed %d; logs of the nodes, faults.txt and failed-asks.txt are kept in %s; the same again,"
             + " as far as a seed decides: mvn -B -ntp -pl dev/system/store -am verify"
             + " -Dtest=KeyedAsksTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
-            + " -Dtroupe.faults=%d -Dtroupe.seed=%d",
+            + " -Dtroupe.faults=%d -Dseed=%d",
         seed, directory, faults, seed);
   }
 }

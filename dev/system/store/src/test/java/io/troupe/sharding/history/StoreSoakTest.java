@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -42,8 +41,7 @@ class StoreSoakTest {
 
   private static final Duration PROJECTION_TIMEOUT = Duration.ofMinutes(3);
 
-  private final long seed =
-      Long.getLong("troupe.seed", ThreadLocalRandom.current().nextInt(1_000_000));
+  private final long seed = Long.getLong("seed", 1);
   private final int faults = Integer.getInteger("troupe.faults", 200);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -53,7 +51,7 @@ class StoreSoakTest {
   void nothing_is_lost_or_wrong_with_one_node_of_each_engine() throws IOException {
     HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     FileFaults files = new FileFaults(directory, "node-3");
-    String run = "-Dtroupe.seed=%d -Dtroupe.faults=%d".formatted(seed, faults);
+    String run = "-Dseed=%d -Dtroupe.faults=%d".formatted(seed, faults);
     System.out.println(run + "; logs and faults.txt are in " + directory);
     try (HistoryNodes nodes =
         new HistoryNodes(

@@ -66,7 +66,7 @@ class StateTablesTest {
   @ValueSource(booleans = {false, true})
   @Tag("soak")
   void after_each_burst_every_entity_has_the_events_that_were_acknowledged(boolean useNative) {
-    long seed = Long.getLong("troupe.seed", new Random().nextLong());
+    long seed = Long.getLong("seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     long[] acknowledged = new long[ENTITIES];

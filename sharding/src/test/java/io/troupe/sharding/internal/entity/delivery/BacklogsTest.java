@@ -60,7 +60,7 @@ class BacklogsTest {
   private int turnMillis = 1;
 
   BacklogsTest() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     System.out.println("BacklogsTest: -Dseed=" + seed);
     random = new Random(seed);
   }

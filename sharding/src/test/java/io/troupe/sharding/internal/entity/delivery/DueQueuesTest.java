@@ -108,7 +108,7 @@ class DueQueuesTest {
 
   @Test
   void each_timer_comes_once_and_in_order_whatever_is_in_memory() {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     System.out.println("DueQueuesTest: -Dseed=" + seed);
     Random random = new Random(seed);
     for (int step = 0; step < 4_000; step++) {

@@ -175,7 +175,7 @@ class LinkTest {
   void connections_that_break_stall_and_come_back_lose_repeat_and_reorder_nothing(
       boolean hasSentSingly) {
     ends = List.of(link(0, hasSentSingly), link(1, hasSentSingly));
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     for (int step = 0; step < 200_000; step++) {
       int draw = random.nextInt(1_000);

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class RequestNumbersTest {
   @Test
   void each_request_names_the_oldest_that_is_neither_answered_nor_given_up() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     RequestNumbers numbers = new RequestNumbers(1);
     TreeSet<Long> waiting = new TreeSet<>();

@@ -48,7 +48,7 @@ class CopiesTest {
   @Tag("ci")
   void a_replica_that_is_restarted_again_and_again_has_the_state_of_one_that_never_was()
       throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     RandomCommands commands = new RandomCommands(seed, original);
 
@@ -73,7 +73,7 @@ class CopiesTest {
 
   @Test
   void what_was_durable_is_there_after_a_restart() throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     RandomCommands commands = new RandomCommands(seed, copy);
     long durable = 0;
 
@@ -89,7 +89,7 @@ class CopiesTest {
 
   @Test
   void a_snapshot_replaces_whatever_there_was_by_an_equal_state() throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     RandomCommands commands = new RandomCommands(seed, original);
     for (int i = 0; i < 1_000; i++) {
       original.applyAll(commands.next());

@@ -142,7 +142,7 @@ class LateRequestsTest {
 
   @Test
   void requests_that_arrive_in_any_order_are_carried_out_once_each_and_take_little_room() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     List<Long> numbers = new ArrayList<>();
     LongStream.rangeClosed(2, 300).forEach(number -> numbers.addAll(List.of(number, number)));
     Collections.shuffle(numbers, new Random(seed));

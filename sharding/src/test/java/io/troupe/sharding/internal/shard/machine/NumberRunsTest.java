@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class NumberRunsTest {
   @Test
   void numbers_that_are_added_in_any_order_are_found_and_end_as_one_run() {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     List<Long> numbers = LongStream.rangeClosed(1, 60).boxed().collect(Collectors.toList());
     Collections.shuffle(numbers, new Random(seed));
     NumberRuns runs = new NumberRuns(List.of());

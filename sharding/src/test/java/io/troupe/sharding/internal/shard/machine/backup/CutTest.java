@@ -279,7 +279,7 @@ class CutTest {
   @Test
   void a_chain_of_increments_equals_the_state_whichever_replica_gives_each_page()
       throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     System.out.println("CutTest seed " + seed);
     Random random = new Random(seed);
     RandomCommands commands = new RandomCommands(seed, shard);

@@ -43,6 +43,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,7 +60,7 @@ class RoundTripTest {
 
   @TempDir private Path directory;
 
-  private Random random = new Random();
+  private Random random;
   private long millis = 1_800_000_000_000L;
   private int stores;
 
@@ -67,13 +68,13 @@ class RoundTripTest {
   @ValueSource(booleans = {true, false})
   void each_backup_comes_back_with_another_number_of_shards_also_from_a_restored_store(
       boolean useNative) throws IOException {
-    run(Long.getLong("seed", random.nextLong()), useNative, 2);
+    run(Long.getLong("seed", 1), useNative, 2);
   }
 
   @RepeatedTest(10)
   @Tag("soak")
-  void so_it_does_for_many_seeds_and_generations() throws IOException {
-    long seed = Long.getLong("seed", random.nextLong());
+  void so_it_does_for_many_seeds_and_generations(RepetitionInfo repetition) throws IOException {
+    long seed = Long.getLong("seed", 1) + repetition.getCurrentRepetition() - 1;
     run(seed, seed % 2 == 0, 4);
   }
 

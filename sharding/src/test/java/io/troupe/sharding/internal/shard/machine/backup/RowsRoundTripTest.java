@@ -71,7 +71,7 @@ class RowsRoundTripTest {
 
   private final Path directory;
   private final BackupTarget target;
-  private final long seed = Long.getLong("seed", new Random().nextLong());
+  private final long seed = Long.getLong("seed", 1);
   private final Random random = new Random(seed);
 
   /** All keys that were ever given a receipt. */

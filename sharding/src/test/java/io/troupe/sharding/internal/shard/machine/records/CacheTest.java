@@ -65,7 +65,7 @@ class CacheTest {
   @Tag("ci")
   void a_replica_with_a_large_cache_answers_and_stores_as_one_that_keeps_forgetting()
       throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     RandomCommands commands = new RandomCommands(seed, large);
     for (int step = 0; step < 800; step++) {

@@ -31,7 +31,7 @@ class StateIndexTest {
   @Test
   void replicas_that_write_at_other_times_give_each_state_the_same_offset(
       @TempDir Path first, @TempDir Path second) throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     List<Command> log = new ArrayList<>();

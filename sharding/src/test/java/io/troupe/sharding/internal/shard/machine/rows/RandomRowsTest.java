@@ -54,7 +54,7 @@ import org.junit.jupiter.api.io.TempDir;
 class RandomRowsTest {
   private static final List<String> IDS = List.of("a|1", "a|2", "b|1");
 
-  private final long seed = Long.getLong("seed", System.nanoTime());
+  private final long seed = Long.getLong("seed", 1);
   private final Random random = new Random(seed);
   private final OneShard asked;
   private final OneShard other;

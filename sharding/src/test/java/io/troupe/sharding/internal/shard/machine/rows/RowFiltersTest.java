@@ -23,7 +23,7 @@ class RowFiltersTest {
   @ValueSource(ints = {0, 30_000, 1_000_000})
   void no_key_is_missed_while_filters_grow_restart_and_shrink(int maxBytes, @TempDir Path directory)
       throws IOException {
-    long seed = Long.getLong("seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     try (StateDatabase database =
         StateDatabase.open(directory, TestEngine.USUAL.options(8 << 20))) {

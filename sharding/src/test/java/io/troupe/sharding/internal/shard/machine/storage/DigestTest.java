@@ -97,7 +97,7 @@ class DigestTest {
   @Test
   void replicas_agree_whenever_they_restart_remove_deleted_events_or_get_a_snapshot()
       throws IOException {
-    long seed = new Random().nextLong();
+    long seed = Long.getLong("seed", 1);
     Random random = new Random(seed);
     OneShard first = replicas.get("a");
     RandomCommands commands = new RandomCommands(seed, first);

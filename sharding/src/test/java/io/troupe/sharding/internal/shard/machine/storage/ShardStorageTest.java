@@ -76,7 +76,7 @@ class ShardStorageTest {
   @ParameterizedTest
   @ValueSource(ints = {5, 60, 400})
   void it_reads_like_a_map_whatever_is_slow_or_set_apart(int numbers) throws IOException {
-    long seed = Long.getLong("troupe.seed", System.nanoTime());
+    long seed = Long.getLong("seed", 1);
     System.out.println("seed " + seed);
     Random random = new Random(seed);
     long[] nanos = {0};

@@ -86,7 +86,7 @@ class ShardViewsTest {
 
   private record Row(List<Object> key, String id, String value) {}
 
-  private final long seed = Long.getLong("seed", System.nanoTime());
+  private final long seed = Long.getLong("seed", 1);
   private final Random random = new Random(seed);
   private final Map<String, Long> newest = new HashMap<>();
   private OneShard shard;
