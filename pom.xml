@@ -746,7 +746,7 @@
       <properties>
         <tests.inMemory>false</tests.inMemory>
         <tests.tags>ci</tests.tags>
-        <tests.excludedTags></tests.excludedTags>
+        <tests.excludedTags>soak</tests.excludedTags>
       </properties>
     </profile>
     <!-- All long tests, and only those; see docs/internals/testing.md. -->

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The simulations find the bugs of {@code planted-bugs.txt}: each is a call in Troupe's own classes
  * that is left out. The tag {@code ci} has a sample; {@code .ci/full} runs the others.
  */
-@Tag("soak")
 @Execution(ExecutionMode.CONCURRENT)
 class PlantedBugsTest {
   @TestFactory
@@ -28,12 +27,14 @@ class PlantedBugsTest {
   }
 
   @TestFactory
+  @Tag("soak")
   Stream<DynamicTest> the_other_bugs_are_found() throws IOException {
     return bugsOf("full");
   }
 
   /** These runs find the bugs in rows, so the shard's check is what protects here. */
   @Test
+  @Tag("soak")
   void the_shards_check_is_enough_without_the_precautions_of_hosts() throws Exception {
     MutantLoader mutant =
         plant("Keyed:repeated:setIsFirst:clearSeen CommandWrite:stored:voidTimers");
@@ -47,6 +48,7 @@ class PlantedBugsTest {
   }
 
   @Test
+  @Tag("soak")
   void a_failure_shrinks_to_the_workload_that_it_needs() throws Exception {
     assertThat(plant("Events:isTakenWithType:isOther").violation("shrunk-entities", 1))
         .containsPattern("shrunk: dev/hunt --repeat store 1/.*/with=registers(,[a-z-]+)?(/|$)");
