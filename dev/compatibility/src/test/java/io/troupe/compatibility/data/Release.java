@@ -8,7 +8,9 @@ import static io.troupe.compatibility.data.Scenario.ENTITIES;
 import static io.troupe.compatibility.data.Scenario.FIVE_REPLICAS;
 import static io.troupe.compatibility.data.Scenario.GROUPS;
 import static io.troupe.compatibility.data.Scenario.JOURNAL;
+import static io.troupe.compatibility.data.Scenario.LEVEL_SIX;
 import static io.troupe.compatibility.data.Scenario.MENDS;
+import static io.troupe.compatibility.data.Scenario.REPLACED_DISK;
 import static io.troupe.compatibility.data.Scenario.ROCKSDB;
 
 import io.troupe.compatibility.data.Scenario.Engine;
@@ -44,13 +46,30 @@ public record Release(String commit, int level, List<Scenario> scenarios) {
           "7ac2d377",
           4,
           List.of(JOURNAL, GROUPS, BACKUPS, EFFECTS, MENDS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS));
-  public static final Release LATEST =
+  static final Release SIXTH =
       new Release(
           "4acb0f8b",
           5,
           List.of(
               JOURNAL, GROUPS, BACKUPS, EFFECTS, MENDS, CALLS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS));
-  public static final List<Release> ALL = List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, LATEST);
+  public static final Release LATEST =
+      new Release(
+          "cf9f343ee",
+          6,
+          List.of(
+              JOURNAL,
+              GROUPS,
+              BACKUPS,
+              EFFECTS,
+              MENDS,
+              CALLS,
+              LEVEL_SIX,
+              ENCRYPTED,
+              ROCKSDB,
+              FIVE_REPLICAS,
+              REPLACED_DISK));
+  public static final List<Release> ALL =
+      List.of(FIRST, SECOND, THIRD, FOURTH, FIFTH, SIXTH, LATEST);
 
   private static final Path STORED = Path.of("src/test/resources/stored");
 

@@ -74,6 +74,7 @@ class RollingUpgradeTest {
       return List.of(
           Arguments.of(Release.LATEST, usual),
           Arguments.of(Release.LATEST, pureJava),
+          Arguments.of(Release.SIXTH, usual),
           Arguments.of(Release.FIFTH, usual),
           Arguments.of(Release.FOURTH, pureJava),
           Arguments.of(Release.SECOND, usual));
@@ -87,7 +88,7 @@ class RollingUpgradeTest {
       Release release, List<Engine> used) throws Exception {
     engines = used;
     hasSends = release.level() >= 3;
-    hasLongLease = release.equals(Release.LATEST);
+    hasLongLease = release.level() >= 5;
     Build released = Build.of(release);
     Build today = Build.today();
     Build held = today.withOptions("-Dtroupe.compatibility.max-level=" + release.level());

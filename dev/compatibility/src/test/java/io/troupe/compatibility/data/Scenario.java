@@ -85,6 +85,17 @@ enum Scenario {
       Calls.check(directory, engine);
     }
   },
+  LEVEL_SIX {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      LevelSix.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      LevelSix.check(directory, engine);
+    }
+  },
   ENCRYPTED {
     @Override
     void write(Path directory, Engine engine, Random random) throws Exception {
@@ -117,6 +128,17 @@ enum Scenario {
     void check(Path directory, Engine engine) throws Exception {
       FiveReplicas.check(directory, engine);
     }
+  },
+  REPLACED_DISK {
+    @Override
+    void write(Path directory, Engine engine, Random random) throws Exception {
+      ReplacedDisk.write(directory, engine);
+    }
+
+    @Override
+    void check(Path directory, Engine engine) throws Exception {
+      ReplacedDisk.check(directory, engine);
+    }
   };
 
   /** The two implementations of LevelDB. */
@@ -137,7 +159,8 @@ enum Scenario {
   List<Engine> writers() {
     return switch (this) {
       case JOURNAL, GROUPS, ENTITIES, BACKUPS, EFFECTS -> List.of(Engine.values());
-      case MENDS, CALLS, ENCRYPTED, ROCKSDB, FIVE_REPLICAS -> List.of(Engine.NATIVE);
+      case MENDS, CALLS, LEVEL_SIX, ENCRYPTED, ROCKSDB, FIVE_REPLICAS, REPLACED_DISK ->
+          List.of(Engine.NATIVE);
     };
   }
 

@@ -279,7 +279,7 @@ final class JavaSignatures {
     return name(TypeToken.of(type).getRawType());
   }
 
-  private static String name(Type type) {
+  static String name(Type type) {
     return WELL_KNOWN_PACKAGE.matcher(type.getTypeName()).replaceAll("");
   }
 }

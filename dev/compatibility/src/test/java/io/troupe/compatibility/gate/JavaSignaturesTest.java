@@ -9,6 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.DynamicTest;
@@ -75,7 +78,12 @@ class JavaSignaturesTest {
           new Change(
               "record T(int a) {}",
               "record T(int a, int b) { public T(int a) { this(a, 0); } }",
-              ""),
+              "has the components (int a, int b), and was released with (int a)"),
+          new Change(
+              "record T(int a, int b) {}",
+              "record T(int b, int a) {}",
+              "has the components (int b, int a)"),
+          new Change("record T(int a) {}", "record T(int a) { public int b() { return 0; } }", ""),
           new Change("class T { void a() {} }", "class T {}", ""));
 
   @TestFactory
@@ -99,11 +107,14 @@ class JavaSignaturesTest {
   private static void check(Path directory, Change change) throws Exception {
     int i = CHANGES.indexOf(change);
     try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()})) {
+      Class<?> before = loader.loadClass("io.troupe.before" + i + ".T");
+      Class<?> after = loader.loadClass("io.troupe.after" + i + ".T");
       List<String> breaks =
-          JavaSignatures.breaks(
-              "T",
-              JavaSignatures.toRecord(loader.loadClass("io.troupe.before" + i + ".T")),
-              JavaSignatures.of(loader.loadClass("io.troupe.after" + i + ".T")));
+          JavaSignatures.breaks("T", JavaSignatures.toRecord(before), JavaSignatures.of(after));
+      if (before.isRecord()) {
+        Listing released = new Listing(Map.of("T", Set.of(RecordComponents.describe(before))));
+        breaks.addAll(RecordComponents.breaks(released, name -> Optional.of(after)));
+      }
       if (change.reported().isEmpty()) {
         assertThat(breaks).isEmpty();
       } else {

@@ -27,6 +27,9 @@ class RecordReleaseTest {
     Listing types = types(Glob.linesOf(release.resolve("scope.txt")));
     assertThat(types.subjects()).containsKey("io.troupe.actors.Troupe");
     types.write(release.resolve("java.txt"));
+    RecordComponents.of(ReleasedInterfaceTest.releasedTypes())
+        .write(release.resolve("records.txt"));
+    FindingCodes.today().write(release.resolve("findings.txt"));
     Commands.today().write(release.resolve("commands.txt"));
     ConfigurationKeys.today().write(release.resolve("configuration.txt"));
     Listing requests = Listing.read(release.resolve("routes.txt"));

@@ -1,6 +1,7 @@
 /**
- * Checks that all that a release offered to programs is still there: Java signatures, commands and
- * flags, HTTP routes, and configuration keys.
+ * Checks that all that a release offered to programs is still there: Java signatures, the
+ * components of records, commands and flags, HTTP routes, the codes of findings, configuration
+ * keys, and the switch.
  *
  * <p>Each release has a directory of {@link io.troupe.compatibility.gate.Listing}s under {@code
  * src/test/resources/offered}. {@code RecordReleaseTest} writes them, and {@code

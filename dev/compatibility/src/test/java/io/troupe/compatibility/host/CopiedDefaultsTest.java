@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** An application's configuration is a copy of a release's {@code reference.conf} files. */
+/**
+ * An application's configuration is a copy of a release's {@code reference.conf} files, and of its
+ * switch.
+ */
 @NeedsBuiltReleases
 class CopiedDefaultsTest {
   private static final Pattern CLASS = Pattern.compile("io\\.troupe\\.[a-z0-9.]+[A-Z][\\w$]+");
@@ -58,7 +61,8 @@ class CopiedDefaultsTest {
                 "^",
                 release.commit(),
                 "--",
-                ":/*/src/main/resources/reference.conf")
+                ":/*/src/main/resources/reference.conf",
+                ":/*/src/main/resources/troupe-switch.conf")
             .redirectErrorStream(true)
             .start();
     String text = new String(git.getInputStream().readAllBytes(), UTF_8);

@@ -1,0 +1,20 @@
+package io.troupe.compatibility.gate;
+
+import io.troupe.sharding.internal.common.FindingCode;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The codes of health's findings, which users' alerts and scripts match. */
+final class FindingCodes {
+  private FindingCodes() {}
+
+  static Listing today() {
+    return new Listing(
+        Map.of(
+            "findings",
+            Stream.of(FindingCode.values())
+                .map(it -> "code " + it.code())
+                .collect(Collectors.toSet())));
+  }
+}
