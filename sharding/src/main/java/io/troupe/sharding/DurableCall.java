@@ -29,9 +29,10 @@ import org.jspecify.annotations.Nullable;
 public final class DurableCall<Q, R> {
   /**
    * Carries out one attempt of a call. It runs on a thread of its own, and may block: at the {@link
-   * CallPolicy#timeout(Duration) timeout} or when the call is cancelled, that thread is interrupted
-   * and the stage is cancelled. So give each attempt a stage of its own. Any failure but a {@link
-   * FinalFailure} leads to another attempt.
+   * CallPolicy#timeout(Duration) timeout} or when the call is cancelled, that thread is
+   * interrupted. The stage is cancelled when the call has ended or a later attempt has not returned
+   * that stage, unless another call has it. So attempts and calls may share a stage. Any failure
+   * but a {@link FinalFailure} leads to another attempt.
    *
    * @param <Q> the request
    * @param <R> the result

@@ -42,8 +42,8 @@ class CallEndsTest extends CallSteps {
     payers.order("anna", out -> out.cancel("it"));
     world.pass(ofMillis(200));
     assertThat(stages).map(CompletableFuture::isCancelled).containsExactly(false, true);
-    world.pass(ofSeconds(2));
-    assertThat(stages).map(CompletableFuture::isCancelled).containsExactly(true, true);
+    world.pass(ofMillis(3_500));
+    assertThat(stages).map(CompletableFuture::isCancelled).containsExactly(false, true, true);
   }
 
   @Test

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
@@ -87,9 +88,10 @@ public final class Departure {
   /**
    * Adds the tasks to the coordinated shutdown. Call it once.
    *
-   * @param finishCalls lets no further attempt of a call begin, and says whether all have ended
+   * @param finishCalls takes the time that is left, winds the calls down, and says whether the node
+   *     may stop
    */
-  public void register(Supplier<CompletionStage<Boolean>> finishCalls) {
+  public void register(Function<Duration, CompletionStage<Boolean>> finishCalls) {
     health.problems().add("the shutdown", log::progress);
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
     shutdown.addTask(
@@ -141,7 +143,8 @@ public final class Departure {
   }
 
   /** The next leader would repeat an attempt that the stop cuts off. Each attempt has a timeout. */
-  private CompletionStage<Done> awaitCalls(Supplier<CompletionStage<Boolean>> finishCalls) {
+  private CompletionStage<Done> awaitCalls(
+      Function<Duration, CompletionStage<Boolean>> finishCalls) {
     boolean isTerminated =
         CoordinatedShutdown.get(system)
             .getShutdownReason()
@@ -152,7 +155,7 @@ public final class Departure {
         steps.repeat(
             () ->
                 finishCalls
-                    .get()
+                    .apply(limit.minus(elapsed()))
                     .thenCompose(
                         haveEnded ->
                             haveEnded || isDowned() || elapsed().compareTo(limit) >= 0

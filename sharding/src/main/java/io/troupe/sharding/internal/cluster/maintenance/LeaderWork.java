@@ -18,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.DeadLetterSuppression;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
@@ -46,11 +47,6 @@ public final class LeaderWork implements Executor {
       return Rest.IDLE;
     }
 
-    /** Returns whether a stop of the node would cut nothing off. See {@link LeaderWork#finish}. */
-    default boolean isFinished() {
-      return true;
-    }
-
     /** The term is over. No further task of this duty runs. */
     default void end() {}
   }
@@ -60,12 +56,11 @@ public final class LeaderWork implements Executor {
 
   private final ActorRef<Task> actor;
   private final Shard.Shared shared;
+  private volatile Predicate<Duration> finisher = left -> true;
 
   // These belong to the actor.
   private final List<Function<Lead, Duty>> kinds = new ArrayList<>();
   private final Map<Shard, Term> terms = new LinkedHashMap<>();
-
-  private boolean isFinishing;
 
   private record Term(long number, List<Lead> leads) {}
 
@@ -119,24 +114,19 @@ public final class LeaderWork implements Executor {
         this);
   }
 
-  /**
-   * Has all duties begin nothing more that a stop would cut off, and says whether they have
-   * finished. May be repeated.
-   */
-  public CompletionStage<Boolean> finish() {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          isFinishing = true;
-          return terms.values().stream()
-              .flatMap(term -> term.leads().stream())
-              .allMatch(lead -> Objects.requireNonNull(lead.duty).isFinished());
-        },
-        this);
+  /** Sets what answers {@link #finish}. It runs where the duties run. */
+  public void finishWith(Predicate<Duration> step) {
+    finisher = step;
   }
 
-  /** Returns whether the node is about to stop. Only a duty may ask. */
-  public boolean isFinishing() {
-    return isFinishing;
+  /**
+   * Takes a step in ending the work that a stop of the node would cut off, and says whether the
+   * node may stop. Repeat it until then.
+   *
+   * @param left the longest time that the stop will still wait
+   */
+  public CompletionStage<Boolean> finish(Duration left) {
+    return CompletableFuture.supplyAsync(() -> finisher.test(left), this);
   }
 
   /** Runs a task where the duties run, whichever shards this node leads. */

@@ -21,7 +21,7 @@ final class CallAttempt {
     /** Returns the result for an answer that is complete. */
     CallResult finish(CompletableFuture<@Nullable Object> answer);
 
-    /** Tells the function that its answer is not wanted any more. */
+    /** Releases the function's stage, as this attempt does not want its answer any more. */
     void cancel();
   }
 
@@ -38,7 +38,7 @@ final class CallAttempt {
 
   /**
    * @param onResult is called unless the attempt is aborted
-   * @param onLateReturn is called after an abort, when the stage is cancelled and users' code has
+   * @param onLateReturn is called after an abort, when the stage is released and users' code has
    *     returned
    */
   CallAttempt(

@@ -32,8 +32,8 @@ final class CallSteps implements CallAttempt.Steps {
   private final LongSupplier timeOfDay;
 
   private final BooleanSupplier hasLease;
+  private final CallStages.Hold hold;
   private @Nullable Object request;
-  private volatile @Nullable CompletionStage<?> stage;
 
   /**
    * @param served empty if the call is given up
@@ -46,7 +46,9 @@ final class CallSteps implements CallAttempt.Steps {
       Optional<CallOutcomes<?, ?, ?>> outcomes,
       PayloadCodec codec,
       LongSupplier timeOfDay,
-      BooleanSupplier hasLease) {
+      BooleanSupplier hasLease,
+      CallStages.Hold hold) {
+    this.hold = hold;
     this.hasLease = hasLease;
     this.call = call;
     this.policy = policy;
@@ -88,20 +90,31 @@ final class CallSteps implements CallAttempt.Steps {
         answer.complete(new CallResult.NotBegun());
         return;
       }
-      CompletionStage<?> begun = served.begin(read, call.getCall().getKey());
-      stage = begun;
-      begun.whenCompleteAsync( // a stage of Scala would else go on in the common pool
-          (result, failure) -> {
-            if (failure == null) {
-              answer.complete(result);
-            } else {
-              answer.completeExceptionally(new CompletionException("", failure));
-            }
-          },
-          Runnable::run);
+      CompletionStage<?> begun = null;
+      try {
+        begun = served.begin(read, call.getCall().getKey());
+        forward(begun, hold, answer);
+      } finally {
+        hold.take(begun);
+      }
     } catch (Throwable thrown) { // whatever users' code throws costs only this attempt
       answer.completeExceptionally(new CompletionException("", thrown));
     }
+  }
+
+  /** Is static, so that a stage that never completes keeps nothing of the call. */
+  private static void forward(
+      CompletionStage<?> stage, CallStages.Hold hold, CompletableFuture<@Nullable Object> answer) {
+    stage.whenCompleteAsync( // a stage of Scala would else go on in the common pool
+        (result, failure) -> {
+          hold.stageCompleted();
+          if (failure == null) {
+            answer.complete(result);
+          } else {
+            answer.completeExceptionally(new CompletionException("", failure));
+          }
+        },
+        Runnable::run);
   }
 
   @Override
@@ -117,14 +130,7 @@ final class CallSteps implements CallAttempt.Steps {
 
   @Override
   public void cancel() {
-    CompletionStage<?> begun = stage;
-    try {
-      if (begun != null) {
-        begun.toCompletableFuture().cancel(true);
-      }
-    } catch (Throwable thrown) {
-      // Not every stage can be cancelled. Its result is ignored all the same.
-    }
+    hold.release();
   }
 
   private CallResult ofFailure(Throwable cause) {

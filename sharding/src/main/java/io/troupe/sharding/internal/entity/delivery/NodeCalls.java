@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +59,9 @@ public final class NodeCalls {
   /** The numbers of the calls whose attempts have a turn, also from an earlier term. */
   private final Set<Long> running = new HashSet<>();
 
-  private int ledShards;
+  private final Set<ShardCalls> led = new LinkedHashSet<>();
+  private final CallStages stages;
+  private final CallDrain drain;
 
   public NodeCalls(ActorSystem<?> system, NodeRun run, ShardAccess access, boolean hasLeases) {
     this.hasLeases = hasLeases;
@@ -69,6 +72,10 @@ public final class NodeCalls {
     this.codec = new PayloadCodec(system.classicSystem());
     Surroundings surroundings = ReplicaHost.get(system).surroundings();
     this.threads = surroundings.executorOfCalls().orElseGet(() -> CallThreads.of(system));
+    this.stages = new CallStages(threads, work::schedule);
+    this.drain = new CallDrain(run.clock(), this::heldKindsChanged);
+    work.finishWith(
+        left -> drain.advance(led.stream().flatMap(ShardCalls::unfinished).toList(), left));
   }
 
   /**
@@ -127,7 +134,8 @@ public final class NodeCalls {
             outcomesOf(call),
             codec,
             run::currentMillis,
-            () -> false);
+            () -> false,
+            stages.newHold(call));
     CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
     trial.begin(answer);
     return trial.finish(answer) instanceof CallResult.Retry retry
@@ -156,12 +164,28 @@ public final class NodeCalls {
     return known != null && known.receiver().isPresent();
   }
 
-  void addLedShards(int shards) {
-    ledShards += shards;
+  void addLed(ShardCalls shard) {
+    led.add(shard);
+  }
+
+  void removeLed(ShardCalls shard) {
+    led.remove(shard);
+  }
+
+  CallStages stages() {
+    return stages;
+  }
+
+  CallDrain drain() {
+    return drain;
+  }
+
+  private void heldKindsChanged() {
+    led.forEach(ShardCalls::heldKindsChanged);
   }
 
   private double share() {
-    return (double) Math.max(1, ledShards) / access.placedNow().orElseThrow().all().size();
+    return (double) Math.max(1, led.size()) / access.placedNow().orElseThrow().all().size();
   }
 
   CallLease leaseOf(LeaderWork.Lead lead) {
@@ -263,6 +287,7 @@ public final class NodeCalls {
     private final CallTurns.Turn turn;
     private final Consumer<CallResult> onResult;
     private final CallPolicy policy;
+    private final CallStages.Hold hold;
     private final long startNanos = run.clock().getAsLong();
     private @Nullable Cancellable timeout;
     private boolean isEnding;
@@ -272,6 +297,7 @@ public final class NodeCalls {
       this.turn = turn;
       this.onResult = onResult;
       this.policy = policyOf(call.getCall().getKind());
+      this.hold = stages.newHold(call);
     }
 
     private Runnable start(boolean endsCall, CallLease lease) {
@@ -287,7 +313,8 @@ public final class NodeCalls {
                   outcomesOf(call),
                   codec,
                   run::currentMillis,
-                  lease::isHeld),
+                  lease::isHeld,
+                  hold),
               Trace.fromBytes(call.getCall().getTrace().toByteArray()),
               threads,
               result -> work.execute(() -> onEnd(result)),
@@ -315,6 +342,11 @@ public final class NodeCalls {
     }
 
     private void onTimeout(CallAttempt attempt, Duration time) {
+      long now = run.currentMillis();
+      if (!asksEntities(call.getCall().getKind())) { // no two asks share a stage
+        hold.keepForNextAttempt(
+            Duration.ofMillis(CallTimes.afterFailure(call, policy, now) - now), policy.atOnce());
+      }
       CallAttempt.AtAbort found = attempt.abort();
       if (found == CallAttempt.AtAbort.ENDED) {
         return;
@@ -324,7 +356,6 @@ public final class NodeCalls {
               .formatted(
                   time.toMillis(),
                   found == CallAttempt.AtAbort.BLOCKED ? ", and its thread is interrupted" : "");
-      long now = run.currentMillis();
       CallResult result =
           isEnding
               ? CallSteps.retrySoon(call, why, false, now)
@@ -348,7 +379,11 @@ public final class NodeCalls {
     private void note(CallResult result) {
       if (!(result instanceof CallResult.NotBegun)) {
         turn.note(!(result instanceof CallResult.Retry));
-        measure(call, isEnding, result, run.clock().getAsLong() - startNanos);
+        long nanos = run.clock().getAsLong() - startNanos;
+        measure(call, isEnding, result, nanos);
+        if (!isEnding) {
+          drain.attemptEnded(call.getCall().getKind(), nanos);
+        }
       }
     }
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +79,7 @@ final class ShardCalls implements CallTurns.Sender {
     this.ended = ended;
     this.queues = queues;
     this.lease = node.leaseOf(lead);
-    node.addLedShards(1);
+    node.addLed(this);
   }
 
   /** Call it after each change of a queue of calls. */
@@ -88,7 +89,7 @@ final class ShardCalls implements CallTurns.Sender {
     } else {
       ready.remove(queue);
     }
-    turnsOf(queue).update(queue, this, mayBegin && !isPaused(queue));
+    turnsOf(queue).update(queue, this, mayBegin && !isPaused(queue) && !isHeld(queue));
   }
 
   private CallTurns turnsOf(ReceiverQueue queue) {
@@ -102,12 +103,27 @@ final class ShardCalls implements CallTurns.Sender {
             newer(paused, lead.shard().link().dueFeed().paused()), DueKind.callOf(queue.name()));
   }
 
+  private boolean isHeld(ReceiverQueue queue) {
+    return node.drain().holds(DueKind.callOf(queue.name()));
+  }
+
+  /** Call it when the node's stop holds other kinds back than before. */
+  void heldKindsChanged() {
+    List.copyOf(ready).forEach(this::update);
+    lead.wake();
+  }
+
   private static PausedCalls newer(PausedCalls one, PausedCalls other) {
     return other.getVersion() > one.getVersion() ? other : one;
   }
 
   /** Takes a call that has ended, or whose outcome is stored. */
   void closed(Delivery call) {
+    forget(call);
+    node.stages().callEnded(call.getId().getNumber());
+  }
+
+  private void forget(Delivery call) {
     OpenCall known = open.remove(call.getId().getNumber());
     if (known != null) {
       known.close();
@@ -122,13 +138,17 @@ final class ShardCalls implements CallTurns.Sender {
 
   /** Returns whether a hand-over or the node's stop waits for the outcomes to be written. */
   boolean isStopping() {
-    return handOver != null && (handOver.isStopping() || work.isFinishing());
+    return handOver != null && (handOver.isStopping() || node.drain().hasBegun());
   }
 
-  /** Returns whether the next leader would repeat no attempt. Sends may keep the shard writing. */
-  boolean isFinished() {
+  /** Returns the calls that the next leader would repeat. Sends may keep the shard writing. */
+  Stream<OpenCall> unfinished() {
     return open.values().stream()
-        .noneMatch(it -> it.isUnderWay() || (it.isQueued() && !ended.isWritten()));
+        .filter(it -> it.isUnderWay() || (it.isQueued() && !ended.isWritten()));
+  }
+
+  private boolean isHandingOver() {
+    return handOver != null && handOver.isStopping();
   }
 
   /** Begins what can begin. Call it after the queues have taken the changes of the shard. */
@@ -149,14 +169,14 @@ final class ShardCalls implements CallTurns.Sender {
     if (!ready.isEmpty()) {
       node.begin();
     }
-    if (handOver.isStopping() && ended.isWritten() && isFinished()) {
+    if (handOver.isStopping() && ended.isWritten() && unfinished().findAny().isEmpty()) {
       handOver.letGo();
     }
   }
 
   /** Tells the turns which queues may begin, if that has changed. */
   private void refresh() {
-    boolean may = isCurrent && !isStopping() && !ended.isHalfFull();
+    boolean may = isCurrent && !isHandingOver() && !ended.isHalfFull();
     PausedCalls pausedNow = newer(paused, lead.shard().link().dueFeed().paused());
     if (may != mayBegin || pausedNow.getVersion() != paused.getVersion()) {
       paused = pausedNow;
@@ -203,7 +223,7 @@ final class ShardCalls implements CallTurns.Sender {
   }
 
   void end() {
-    node.addLedShards(-1);
+    node.removeLed(this);
     lease.drop();
     if (handOver != null) {
       handOver.watch(null);
@@ -251,7 +271,11 @@ final class ShardCalls implements CallTurns.Sender {
   private void runIfWanted(OpenCall call, Delivery whole, CallTurns.Turn turn) {
     boolean isWanted =
         call.stage() == Stage.PREPARING && call.isQueued() && !call.isGivenUpMeanwhile();
-    if (isWanted && isCurrent && !isStopping() && !isPaused(call.queue())) {
+    if (isWanted
+        && isCurrent
+        && !isHandingOver()
+        && !isPaused(call.queue())
+        && !isHeld(call.queue())) {
       call.run(() -> node.attempt(whole, turn, lease, result -> onResult(call, result)));
     } else {
       refresh();
@@ -274,7 +298,7 @@ final class ShardCalls implements CallTurns.Sender {
       refresh();
     }
     Delivery row = call.row();
-    closed(row);
+    forget(row);
     lead.wake();
     if (!call.isQueued()) {
       return;
@@ -344,7 +368,7 @@ final class ShardCalls implements CallTurns.Sender {
 
   private void settle(OpenCall call) {
     if (call.isToForget()) {
-      closed(call.row());
+      forget(call.row());
     }
     if (call.stage() != Stage.DELIVERING) {
       lead.wake();

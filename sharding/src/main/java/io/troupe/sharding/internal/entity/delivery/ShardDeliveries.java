@@ -141,11 +141,6 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
   }
 
   @Override
-  public boolean isFinished() {
-    return calls.isFinished();
-  }
-
-  @Override
   public void end() {
     feed.watch(null);
     calls.end();
