@@ -117,6 +117,11 @@
                   <shadedPattern>troupe.shaded.protobuf</shadedPattern>
                 </relocation>
                 <relocation>
+                  <!-- A system property that DirectPort sets. Below "troupe" it would be an unknown key of the configuration. -->
+                  <pattern>io.netty.jfr.enabled</pattern>
+                  <shadedPattern>io.troupe.netty.jfr.enabled</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>io.netty</pattern>
                   <shadedPattern>troupe.shaded.io.netty</shadedPattern>
                 </relocation>

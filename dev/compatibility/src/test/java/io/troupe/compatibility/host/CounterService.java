@@ -45,18 +45,25 @@ public final class CounterService implements Callable<Long> {
     Troupe.check("service", config);
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "service", config);
     try {
-      ReplicatedSharding sharding = ReplicatedSharding.get(system);
-      sharding.init(
-          Entity.of(TYPE, it -> new Counter(it.getEntityId())), DurableEffects.none(TYPE));
-      return sharding
-          .entityRefOnce(TYPE, "Işık")
-          .ask(Add::new, Duration.ofSeconds(90))
-          .toCompletableFuture()
-          .join();
+      init(system);
+      return add(system);
     } finally {
       system.terminate();
       system.getWhenTerminated().toCompletableFuture().join();
     }
+  }
+
+  static void init(ActorSystem<?> system) {
+    ReplicatedSharding.get(system)
+        .init(Entity.of(TYPE, it -> new Counter(it.getEntityId())), DurableEffects.none(TYPE));
+  }
+
+  static long add(ActorSystem<?> system) {
+    return ReplicatedSharding.get(system)
+        .entityRefOnce(TYPE, "Işık")
+        .ask(Add::new, Duration.ofSeconds(90))
+        .toCompletableFuture()
+        .join();
   }
 
   private static final class Counter extends EventSourcedBehavior<Add, Long, Long> {

@@ -40,6 +40,19 @@ class OtherJvmTest {
         .doesNotContain("a thread is left", "Native LevelDB does not load");
   }
 
+  /** A soft reference ends before the memory does, so the test lets each end at once. */
+  @Test
+  void the_class_loaders_of_earlier_starts_are_collected() throws Exception {
+    assertThat(
+            run(
+                ClusteredService.class,
+                2,
+                "-D" + Reloader.COUNTS_LOADERS + "=true",
+                "-XX:SoftRefLRUPolicyMSPerMB=0"))
+        .contains("the count is 2", "earlier class loaders that stay: 0")
+        .doesNotContain("a thread is left");
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void data_that_is_written_under_one_locale_opens_under_another(boolean isNative)
@@ -94,13 +107,18 @@ class OtherJvmTest {
   }
 
   private String run(int times, String... options) throws Exception {
+    return run(CounterService.class, times, options);
+  }
+
+  private String run(Class<?> service, int times, String... options) throws Exception {
     return java(
         List.of(options),
         "-cp",
         CLASS_PATH,
         Reloader.class.getName(),
         classPathOfService(),
-        "" + times);
+        "" + times,
+        service.getName());
   }
 
   private String classPathOfService() {

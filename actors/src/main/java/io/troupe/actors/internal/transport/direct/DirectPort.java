@@ -37,6 +37,7 @@ import troupe.shaded.io.netty.channel.nio.NioIoHandler;
 import troupe.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import troupe.shaded.io.netty.handler.codec.LengthFieldBasedFrameDecoder;
 import troupe.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import troupe.shaded.io.netty.util.concurrent.FastThreadLocal;
 
 /**
  * The port at which other nodes connect to this one, and from which it connects to them. One thread
@@ -46,6 +47,12 @@ import troupe.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 public final class DirectPort implements AutoCloseable {
   /** Before each frame stands its length. */
   static final int LENGTH_BYTES = Integer.BYTES;
+
+  static {
+    // Netty's listener for the flight recorder would keep the application's class loader for ever.
+    // Only Troupe's own copy of Netty reads this name, which troupe-shaded gives it.
+    System.getProperties().putIfAbsent("io.troupe.netty.jfr.enabled", "false");
+  }
 
   /** The budgets of memory were measured with this allocator, which is not the default. */
   static final ByteBufAllocator BUFFERS = PooledByteBufAllocator.DEFAULT;
@@ -123,8 +130,20 @@ public final class DirectPort implements AutoCloseable {
 
   static DirectPort open(
       DirectSettings settings, ActorSystem<?> system, Duration lease, Resolver resolver) {
-    return new DirectPort(
-        settings, (ExtendedActorSystem) Adapter.toClassic(system), lease, resolver);
+    try {
+      return new DirectPort(
+          settings, (ExtendedActorSystem) Adapter.toClassic(system), lease, resolver);
+    } finally {
+      leaveNothingOnThisThread();
+    }
+  }
+
+  /**
+   * The application's thread may outlive its class loader, which Netty's thread-local values would
+   * then keep.
+   */
+  private static void leaveNothingOnThisThread() {
+    FastThreadLocal.removeAll();
   }
 
   /** Returns what other nodes need to know to connect. */
@@ -268,5 +287,6 @@ public final class DirectPort implements AutoCloseable {
   private void close(Optional<Channel> listening) {
     listening.ifPresent(channel -> channel.close().awaitUninterruptibly());
     loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(2, TimeUnit.SECONDS);
+    leaveNothingOnThisThread();
   }
 }

@@ -44,6 +44,9 @@ final class BlockedCallers {
 
   /** Returns what {@code code} returns, which may block. */
   <T> T run(Supplier<T> code) {
+    if (!ForkJoinTask.inForkJoinPool() && !(Thread.currentThread() instanceof Extra)) {
+      return code.get(); // a value on an application's thread would keep its class loader
+    }
     Watched thread = current.get();
     if (thread.isInCall()) {
       return code.get();
