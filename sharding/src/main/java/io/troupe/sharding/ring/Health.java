@@ -125,7 +125,9 @@ public record Health(
     if (!canMove) {
       problems.add("the group ring has no majority: no node can join, be drained or be replaced");
     }
-    RackRisk.in(report).forEach(finding -> problems.add(finding.summary()));
+    if (report != null) { // programs of earlier releases pass null in their tests
+      RackRisk.in(report).forEach(finding -> problems.add(finding.summary()));
+    }
     return problems.stream().map(FindingCode::ofLine).toList();
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes that hold each shard, as the ring group has decided. Shards are numbered from 0.
@@ -64,10 +65,7 @@ public record Placement(
         moved,
         isCurrent,
         refilled,
-        Stream.concat(table.replicas().stream(), moves.values().stream())
-            .mapToInt(List::size)
-            .max()
-            .orElseThrow());
+        mostReplicas(table, moves));
   }
 
   /** Creates a placement in which no node is being refilled. */
@@ -114,5 +112,14 @@ public record Placement(
   /** Returns whether a node holds a shard, or the shard is moving to it. */
   public boolean needs(NodeId node, int shard) {
     return nodesOf(shard).contains(node) || moves.getOrDefault(shard, List.of()).contains(node);
+  }
+
+  /** Programs of earlier releases pass null for the table in their tests. */
+  private static int mostReplicas(@Nullable ShardTable table, Map<Integer, List<NodeId>> moves) {
+    return Stream.concat(
+            table == null ? Stream.empty() : table.replicas().stream(), moves.values().stream())
+        .mapToInt(List::size)
+        .max()
+        .orElse(0);
   }
 }

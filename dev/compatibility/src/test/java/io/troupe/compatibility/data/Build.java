@@ -3,13 +3,17 @@ package io.troupe.compatibility.data;
 import java.io.File;
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 
@@ -28,9 +32,11 @@ public record Build(List<Path> classPath, List<String> options) {
   /** The class data archives that this JVM has found or written. Guards their writing. */
   private static final Set<Path> ARCHIVES = new HashSet<>();
 
+  private static final Map<Release, List<Path>> JARS = new ConcurrentHashMap<>();
+
   /** Builds the release from the git history, unless the cache of the builder has it. */
   public static Build of(Release release) throws Exception {
-    List<Path> jars = Files.readAllLines(listOfJars(release)).stream().map(Path::of).toList();
+    List<Path> jars = jarsOf(release);
     Build build =
         new Build(jars, OPTIONS)
             .withClasses(placeOf(Assertions.class))
@@ -39,6 +45,15 @@ public record Build(List<Path> classPath, List<String> options) {
     return release.equals(Release.LATEST)
         ? build.withArchive(jars.get(0).resolveSibling(ClassArchive.fileName()), true)
         : build;
+  }
+
+  /** Returns a class loader with the jars of a release, and with no class of this build. */
+  public static URLClassLoader loaderOf(Release release) throws Exception {
+    List<URL> urls = new ArrayList<>();
+    for (Path jar : jarsOf(release)) {
+      urls.add(jar.toUri().toURL());
+    }
+    return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
   /** Has the jars before the directories, as only those can be archived. */
@@ -61,6 +76,14 @@ public record Build(List<Path> classPath, List<String> options) {
       ARCHIVES.add(archive);
     }
     return withOptions("-XX:SharedArchiveFile=" + archive);
+  }
+
+  /** Runs the builder only once for each release in this JVM. */
+  public static List<Path> jarsOf(Release release) throws IOException, InterruptedException {
+    if (!JARS.containsKey(release)) {
+      JARS.put(release, Files.readAllLines(listOfJars(release)).stream().map(Path::of).toList());
+    }
+    return JARS.get(release);
   }
 
   private static Path listOfJars(Release release) throws IOException, InterruptedException {
