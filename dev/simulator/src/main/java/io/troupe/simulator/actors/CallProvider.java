@@ -1,6 +1,8 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.sharding.DurableCall;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.spi.StoreListener;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -20,7 +22,11 @@ final class CallProvider {
   /** A scheduler may end an attempt so much before its timeout. */
   private static final Duration TICK = Duration.ofMillis(20);
 
-  private record Attempt(CallKind kind, NodeProcess process, long timeoutNanos) {}
+  /**
+   * @param timeoutsBefore those that the process had counted for the kind when the attempt began
+   */
+  private record Attempt(
+      CallKind kind, NodeProcess process, long timeoutNanos, long timeoutsBefore) {}
 
   private final StoreSimulation world;
   private final RandomGenerator random;
@@ -29,6 +35,7 @@ final class CallProvider {
   private final IdentityHashMap<CompletableFuture<String>, Attempt> underWay =
       new IdentityHashMap<>();
   private final Map<Integer, Long> latestTerms = new HashMap<>();
+  private final Map<NodeProcess, Timeouts> timeouts = new HashMap<>();
   private long downUntilNanos;
 
   CallProvider(StoreSimulation world, RandomGenerator random) {
@@ -96,11 +103,18 @@ final class CallProvider {
       }
     }
     long timeoutNanos = nanosAt(process) + CallKind.TIMEOUT.minus(TICK).toNanos();
-    underWay.put(answer, new Attempt(kind, process, timeoutNanos));
-    long count =
+    timeouts.keySet().removeIf(NodeProcess::isOver);
+    long timeoutsNow = timeouts.computeIfAbsent(process, Timeouts::new).of(kind);
+    underWay.put(answer, new Attempt(kind, process, timeoutNanos, timeoutsNow));
+    List<Attempt> open =
         underWay.values().stream()
             .filter(it -> it.kind() == kind && it.process().equals(process))
-            .count();
+            .toList();
+    if (open.size() > 2 * CallKind.AT_ONCE) {
+      world.fail("I85", "%s keeps %d stages of %s".formatted(process.node(), open.size(), kind));
+    }
+    // A stage outlives its timeout, so only those since the last timeout are surely under way.
+    long count = open.stream().filter(it -> it.timeoutsBefore() == timeoutsNow).count();
     if (count > CallKind.AT_ONCE) {
       world.fail("I85", "%s has %d attempts of %s".formatted(process.node(), count, kind));
     } else if (count == CallKind.AT_ONCE) {
@@ -108,9 +122,34 @@ final class CallProvider {
     }
   }
 
-  /** An attempt counts until its stage is cancelled, also past its timeout. */
+  /** Counts the timeouts of one process, by their kinds. */
+  private static final class Timeouts implements StoreListener {
+    private final Map<String, Long> counts = new HashMap<>();
+
+    private Timeouts(NodeProcess process) {
+      StoreNode.get(process.system()).run().measurements().addListener(this);
+    }
+
+    @Override
+    public void callAttempted(String kind, boolean hasFailed, long nanos) {
+      if (hasFailed && nanos >= CallKind.TIMEOUT.minus(TICK).toNanos()) {
+        counts.merge(kind, 1L, Long::sum);
+      }
+    }
+
+    private long of(CallKind kind) {
+      return counts.getOrDefault(kind.name(), 0L);
+    }
+  }
+
   private void noteCancelled(Attempt attempt) {
     world.countIf(nanosAt(attempt.process()) >= attempt.timeoutNanos(), CallCase.ATTEMPT_TIMED_OUT);
+  }
+
+  /** Errs towards yes, if another attempt of the kind has timed out meanwhile. */
+  private boolean hasTimedOut(Attempt attempt) {
+    return Objects.requireNonNull(timeouts.get(attempt.process())).of(attempt.kind())
+        > attempt.timeoutsBefore();
   }
 
   private long nanosAt(NodeProcess process) {
@@ -127,12 +166,14 @@ final class CallProvider {
   private void answer(
       NodeProcess process, CallRecord call, int percent, CompletableFuture<String> answer) {
     call.attemptsAtProvider--;
-    underWay.remove(answer);
+    Attempt attempt = underWay.remove(answer);
     if (percent >= 22) {
       decide(call);
     }
     if (process.isOver()) {
       return;
+    } else if (attempt != null && percent < 32 && hasTimedOut(attempt)) {
+      answer.cancel(false); // a plain failure, as the node would ignore a late pause
     } else if (percent < 10) {
       world.count(CallCase.PAUSE_NAMED);
       Duration pause = Duration.ofMillis(random.nextLong(10_000));
