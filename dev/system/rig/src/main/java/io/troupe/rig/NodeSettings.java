@@ -27,12 +27,20 @@ public final class NodeSettings {
       pekko.persistence.state.plugin = troupe.sharding.durable-state
       """;
 
-  /** Of each node of a {@link Rig}. The samples need Java serialization. */
+  /**
+   * Of each node of a {@link Rig}. The samples need Java serialization. For each node that asks to
+   * join, Pekko copies all settings that are not sensitive. No check of a join reads the sections
+   * that are named here, and copying them takes a tenth of the CPU of a short test.
+   */
   static final String USUAL =
       PLUGINS
           + """
           pekko.actor { allow-java-serialization = on, warn-about-java-serializer-usage = off }
           pekko.actor.testkit.typed.filter-leeway = 30s
+          pekko.cluster.configuration-compatibility-check.sensitive-config-paths.rig = [
+            pekko.actor, pekko.http, pekko.io, pekko.management, pekko.persistence, pekko.remote
+            pekko.serialization, pekko.ssl-config, pekko.stream, ssl-config
+          ]
           """;
 
   private NodeSettings() {}

@@ -2,7 +2,6 @@ package io.troupe.sharding.conformance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.internal.entity.ShardingKeys;
@@ -23,6 +22,7 @@ import org.apache.pekko.cluster.sharding.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Nothing that Pekko offers is ignored in silence, and the manual lists what differs. */
 class ListOfDifferencesTest {
@@ -30,13 +30,13 @@ class ListOfDifferencesTest {
       ShardingKeys.IGNORED.stream().map(ShardingKeys.Ignored::name).toList();
 
   private static Set<String> declared() {
-    return new ClassFileImporter()
-        .importPackagesOf(Cases.class).stream()
-            .flatMap(type -> type.getMethods().stream())
-            .flatMap(method -> method.tryGetAnnotationOfType(Case.class).stream())
-            .flatMap(annotation -> Arrays.stream(annotation.differs()))
-            .map(key -> key.replace(ShardingKeys.PREFIX, ""))
-            .collect(Collectors.toSet());
+    return ReflectionSupport.streamAllClassesInPackage(
+            Cases.class.getPackageName(), Cases.class::isAssignableFrom, name -> true)
+        .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+        .flatMap(method -> Stream.ofNullable(method.getAnnotation(Case.class)))
+        .flatMap(annotation -> Arrays.stream(annotation.differs()))
+        .map(key -> key.replace(ShardingKeys.PREFIX, ""))
+        .collect(Collectors.toSet());
   }
 
   @Test
