@@ -2,15 +2,14 @@ package io.troupe.sharding.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.history.Adversary.Trouble;
 import io.troupe.testkit.multijvm.Disruption;
-import io.troupe.testkit.multijvm.RandomDisruptions;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -46,11 +45,41 @@ class EntityHistoryTest {
   private Path directory = Path.of("");
 
   @Test
+  @Tag("ci")
+  void what_clients_see_of_entities_is_linearizable_through_a_cut_a_pause_and_a_kill_of_all() {
+    check(
+        "",
+        (nodes, random) ->
+            Stream.of(
+                Disruption.cut("node-1", nodes.network().linksOf("node-1")),
+                Disruption.pause(List.of(nodes.jvms().get(1))),
+                Disruption.kill(nodes.jvms())));
+  }
+
+  @Test
   @Tag("soak")
   void what_clients_see_of_entities_is_linearizable_whatever_is_done_to_the_nodes() {
+    check(
+        " -Psoak -Dtroupe.soak.seconds=" + seconds,
+        (nodes, random) -> {
+          long untilNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
+          return Stream.generate(nodes.randomFaults(random)::next)
+              .takeWhile(fault -> System.nanoTime() - untilNanos < 0);
+        });
+  }
+
+  /** Chooses the faults of a run, when the nodes have started. */
+  private interface Faults {
+    Stream<Disruption> of(HistoryNodes nodes, Random random);
+  }
+
+  /**
+   * @param options of Maven, which repeat the test
+   */
+  private void check(String options, Faults faults) {
     HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     try {
-      Findings findings = run();
+      Findings findings = run(faults);
       System.out.println("Entities, seed " + seed);
 
       findings.assertLinearizable(directory);
@@ -58,53 +87,52 @@ class EntityHistoryTest {
       assertThat(findings.answersByNode()).containsOnlyKeys(HistoryNodes.FOUNDERS);
       assertThat(findings.readsInTrouble()).isPositive();
     } catch (IOException | RuntimeException | AssertionError e) {
-      throw new AssertionError(howToRepeat(), e);
+      throw new AssertionError(howToRepeat(options), e);
     }
   }
 
-  private Findings run() {
+  /** The seed decides what happens to which node for how long; the rest is up to the machine. */
+  private Findings run(Faults faults) {
     try (HistoryNodes nodes =
         new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, STUBBORN_LEADERS)) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitWrites(nodes.jvms());
-      List<Trouble> troubles = breakAnything(nodes, notebooks);
+      Adversary adversary = new Adversary(nodes);
+      Random random = new Random(seed);
+      faults
+          .of(nodes, random)
+          .forEachOrdered(fault -> cause(fault, adversary, nodes, notebooks, random));
       nodes.end();
-      return new Findings(notebooks.all(), troubles);
+      return new Findings(notebooks.all(), adversary.troubles());
     }
   }
 
-  /**
-   * Causes one fault after another. After each fault, clients on every node must write again. The
-   * seed decides what happens to which node for how long; the rest is up to the machine.
-   */
-  private List<Trouble> breakAnything(HistoryNodes nodes, Notebooks notebooks) {
-    Adversary adversary = new Adversary(nodes);
-    Random random = new Random(seed);
-    RandomDisruptions faults = nodes.randomFaults(random);
-    long untilNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
-    while (System.nanoTime() - untilNanos < 0) {
-      Disruption fault = faults.next();
-      Duration length = Duration.ofMillis(random.nextInt(FAULT_MILLIS_MIN, FAULT_MILLIS_MAX));
-      // Only nodes that lead a shard can do much wrong.
-      notebooks.awaitAnswersOf(
-          nodes.jvms().stream().filter(jvm -> fault.victims().contains(jvm.name())).toList());
-      nodes.say(NodeMain.FAULT_COMES);
-      Waiting.pause(Duration.ofMillis(random.nextInt(WARNING_MILLIS_MAX)).toNanos());
-      adversary.cause(List.of(fault), length);
-      nodes.unsay(NodeMain.FAULT_COMES);
-      notebooks.awaitWrites(nodes.jvms());
-      Waiting.pause(Duration.ofMillis(random.nextInt(CALM_MILLIS_MAX)).toNanos());
-    }
-    return adversary.troubles();
+  /** After the fault, clients on every node must write again. */
+  private static void cause(
+      Disruption fault,
+      Adversary adversary,
+      HistoryNodes nodes,
+      Notebooks notebooks,
+      Random random) {
+    Duration length = Duration.ofMillis(random.nextInt(FAULT_MILLIS_MIN, FAULT_MILLIS_MAX));
+    // Only nodes that lead a shard can do much wrong.
+    notebooks.awaitAnswersOf(
+        nodes.jvms().stream().filter(jvm -> fault.victims().contains(jvm.name())).toList());
+    nodes.say(NodeMain.FAULT_COMES);
+    Waiting.pause(Duration.ofMillis(random.nextInt(WARNING_MILLIS_MAX)).toNanos());
+    adversary.cause(List.of(fault), length);
+    nodes.unsay(NodeMain.FAULT_COMES);
+    notebooks.awaitWrites(nodes.jvms());
+    Waiting.pause(Duration.ofMillis(random.nextInt(CALM_MILLIS_MAX)).toNanos());
   }
 
-  private String howToRepeat() {
+  private String howToRepeat(String options) {
     return String.format(
         "seed %d; logs of the nodes, notes of their clients, and perhaps history.html are kept in"
             + " %s; the same again, as far as a seed decides: mvn -B -ntp -pl dev/system/store -am"
-            + " verify -Dtest=EntityHistoryTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
-            + " -Dtroupe.soak.seconds=%d -Dseed=%d",
-        seed, directory, seconds, seed);
+            + " verify -Dtest=EntityHistoryTest -Dsurefire.failIfNoSpecifiedTests=false%s"
+            + " -Dseed=%d",
+        seed, directory, options, seed);
   }
 }
