@@ -123,9 +123,9 @@
     <surefire.forks>1</surefire.forks>
     <!-- Test classes that take long should not begin last, while the other JVMs have no more to do. -->
     <surefire.runOrder>alphabetical</surefire.runOrder>
-    <!-- Which tests run, by JUnit's tags; the profiles "lint", "ci", "soak" and "network" run the others. -->
+    <!-- Which tests run, by JUnit's tags. The profiles "lint", "ci", "full", "soak" and "network" run the others. -->
     <tests.tags></tests.tags>
-    <tests.excludedTags>ci,soak,network,structure</tests.excludedTags>
+    <tests.excludedTags>ci,full,soak,network,structure</tests.excludedTags>
   </properties>
 
   <dependencyManagement>
@@ -655,7 +655,7 @@
     <profile>
       <id>lint</id>
       <properties>
-        <tests.excludedTags>ci,soak,network</tests.excludedTags>
+        <tests.excludedTags>ci,full,soak,network</tests.excludedTags>
       </properties>
       <build>
         <plugins>
@@ -740,21 +740,44 @@
     <profile>
       <id>quick</id>
     </profile>
-    <!-- The longer tests that protect the data, and only those. CI runs them after the others. -->
+    <!-- With -Dtest: the cases of a class in whichever tier they are, but for soaks. -->
+    <profile>
+      <id>chosen-classes</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <tests.excludedTags>soak,network</tests.excludedTags>
+      </properties>
+    </profile>
+     <!-- The longer tests that protect the data, and only those. CI runs them after the others. -->
     <profile>
       <id>ci</id>
       <properties>
         <tests.inMemory>false</tests.inMemory>
         <tests.tags>ci</tests.tags>
+        <tests.excludedTags>full,soak</tests.excludedTags>
+      </properties>
+    </profile>
+
+    <!-- The tests that take seconds, and that CI leaves to .ci/full; and only those. -->
+    <profile>
+      <id>full</id>
+      <properties>
+        <tests.inMemory>false</tests.inMemory>
+        <tests.tags>full</tests.tags>
         <tests.excludedTags>soak</tests.excludedTags>
       </properties>
     </profile>
-    <!-- All long tests, and only those; see docs/internals/testing.md. -->
+
+   <!-- The tests that take minutes, and only those; see docs/internals/testing.md. -->
     <profile>
       <id>soak</id>
       <properties>
         <tests.inMemory>false</tests.inMemory>
-        <tests.tags>ci,soak</tests.tags>
+        <tests.tags>soak</tests.tags>
         <tests.excludedTags></tests.excludedTags>
         <!-- Each uses all cores, and some say how long clients waited. -->
         <tests.concurrent>false</tests.concurrent>

@@ -16,9 +16,32 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  ci:
+  # Each commit gets .ci/run. Once a week, and when started by hand, each step of .ci/full gets a machine too.
+  plan:
     runs-on: ubuntu-24.04
-    timeout-minutes: 110
+    outputs:
+      commands: ${{ steps.list.outputs.commands }}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - id: list
+        run: |
+          {
+            echo run
+            if [[ $GITHUB_EVENT_NAME == schedule || $GITHUB_EVENT_NAME == workflow_dispatch ]]; then
+              .ci/full --list | awk '{ print "full", $1 }'
+            fi
+          } | jq -Rnr '"commands=" + ([inputs] | tojson)' >> "$GITHUB_OUTPUT"
+
+  ci:
+    needs: plan
+    strategy:
+      fail-fast: false
+      matrix:
+        command: ${{ fromJSON(needs.plan.outputs.commands) }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ matrix.command == 'run' && 60 || 300 }}
     steps:
       - uses: actions/checkout@v5
         with:
@@ -39,21 +62,18 @@ jobs:
           key: releases-${{ hashFiles('dev/compatibility/build-releases', 'dev/compatibility/src/test/resources/offered/*/scope.txt') }}
       - name: Make room for MariaDB, which conflicts with the runner's MySQL
         run: sudo apt-get update && sudo apt-get remove -y mysql-server-core-8.0
-      - run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/run
-      - name: Once a week, and when started by hand, run the rest too
-        if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
-        run: |
-          sudo apt-get update && sudo apt-get install -y iproute2 nftables gcc
-          # The profile network needs user namespaces, which Ubuntu restricts.
-          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-          JDK_25_HOME="$JAVA_HOME_25_X64" .ci/full
+      - name: Allow user namespaces, which Ubuntu restricts, for small volumes and real networks
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - if: matrix.command == 'full s3' || matrix.command == 'full kubernetes'
+        uses: mamba-org/setup-micromamba@v2
+      - run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/${{ matrix.command }}
       - name: Keep Troupe's own artifacts out of the cache
         run: rm -rf ~/.m2/repository/io/troupe
       - name: Keep the test reports, which have the seeds
         if: failure() || cancelled() # a job that runs out of time has not printed its steps' output
         uses: actions/upload-artifact@v6
         with:
-          name: test-reports
+          name: test-reports-${{ strategy.job-index }}
           path: |
             **/target/surefire-reports
             **/target/test.log

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The store keeps what a replicated group relies on. */
+@Tag("ci")
 class KeyValueMachineCertificationTest {
   private static final ReplicatedGroup<KvCommand, KvQuery, KvReply> GROUP =
       ReplicatedGroup.of(

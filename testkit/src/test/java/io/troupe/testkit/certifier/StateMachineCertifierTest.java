@@ -13,8 +13,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class StateMachineCertifierTest {
   @Test
   void a_good_machine_is_certified_and_the_certificate_says_how_much_was_tried() {

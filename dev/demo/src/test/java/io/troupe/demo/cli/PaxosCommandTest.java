@@ -7,12 +7,14 @@ import io.troupe.cli.console.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ./troupe paxos propose} as its users call it. */
+@Tag("full")
 class PaxosCommandTest {
   private final Console console = new Console();
 

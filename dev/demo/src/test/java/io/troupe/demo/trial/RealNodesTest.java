@@ -65,7 +65,7 @@ class RealNodesTest {
    * JVMs are nearly all that it costs.
    */
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Timeout(240)
   void whatever_becomes_of_leaders_writes_and_transfers_go_on_and_none_is_lost()
       throws IOException {

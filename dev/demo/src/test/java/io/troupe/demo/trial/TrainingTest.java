@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The launcher goes on silently if the training fails, so only this test would notice. */
-@Tag("ci")
+@Tag("full")
 class TrainingTest {
   @Test
   @Timeout(180)

@@ -11,10 +11,12 @@ import io.troupe.simulator.Target;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A store of four nodes, of which n4 is cut off. */
 @Steps.Given(nodes = 4, settings = "troupe.sharding.replace-after = 21s")
+@Tag("ci")
 class AbsentNodeTest extends StoreSteps {
   private static final Duration STEP = Duration.ofSeconds(4);
 

@@ -60,6 +60,7 @@ class ActorSimulationTest {
 
   /** Only one drawn scenario in about seventy has this. Of two nodes, one is a follower. */
   @Test
+  @Tag("ci")
   void an_old_copy_of_a_disk_is_noticed() {
     FaultPlan calm = FaultPlan.calm();
     List<FaultPlan.Timed> copies =

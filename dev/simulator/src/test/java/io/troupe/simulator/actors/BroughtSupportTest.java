@@ -10,9 +10,11 @@ import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A message from a node that is a majority with its leader brings its own confirmation. */
+@Tag("ci")
 class BroughtSupportTest extends StoreSteps {
   /** The most steps of the leader's node by which its own message follows those from afar. */
   static final int MAX_DELAY = 4;

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Sends and timers whose receivers are busy, stash them, or cannot be reached; in virtual time. */
 @Steps.Given(nodes = 1)
+@Tag("ci")
 class BusyReceiversTest extends StoreSteps {
   private final Tallies tallies = new Tallies("Tally");
 
@@ -25,7 +26,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_backlog_delays_only_its_own_receiver() {
     fanIn(2_000, "add");
     world.await("not all have sent", () -> !tallies.eventsOf("sender1999").isEmpty());
@@ -44,7 +45,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "troupe.sharding.shards = 31")
   void a_send_passes_the_backlog_of_more_receivers_than_have_queues() {
     tell("b", "start");
@@ -72,7 +73,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_receiver_that_stashes_gets_sends_as_quickly_as_plain_messages() {
     IntStream.range(0, 200).forEach(i -> tell("plain", "slow " + i));
     Duration plain = timeUntil("plain", 200);
@@ -83,7 +84,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "pekko.persistence.typed.stash-capacity = 50")
   void sends_wait_in_a_stash_once_and_the_send_that_ends_their_wait_passes_them() {
     fanIn(100, "gated");
@@ -103,7 +104,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "pekko.persistence.typed.stash-capacity = 5")
   void a_send_that_a_full_stash_drops_comes_again() {
     fanIn(10, "gated");
@@ -114,7 +115,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @OwnWorld
   void a_clock_that_was_ahead_puts_no_attempt_off() {
     for (String level : List.of("", "troupe.compatibility.max-level = 3")) {
@@ -150,7 +151,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void timers_keep_their_order_through_a_stash_and_pass_one_that_fails() {
     List<String> timers = IntStream.range(0, 80).mapToObj(i -> "slow " + i).toList();
     tell("a", "timer 0 unhandled");
@@ -161,7 +162,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_large_command_is_read_when_its_turn_has_come() {
     String large = "x".repeat(600);
     tell("a", "timer 0 send total gated " + large);
@@ -175,7 +176,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void the_cause_is_logged_if_a_shard_cannot_store_the_outcome_of_an_attempt() {
     Warnings.of(
         "io.troupe.sharding.internal.entity.delivery",
@@ -193,7 +194,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "troupe.sharding { shards = 2, entities.max-held-messages = 300 }")
   void many_receivers_that_stash_leave_room_for_the_commands_of_others() {
     for (int i = 0; i < 400; i++) {
@@ -211,7 +212,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "pekko.persistence.typed.stash-capacity = 256")
   void the_timer_that_ends_the_wait_passes_any_number_of_stashed_timers() {
     IntStream.range(0, 200).forEach(i -> tell("a", "timer 1000 gated " + i));
@@ -221,7 +222,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void timers_keep_their_order_while_a_slow_entity_works_through_its_stash() {
     List<String> timers = IntStream.range(0, 100).mapToObj(i -> "slower " + i).toList();
     timers.forEach(timer -> tell("a", "timer 1000 " + timer));
@@ -231,7 +232,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void timers_keep_their_order_through_a_long_wait_in_a_stash() {
     List<String> timers = IntStream.range(0, 200).mapToObj(i -> "gated " + i).toList();
     timers.forEach(timer -> tell("a", "timer 1000 " + timer));
@@ -244,7 +245,7 @@ class BusyReceiversTest extends StoreSteps {
   /** Each time has the timers' latest attempts in another order. */
   @ParameterizedTest
   @CsvSource({"3, 2000, 7", "3, 2000, 9", "3, 2000, 38", "32, 10, 20"})
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "troupe.sharding.shards = 2")
   void stashed_timers_keep_their_order_when_a_hand_over_is_called_off(
       int count, int apartMillis, int afterSeconds) {
@@ -269,7 +270,7 @@ class BusyReceiversTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void timers_leave_room_in_a_stash_whose_capacity_the_entity_sets() {
     String id = Tallies.WITH_SMALL_STASH;
     for (int i = 0; i < 80; i++) {

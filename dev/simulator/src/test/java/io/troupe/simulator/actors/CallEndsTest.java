@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The ends of attempts and calls, and what an operator learns of them, in virtual time. */
-@Tag("ci")
+@Tag("full")
 class CallEndsTest extends CallSteps {
   private static final CallPolicy POLICY =
       CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).timeout(ofSeconds(2));

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Calls beside a group that fails, in virtual time. */
-@Tag("ci")
+@Tag("full")
 class CallGroupsTest extends CallSteps {
   private static final DurableCall<String, Void> BY_REQUEST = MAIL.groupedBy(it -> it);
   private static final CallPolicy POLICY =

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Calls under wrong clocks, outages, erasures and failovers, in virtual time. */
-@Tag("ci")
+@Tag("full")
 class CallTroublesTest extends CallSteps {
   private static final CallPolicy POLICY = CallPolicy.backoff(ofSeconds(1), ofSeconds(4));
   private static final CallPolicy SLOW = CallPolicy.backoff(ofHours(1), ofHours(1));

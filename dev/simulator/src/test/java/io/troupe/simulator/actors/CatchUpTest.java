@@ -25,7 +25,7 @@ class CatchUpTest extends GroupSteps {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
-  @Tag("ci")
+  @Tag("full")
   @OwnWorld
   void a_follower_that_needs_a_snapshot_catches_up_while_the_group_is_written_to(int seed) {
     StringBuilder trace = new StringBuilder();

@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The node n2 returns in a new JVM. The table gives it ten or eleven of 31 shards. */
 @Steps.Given(settings = "troupe.sharding.shards = 31")
+@Tag("ci")
 class ColdStartTest extends StoreSteps {
   private static final Duration STEP = Duration.ofMillis(100);
   private static final Optional<NodeId> COLD = Optional.of(new NodeId("n2"));

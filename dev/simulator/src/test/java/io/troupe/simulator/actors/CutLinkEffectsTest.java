@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sends, timers, a view and live queries at both ends of a link that is cut while they work. */
-@Tag("ci")
+@Tag("full")
 class CutLinkEffectsTest extends StoreSteps {
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Relay");
   private static final View<String> VIEW = View.of("letters", String.class);

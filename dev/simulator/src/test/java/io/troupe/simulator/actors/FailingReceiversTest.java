@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sends and timers whose receiver throws, or waits for what cannot come; in virtual time. */
-@Tag("ci")
 @Steps.Given(nodes = 1, settings = Tellers.SETTINGS)
+@Tag("full")
 class FailingReceiversTest extends StoreSteps {
   private static final int SENDERS = 40;
 

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leaders of shards and of the ring group while links are cut, or nodes starve. */
 @Steps.Given(settings = "troupe.sharding.shards = 7")
+@Tag("ci")
 class FitLeadersTest extends StoreSteps {
   private static final String FIVE = "troupe.sharding.founding-nodes = [n1, n2, n3, n4, n5]";
 
@@ -57,7 +58,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_link_that_is_dead_in_one_direction_counts_as_cut() {
     new NetworkFault.CutLink(0, 1, ofSeconds(60).toNanos()).strike(world);
 
@@ -65,7 +66,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(nodes = 5, settings = FIVE)
   void five_nodes_reach_all_entities_while_one_of_them_is_cut_from_another() {
     world.cut(0, 1, ofSeconds(60));
@@ -74,7 +75,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void leaders_stay_on_a_starved_node_that_is_the_only_one_that_all_reach() {
     starve(2, ofSeconds(90));
     world.pass(ofSeconds(10));
@@ -91,7 +92,7 @@ class FitLeadersTest extends StoreSteps {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 2})
-  @Tag("ci")
+  @Tag("full")
   @Given(nodes = 5, settings = FIVE)
   void a_node_is_drained_beside_a_cut_link(int drained) {
     world.cut(0, 1, ofSeconds(600));
@@ -105,7 +106,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_node_that_waits_with_its_stop_for_a_cut_link_serves_both_ends() {
     world.cut(0, 1, ofSeconds(30));
     world.pass(ofSeconds(6));
@@ -118,7 +119,7 @@ class FitLeadersTest extends StoreSteps {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  @Tag("ci")
+  @Tag("full")
   @Given(nodes = 5, settings = FIVE)
   void an_end_of_a_cut_link_restarts(int node) {
     world.cut(0, 1, ofSeconds(600));
@@ -133,7 +134,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(nodes = 5)
   void two_nodes_without_replicas_that_are_cut_from_different_nodes_reach_all_entities() {
     ShardingAdmin admin = world.admin(0);
@@ -147,7 +148,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_node_that_returns_gets_no_shard_while_another_node_has_not_found_it() {
     Callers callers = startCallers();
     world.shutDown(1);
@@ -167,7 +168,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void short_cuts_of_a_link_move_nothing() {
     List<String> leaders = recordLeaders(2);
 
@@ -180,7 +181,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_link_that_flaps_moves_each_shard_once() {
     List<String> leaders = recordLeaders(2);
     long elsewhere = world.shardsAt(2).stream().filter(it -> !prefers(it, 2)).count();
@@ -194,7 +195,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_node_that_dies_or_is_cut_off_from_all_moves_only_its_own_shards() {
     assertMovesOnlyShardsOf(
         1,
@@ -247,7 +248,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_starved_node_keeps_no_shard_of_a_node_that_stops_or_dies() {
     starve(0, ofSeconds(90));
     world.pass(ofSeconds(10));
@@ -265,7 +266,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void load_on_all_nodes_moves_nothing() {
     List<String> leaders = recordLeaders(0);
     for (int node = 0; node < 3; node++) {
@@ -286,7 +287,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "troupe.compatibility.max-level = 4")
   void the_nodes_send_nothing_of_their_fitness_while_an_earlier_release_may_run() {
     world.cut(0, 1, ofSeconds(5));
@@ -296,7 +297,7 @@ class FitLeadersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void idle_nodes_compare_their_fitness_twice_a_minute_also_while_a_node_is_dead() {
     // A question and an answer, from each node to each other.
     assertThat(countNotes(ofSeconds(60))).isBetween(1, 2 * 2 * 6);

@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.Done;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leadership goes round among the nodes while clients at all of them write and read. */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
+@Tag("ci")
 class HandOverTest extends GroupSteps {
   private static final long MILLI = Duration.ofMillis(1).toNanos();
   private static final long FIRST = 2_000 * MILLI;

@@ -10,10 +10,12 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A live query does not write to idle shards for each event, and still skips none (I34). */
 @Steps.Given(settings = "troupe.sharding.shards = " + IdleShardsTest.SHARDS)
+@Tag("ci")
 class IdleShardsTest extends StoreSteps {
   static final int SHARDS = 7;
   private static final int READER = 0;

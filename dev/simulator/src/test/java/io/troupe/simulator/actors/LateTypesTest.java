@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** The leaders of shards while the nodes differ in their entity types. */
 @Steps.Given(settings = "troupe.sharding.shards = 7")
+@Tag("ci")
 class LateTypesTest extends StoreSteps {
 
   @Test
@@ -28,7 +29,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "troupe.compatibility.max-level = 3")
   void a_restarted_node_also_waits_among_nodes_that_do_not_say_what_they_use() {
     startLate();
@@ -46,7 +47,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_node_that_shuts_down_hands_over_to_the_node_that_has_the_type() {
     Callers late = new Callers(world, "Late").startTypeOn(0, 1, 2);
     restart(1);
@@ -78,7 +79,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void an_added_type_is_served_by_its_first_node_although_that_lacks_a_removed_worker() {
     startWorkers(0, 16, new HashSet<>());
     startWorkers(1, 16, new HashSet<>());
@@ -94,7 +95,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void added_workers_run_on_their_first_node_and_move_only_their_own_shards() {
     Set<Integer> started = new HashSet<>();
     List<String> leaders = recordLeaders(0);
@@ -107,7 +108,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_removed_type_holds_shards_back_only_while_it_gets_messages() {
     Callers removed = new Callers(world, "Removed").startTypeOn(0, 1, 2);
     restart(1);
@@ -124,7 +125,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void leaders_rest_and_health_names_the_types_if_no_node_has_all_that_get_messages() {
     new Callers(world, "Removed").startTypeOn(0, 1).keepSendingFrom(0);
     new Callers(world, "Added").startTypeOn(2).keepSendingFrom(2);
@@ -139,7 +140,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(
       settings =
           "troupe.sharding { replicas = 1, leave-timeout = 0 }\n"
@@ -157,7 +158,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(nodes = 4, settings = "troupe.sharding.replicas = 1")
   void a_shard_does_not_move_to_nodes_that_are_all_still_starting_their_types() {
     Callers late = new Callers(world, "Late").startTypeOn(0, 1, 2, 3);
@@ -180,7 +181,7 @@ class LateTypesTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "troupe.sharding.replicas = 1")
   void a_drained_node_gives_up_its_shards_although_it_alone_has_a_busy_type() {
     new Callers(world, "Removed").startTypeOn(0).keepSendingFrom(0);

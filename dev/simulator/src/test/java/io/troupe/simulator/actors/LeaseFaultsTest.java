@@ -16,10 +16,12 @@ import org.apache.pekko.cluster.typed.SingletonActor;
 import org.apache.pekko.coordination.lease.LeaseTimeoutException;
 import org.apache.pekko.coordination.lease.javadsl.Lease;
 import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leases and singletons through single faults, in virtual time. */
 @Steps.Given(settings = LeaseFaultsTest.SETTINGS)
+@Tag("ci")
 class LeaseFaultsTest extends StoreSteps {
   private static final String NAME = "billing";
   static final String SETTINGS =

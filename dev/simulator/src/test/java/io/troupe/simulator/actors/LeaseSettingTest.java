@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * with the default lease sends the same bytes as one of an earlier release.
  */
 @Steps.Given(settings = "raft.leases = on, preferred-leader = n1")
+@Tag("ci")
 class LeaseSettingTest extends GroupSteps {
   private static final int DEFAULT = 600;
   private static final int LONG = 3_000;

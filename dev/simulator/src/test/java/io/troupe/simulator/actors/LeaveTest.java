@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes that end by their coordinated shutdown, without asking first (L12). */
 @Steps.Given(settings = "troupe.sharding.shards = " + LeaveTest.SHARDS)
+@Tag("ci")
 class LeaveTest extends StoreSteps {
 
   static final int SHARDS = 7;
@@ -129,7 +130,6 @@ class LeaveTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(nodes = 5)
   void a_node_that_has_not_met_its_peers_yet_does_not_take_them_for_stopped() {
     world.shutDown(4);
@@ -145,7 +145,6 @@ class LeaveTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(nodes = 5, settings = "troupe.sharding.moves-at-once = 1")
   void the_moves_go_on_if_one_of_the_last_three_members_dies() {
     world.shutDown(3);
@@ -158,7 +157,6 @@ class LeaveTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(nodes = 8)
   void all_voters_of_the_ring_group_can_leave_together() {
     List<Integer> voters = placement().ringVoters().stream().map(world.nodes()::indexOf).toList();
@@ -169,7 +167,6 @@ class LeaveTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(nodes = 8)
   void a_voter_that_was_down_while_all_other_voters_left_finds_the_store() {
     returnAfterOtherVotersLeft(
@@ -181,7 +178,6 @@ class LeaveTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(nodes = 8, settings = "troupe.sharding.replicas = 5")
   void two_voters_that_were_cut_off_and_know_only_each_other_find_the_store() {
     returnAfterOtherVotersLeft(2, world::cutOff);
@@ -203,7 +199,6 @@ class LeaveTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(settings = "troupe.sharding.replicas = 1")
   void a_shard_with_one_replica_moves_before_its_node_stops() {
     world.shutDown(2);
@@ -212,14 +207,12 @@ class LeaveTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void no_orderly_leave_takes_a_majority() {
     ActorSimulations.LEAVES.runSeeds(1, 3);
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void a_plan_between_the_removals_of_four_nodes_takes_no_majority() {
     ActorSimulations.LEAVES.runSeeds(803546898, 1);

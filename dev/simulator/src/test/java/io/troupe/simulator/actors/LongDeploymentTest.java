@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two releases run side by side for longer than a shard keeps a view that its leader lacks. */
-@Tag("ci")
 @Steps.Given(settings = "troupe.sharding { shards = 3, views.drop-after = 10s }")
+@Tag("full")
 class LongDeploymentTest extends StoreSteps {
   private static final View<String> VIEW = View.of("words", String.class);
   private static final EntityTypeKey<String> KEPT = EntityTypeKey.create(String.class, "Kept");

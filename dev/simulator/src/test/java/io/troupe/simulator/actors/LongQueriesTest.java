@@ -19,10 +19,12 @@ import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queries that read much take turns, and read each page once. */
 @Steps.Given(settings = "troupe.sharding.shards = " + LongQueriesTest.SHARDS)
+@Tag("ci")
 class LongQueriesTest extends StoreSteps {
   static final int SHARDS = 7;
 

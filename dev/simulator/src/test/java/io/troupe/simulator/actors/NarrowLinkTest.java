@@ -6,10 +6,12 @@ import io.troupe.actors.GroupStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The third node has missed 8 MB, and returns behind a link of 20 Mbit/s. */
+@Tag("full")
 class NarrowLinkTest extends StoreSteps {
   private static final int STATES = 200;
   private static final int STATE_BYTES = 40_000;

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entities and their view, beside unusual ids and other actors with the same persistence ids. */
+@Tag("ci")
 class OutsidersTest extends StoreSteps {
   private static final List<String> PIECES =
       List.of("a", "|", "%7C", " ", "+", "/", "\0", "é", "😀", "$");
@@ -89,7 +90,7 @@ class OutsidersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_view_opens_after_the_restore_of_an_id_that_was_cleaned_up_and_used_again(
       @TempDir Path backups) {
     cleanUpAndRestore(backups.toUri());
@@ -98,7 +99,7 @@ class OutsidersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "pekko.persistence.snapshot-store.plugin = pekko.persistence.no-snapshot-store")
   void a_restore_names_such_an_entity_if_its_snapshots_are_in_another_plugin(
       @TempDir Path backups) {
@@ -154,7 +155,7 @@ class OutsidersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void an_entity_whose_id_is_too_long_for_rows_is_left_out_and_goes_on_working() {
     String id = "long" + "x".repeat(1_116);
     diaries.start(false).write(id, "a");
@@ -175,7 +176,7 @@ class OutsidersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   @Given(settings = "troupe.compatibility.max-level = 4")
   void a_view_that_lacks_a_long_id_at_level_4_stays_open_at_level_5_and_names_it() {
     diaries.start(false).write("long" + "x".repeat(2_000), "a");
@@ -233,7 +234,7 @@ class OutsidersTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void for_any_ids_and_histories_the_view_equals_the_function_of_the_recovered_states() {
     long seed = Long.getLong("seed", 1);
     System.out.println("OutsidersTest: -Dseed=" + seed);

@@ -14,9 +14,11 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.EntityContext;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.typed.EventEnvelope;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Shards lie where the founders want them, and then follow the nodes that come and leave. */
+@Tag("ci")
 class PlacesTest extends StoreSteps {
   private static final int SHARDS = 7;
   private static final int SHARE = SHARDS * 3 / 4;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 /** With remembered entities, those that run are exactly those that the next leader starts. */
 @Steps.Given(
     settings = "pekko.cluster.sharding { remember-entities = on, entity-restart-backoff = 100ms }")
+@Tag("ci")
 class RememberedTest extends StoreSteps {
   private static final Duration REST = Duration.ofSeconds(2);
   private static final List<String> MESSAGES = List.of("work", "passivate", "stop");
@@ -56,7 +57,7 @@ class RememberedTest extends StoreSteps {
     tellAndHandOver(12);
   }
 
-  @Tag("ci")
+  @Tag("full")
   @Test
   void the_same_entities_run_after_each_of_many_hand_overs() {
     tellAndHandOver(50);

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several faults at once, and their repair. */
+@Tag("ci")
 class RepairSimulationTest {
 
   /** The first seed loses two disks and damages the third; the second damages crosswise. */
@@ -34,7 +35,6 @@ class RepairSimulationTest {
 
   /** Two disks of the ring group are lost before the node that is to join it has any entry. */
   @Test
-  @Tag("ci")
   void a_ring_group_that_stopped_in_a_change_of_members_is_recovered() {
     Coverage coverage = REPAIRS.run(223).coverage();
 
@@ -43,20 +43,17 @@ class RepairSimulationTest {
 
   /** Two damaged states take turns as the leader, and the third is stale. */
   @Test
-  @Tag("ci")
   void health_does_not_advise_to_wait_for_a_shard_that_is_whole_nowhere() {
     assertThatNoException().isThrownBy(() -> REPAIRS.run(268));
   }
 
   /** The only whole state has just been saved from a damaged database, and has seen no election. */
   @Test
-  @Tag("ci")
   void health_advises_no_restore_for_a_shard_whose_whole_state_has_just_come_back() {
     assertThatNoException().isThrownBy(() -> REPAIRS.run(112396686));
   }
 
   @Test
-  @Tag("ci")
   void a_node_without_replicas_is_whole_again_after_its_database_was_rebuilt() {
     assertThatNoException().isThrownBy(() -> REPAIRS.run(814545095));
   }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Changes of the number of replicas, and faults in the middle of them (L15). */
 @Steps.Given(
     settings = "troupe.sharding { moves-at-once = 2, shards = " + ReplicaCountTest.SHARDS + " }")
+@Tag("ci")
 class ReplicaCountTest extends StoreSteps {
   static final int SHARDS = 5;
 
@@ -67,7 +68,6 @@ class ReplicaCountTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(nodes = 5)
   void two_survivors_recover_a_store_that_was_being_lowered() {
     change(5);
@@ -94,7 +94,6 @@ class ReplicaCountTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @Given(settings = "troupe.sharding.replicas = 1")
   void one_replica_becomes_three_and_three_become_one() {
     for (int replicas : List.of(3, 1)) {
@@ -104,21 +103,18 @@ class ReplicaCountTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void no_step_costs_a_shard_its_majority() {
     ActorSimulations.REPLICA_FAULTS.runSeeds(0, Fault.values().length);
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void a_leader_may_die_with_a_step_that_is_appended_and_not_committed() {
     ActorSimulations.REPLICA_FAULTS.runSeeds(814545420, 1);
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void the_first_node_may_lose_its_disk() {
     ActorSimulations.REPLICA_FAULTS.runSeeds(805019024, 1);

@@ -13,12 +13,14 @@ import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.persistence.query.Offset;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A replica of shard 0 has got a snapshot, and takes long to read it. Nobody waits for that. */
 @Steps.Given(settings = RestoringReplicaTest.SETTINGS)
+@Tag("ci")
 class RestoringReplicaTest extends StoreSteps {
   static final String SETTINGS =
       "troupe.sharding.raft { snapshot-after-bytes = 1, retained-bytes = 0, max-log-bytes = 4KiB }";

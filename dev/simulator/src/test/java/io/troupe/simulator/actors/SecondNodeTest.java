@@ -6,10 +6,12 @@ import io.troupe.sharding.ring.Placement;
 import io.troupe.simulator.Loss;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One or two nodes have joined a sole founder, and go away again. */
 @Steps.Given(nodes = 2, settings = "troupe.sharding.founding-nodes = [n1]")
+@Tag("ci")
 class SecondNodeTest extends StoreSteps {
   @Override
   void prepare() {

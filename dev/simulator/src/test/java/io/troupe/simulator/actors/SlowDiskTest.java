@@ -19,6 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A few clients, who ask again when they are answered, and disks that are twenty times as slow. */
+@Tag("ci")
 class SlowDiskTest {
   private static final long MILLI = 1_000_000;
   private static final DiskProfile DISK = new DiskProfile(2 * MILLI, MILLI, 0, MILLI);
@@ -26,7 +27,7 @@ class SlowDiskTest {
   private static final long HORIZON = 12_000 * MILLI;
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_leader_with_a_slow_disk_hands_over_once_and_its_group_is_as_fast_as_its_quorum() {
     long usual = run(List.of()).of(Sometimes.PROPOSAL_ACKNOWLEDGED);
     Coverage slow = run(List.of(Target.leaderOr(0)));

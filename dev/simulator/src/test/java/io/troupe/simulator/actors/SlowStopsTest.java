@@ -34,7 +34,7 @@ class SlowStopsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_slow_entity_has_its_time_to_stop_while_other_types_are_served() {
     Callers others =
         comeBack(
@@ -53,7 +53,7 @@ class SlowStopsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void entities_are_served_while_the_slow_workers_of_a_node_that_shuts_down_stop() {
     IntStream.range(0, 3).forEach(node -> startWorkers(node, "slow", ofSeconds(30)));
     Callers others = new Callers(world, "Other").startTypeOn(0, 1, 2).keepSendingFrom(0);
@@ -68,7 +68,7 @@ class SlowStopsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void no_entity_stops_if_the_successor_dies_while_the_workers_stop() {
     Callers others = restart(node -> startWorkers(node, "slow", ofSeconds(5)));
     world.await("no hand-over begins", () -> stopsBegun > 0);
@@ -82,7 +82,7 @@ class SlowStopsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void quick_workers_run_while_slow_ones_stop() {
     restart(
         node -> {
@@ -97,7 +97,7 @@ class SlowStopsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_hand_over_that_fails_is_repeated_with_growing_pauses_and_health_names_it() {
     world.lose(Parcel::hasTimeoutNow);
     Callers others = restart(node -> {});
@@ -112,7 +112,7 @@ class SlowStopsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void an_added_type_does_not_wait_for_the_full_time_of_slow_workers() {
     restart(node -> startWorkers(node, "slow", ofSeconds(30)));
     world.await("no hand-over begins", () -> stopsBegun > 0);

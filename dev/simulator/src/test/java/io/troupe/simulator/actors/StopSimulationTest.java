@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Operators who stop the nodes that health names. */
+@Tag("ci")
 class StopSimulationTest {
   private static final int MAX_SEEDS = 10;
 
@@ -21,7 +22,6 @@ class StopSimulationTest {
   }
 
   @Test
-  @Tag("ci")
   void a_crash_after_a_repeated_replacement_costs_no_group_its_majority() {
     STOPS.run(819245200);
   }

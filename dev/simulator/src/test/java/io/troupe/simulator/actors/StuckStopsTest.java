@@ -26,11 +26,13 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nothing waits for good, or in silence, for an actor that misses its stop message. */
+@Tag("ci")
 class StuckStopsTest extends StoreSteps {
   private static final EntityTypeKey<String> SLOW = EntityTypeKey.create(String.class, "Slow");
   private static final Duration SOON = Duration.ofSeconds(3);

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** Backups of real actors in virtual time, with one fault at a time. */
+@Tag("ci")
 class TakingBackupsTest extends StoreSteps {
   private static final String SLOW = "troupe.sharding.backup.max-rate = 64 KiB\n";
 
@@ -177,7 +178,6 @@ class TakingBackupsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void the_newest_moment_is_never_older_than_20_s_while_a_full_backup_takes_two_minutes() {
     run(
@@ -209,7 +209,6 @@ class TakingBackupsTest extends StoreSteps {
 
   @ParameterizedTest
   @ValueSource(strings = {"target", "elsewhere"})
-  @Tag("ci")
   @OwnWorld
   void increments_go_on_during_a_full_backup_of_the_operator_and_leave_a_scrub_its_turn(
       String name) {
@@ -239,7 +238,6 @@ class TakingBackupsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void the_schedule_takes_a_new_key_without_a_restart_and_writes_nothing_with_a_wrong_one()
       throws IOException {
@@ -269,7 +267,6 @@ class TakingBackupsTest extends StoreSteps {
   }
 
   @Test
-  @Tag("ci")
   @OwnWorld
   void with_a_key_nothing_is_written_while_a_node_of_an_earlier_release_may_run()
       throws IOException {

@@ -21,10 +21,12 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A caller's entity does not queue for a permit behind entities that nobody has asked for. */
+@Tag("full")
 class UnaskedRecoveriesTest extends StoreSteps {
   private static final EntityTypeKey<String> ALARM = EntityTypeKey.create(String.class, "Alarm");
   private static final int PERMITS = 50;

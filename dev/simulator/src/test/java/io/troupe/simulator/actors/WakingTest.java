@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Hundreds of groups at rest on three nodes. The node n1 leads them all. */
+@Tag("full")
 class WakingTest {
   private static final int GROUPS = 400;
   private static final int LAST = GROUPS - 1;
@@ -151,7 +152,6 @@ class WakingTest {
   }
 
   @Test
-  @Tag("ci")
   void a_write_that_ends_the_delay_does_not_go_to_the_frozen_leader() {
     new World(
             world -> {
@@ -169,7 +169,6 @@ class WakingTest {
   }
 
   @Test
-  @Tag("ci")
   void both_survivors_lead_half_of_the_groups_also_if_only_one_is_asked() {
     new World(
             world -> {

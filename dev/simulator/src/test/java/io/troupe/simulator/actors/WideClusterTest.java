@@ -35,7 +35,7 @@ class WideClusterTest {
   private long changes;
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_store_grows_loses_a_rack_and_is_backed_up() {
     live(8, 10, 61);
   }

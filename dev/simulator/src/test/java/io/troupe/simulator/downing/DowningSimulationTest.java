@@ -9,12 +9,14 @@ import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole clusters, in chosen cases and under random faults. Each run checks E1 to E4. */
+@Tag("ci")
 class DowningSimulationTest {
   private static final int LONG = 5 * DOWN_AFTER;
   private static final Placement THREE = Letters.placement("abc", List.of("abc", "abc"), Map.of());

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("full")
 class HuntTest {
   private static final Duration PATIENCE = Duration.ofMinutes(5);
 
@@ -86,7 +87,6 @@ class HuntTest {
   }
 
   @Test
-  @Tag("ci")
   void a_run_that_hangs_fails_and_the_next_one_passes() throws IOException {
     try (WorkerJvm jvm = faulty()) {
       assertThat(jvm.run(RAFT.label(), 0, Duration.ofSeconds(1)))

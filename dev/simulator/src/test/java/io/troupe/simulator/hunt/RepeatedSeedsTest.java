@@ -32,7 +32,7 @@ class RepeatedSeedsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void so_does_the_store() throws IOException {
     requireSameRuns(List.of(StoreSimulations.STORE));
   }

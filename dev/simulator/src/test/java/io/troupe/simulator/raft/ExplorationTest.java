@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small groups, exhaustively. */
+@Tag("ci")
 class ExplorationTest {
   private static final long MAX_RUNS = 3_000_000;
 

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  * topologies are those of Ng, Haridi and Carbone ("Omni-Paxos: Breaking the Barriers of Partial
  * Connectivity", 2023). {@code -Dtroupe.seeds=N} runs N of each.
  */
+@Tag("ci")
 class PartialConnectivityTest {
   private static final long SEEDS = Long.getLong("troupe.seeds", 3);
   private static final long CUT_NANOS = Duration.ofSeconds(1).toNanos();

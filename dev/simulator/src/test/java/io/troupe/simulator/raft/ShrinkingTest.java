@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What fails is made small, goes on failing, and is replayed by the command that is printed. */
+@Tag("full")
 class ShrinkingTest {
   private record Shrunk(Mutant mutant, Mutant.Finding finding, RecipeShrinking.Result result) {}
 

@@ -15,7 +15,7 @@ class TwoJvmsTest {
   private static final long LAST_SEED = 5;
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void the_same_seeds_give_the_same_traces_byte_for_byte_in_another_jvm()
       throws IOException, InterruptedException {
     Process other =

@@ -17,10 +17,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is refused at the door: at once, with a reason, and without leaving anything behind. */
+@Tag("ci")
 class AdmissionTest {
   private static final String NO_QUORUM =
       "troupe.groups.ledger.voters = [node-1, node-2, node-3], troupe.client.request-timeout ="

@@ -17,10 +17,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The groups of a node share its journal and its memory, and none can stop another. */
+@Tag("full")
 class BudgetTest {
   private static final String COMMAND = "x".repeat(30_000);
 

@@ -20,10 +20,12 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.serialization.SerializationExtension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes agree on a compatibility level. A node that is held at level 1 greets as 58752d80 does. */
+@Tag("ci")
 class CompatibilityTest {
   private static final String QUICK = "troupe.gateway.seek-interval = 100ms\n";
   private static final String HELD = QUICK + "troupe.compatibility.max-level = 1";

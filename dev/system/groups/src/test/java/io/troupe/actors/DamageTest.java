@@ -16,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A damaged file keeps the group from running on its node, by name; nothing is written over. */
+@Tag("ci")
 class DamageTest {
   private static final String SNAPSHOT_OFTEN =
       "troupe.raft { snapshot-after-bytes = 4KiB, retained-bytes = 1KiB }";

@@ -13,10 +13,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A group whose machine keeps its state on disk. */
+@Tag("ci")
 class DiskStateMachineTest {
   private static final int WRITE_BUFFER_BYTES = 64 << 10;
   private static final String LINE = "x".repeat(100);

@@ -20,10 +20,12 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The group of docs/parts/groups.md: it compiles, it runs, and the page shows this very code. */
+@Tag("ci")
 class GroupExampleTest {
   private static final Path PAGE = Path.of("../../../docs/parts/groups.md");
   private static final Path SOURCE =

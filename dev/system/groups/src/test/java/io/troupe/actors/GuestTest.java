@@ -20,6 +20,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * own. The test in which a voter dies has a cluster of its own, too.
  */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
+@Tag("ci")
 class GuestTest {
   /** Longer than the tests have patience: nothing may wait for it. */
   private static final String NO_TIMEOUT = "troupe.client.request-timeout = 1h\n";

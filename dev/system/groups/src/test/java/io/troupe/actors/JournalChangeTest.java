@@ -8,10 +8,12 @@ import com.typesafe.config.ConfigRenderOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose logs are in one journal does not start with another, in which they are missing. */
+@Tag("ci")
 class JournalChangeTest {
   private static final String EMBEDDED = "";
 

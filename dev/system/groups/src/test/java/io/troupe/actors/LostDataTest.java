@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node of three loses data, or comes back late: the others go on and lose nothing. */
+@Tag("ci")
 class LostDataTest {
   @TempDir Path directory;
 
@@ -93,7 +94,6 @@ class LostDataTest {
 
   /** The simulator's {@code CatchUpTest} has the same case. */
   @Test
-  @Tag("ci")
   void a_node_that_was_down_while_the_log_was_compacted_gets_the_snapshot_in_chunks() {
     String small =
         "troupe.raft { snapshot-after-bytes = 8KiB, retained-bytes = 1KiB,"

@@ -15,12 +15,14 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.LoggingTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What one node shows: the API for actors, any journal, snapshots and compaction. */
+@Tag("ci")
 class OneNodeTest {
   private static final String SNAPSHOT_OFTEN =
       "troupe.raft { snapshot-after-bytes = 4KiB, retained-bytes = 1KiB }";

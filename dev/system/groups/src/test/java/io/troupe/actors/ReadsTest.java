@@ -4,10 +4,12 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes and reads at nodes that do not lead. */
+@Tag("ci")
 class ReadsTest {
   private static final int WRITES = 100;
 

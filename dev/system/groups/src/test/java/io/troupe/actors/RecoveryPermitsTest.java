@@ -20,11 +20,13 @@ import org.apache.pekko.persistence.AbstractPersistentActor;
 import org.apache.pekko.persistence.RecoveryCompleted;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application's persistent actors may hold all of Pekko's recovery permits, for any time. */
 @SuppressWarnings("deprecation") // calls the spi through the methods that releases offer
+@Tag("ci")
 class RecoveryPermitsTest {
   private static final String CONFIG =
       """

@@ -12,10 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The register of docs/parts/groups.md: it compiles, it runs, and the page shows this code. */
+@Tag("ci")
 class RegisterExampleTest {
   private static final Path PAGE = Path.of("../../../docs/parts/groups.md");
   private static final Path SOURCE =

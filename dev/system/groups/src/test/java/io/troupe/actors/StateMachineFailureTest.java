@@ -18,10 +18,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRefResolver;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What becomes of a group, and of those who wait, when user code throws. */
+@Tag("ci")
 class StateMachineFailureTest {
   @TempDir Path directory;
 

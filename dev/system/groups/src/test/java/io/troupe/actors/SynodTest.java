@@ -14,10 +14,12 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Decisions on three nodes over real Artery and real disks; each test takes another one. */
+@Tag("ci")
 class SynodTest {
   private static final String CONFIG =
       """

@@ -55,10 +55,12 @@ import org.apache.pekko.protobufv3.internal.UInt64Value;
 import org.apache.pekko.protobufv3.internal.Value;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users' objects as JSON: in earlier states, in the command {@code entity}, and in tables. */
+@Tag("ci")
 class BrowsingTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final HttpClient HTTP =

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code troupe entities --failing} and {@code troupe top}. */
+@Tag("full")
 class FailingAndBusyTest {
 
   private static final EntityTypeKey<Write> CART = EntityTypeKey.create(Write.class, "Cart");
@@ -55,7 +56,6 @@ class FailingAndBusyTest {
   }
 
   @Test
-  @Tag("ci")
   void one_node_lists_the_entities_of_all_also_after_a_failover(@TempDir Path directory) {
     try (Rig cluster =
         Rig.of(3, directory)

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Node a, which is named first, does not know the members of the group. Node c does. */
+@Tag("ci")
 class GroupCommandTest {
   private static final String EMPTY = view("a", null, 0, "'a','b','c'");
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** An operator opens a view without an entity, by the command. */
 class LeaveOutTest {
   @Test
-  @Tag("ci")
+  @Tag("full")
   void the_view_opens_and_names_the_entity_that_is_left_out(@TempDir Path directory) {
     try (NotesApplication node = NotesApplication.start(directory.resolve("data"), directory, "")) {
       node.add("anna", "one");

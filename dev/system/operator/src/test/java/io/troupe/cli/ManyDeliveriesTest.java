@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator finds one stuck send among many, and drops the many. */
+@Tag("full")
 class ManyDeliveriesTest {
   private static final String TOKEN = "the-token-of-this-test";
 
@@ -87,7 +88,6 @@ class ManyDeliveriesTest {
   }
 
   @Test
-  @Tag("ci")
   void below_level_5_the_oldest_are_listed_and_a_filter_is_refused() {
     start("troupe.compatibility.max-level = 4");
     tell("anna", "send,Gone,a,1");

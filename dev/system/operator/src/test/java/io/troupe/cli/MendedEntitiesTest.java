@@ -6,10 +6,12 @@ import io.troupe.management.Logged;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands that find failing entities, and that show the mended ones. */
+@Tag("ci")
 class MendedEntitiesTest {
   @TempDir private static Path directory;
   private static NotesApplication node;

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The procedures of docs/operate/recovery.md for old copies of disks, on real nodes. */
-@Tag("ci")
+@Tag("full")
 class OldCopiesTest {
   private static final String A = "node-1";
   private static final String B = "node-2";

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Each way in which a request or long work can end has its exit code, and one line. */
 @Execution(ExecutionMode.CONCURRENT) // its tests share nothing, and mostly wait
+@Tag("ci")
 class OutcomesTest {
   private static final String RUNNING =
       "{'id':'j1','state':'running','progress':{'step':'copying','done':1,'total':4}}";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The commands against the management port of a real application. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class RealNodeTest {
   private Path directory;
   private Path files;
@@ -97,7 +98,7 @@ class RealNodeTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_mend_shows_its_plan_needs_a_yes_names_what_it_refuses_and_is_undone() throws IOException {
     try (NotesApplication own = NotesApplication.start(directory.resolve("mended"), files, "")) {
       own.add("anna", "good", "bad", "worse");
@@ -210,7 +211,7 @@ class RealNodeTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_copy_leaves_a_waiting_send_behind_only_if_it_is_told_to() {
     String journal = "troupe.persistence.leveldb.journal";
     String settings = "%s.dir = \"%s\"".formatted(journal, files.resolve("left"));
@@ -227,7 +228,7 @@ class RealNodeTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void entities_move_to_another_journal_and_from_there_into_a_new_cluster() throws IOException {
     String journal = "troupe.persistence.leveldb.journal";
     String snapshots = "troupe.persistence.leveldb.snapshot-store";

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Five nodes, of which a and b survive. Shard 0 has both, shard 1 only a. */
+@Tag("ci")
 class RecoverCommandTest {
   private static final String DONE = "{'id':'j','state':'done'}";
   private static final String ALL_FIVE = "'a','b','c','d','e'";

@@ -33,10 +33,12 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rehearsal finds wrong snapshots among states of Jackson, and a mend takes its file. */
+@Tag("ci")
 class RehearsalToMendTest {
   private static final EntityTypeKey<Pay> TYPE = EntityTypeKey.create(Pay.class, "Till");
   private static final String JSON =

@@ -4,10 +4,12 @@ import static io.troupe.testkit.multijvm.Waiting.untilAsserted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code troupe replicas} against one real node, which was founded for three replicas. */
+@Tag("ci")
 class ReplicasCommandTest {
   @Test
   void the_number_is_shown_lowered_after_a_confirmation_and_not_raised_without_nodes(

@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator sees and steers calls, whose provider fails for each card that is "bad". */
+@Tag("full")
 class SteeringCallsTest {
   private static final String TOKEN = "the-token-of-this-test";
   private static final DurableCall<String, String> CHARGE =
@@ -211,7 +212,6 @@ class SteeringCallsTest {
   }
 
   @Test
-  @Tag("ci")
   void below_level_5_calls_cannot_be_steered() {
     start("troupe.compatibility.max-level = 4");
     done(admin().export(directory.resolve("all.jsonl"), progress -> {}));

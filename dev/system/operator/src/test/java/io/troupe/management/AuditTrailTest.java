@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with one token, on loopback. The digests are from {@code printf %s ID | sha256sum}. */
+@Tag("ci")
 class AuditTrailTest {
   private static final String NODE = "audited";
   private static final String TOKEN = "the-token-of-this-test";
@@ -39,7 +40,7 @@ class AuditTrailTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void the_digest_of_an_erased_id_finds_who_read_and_erased_it_and_no_line_has_the_id() {
     Notes.add(node, "Patient|rosalind", "a diagnosis");
 

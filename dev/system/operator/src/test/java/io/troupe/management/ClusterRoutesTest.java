@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The routes on a cluster of three founding nodes. */
+@Tag("ci")
 class ClusterRoutesTest {
   private Rig cluster;
 
@@ -84,7 +85,7 @@ class ClusterRoutesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void any_node_shows_the_failed_asks_jobs_and_running_entities_of_the_others(@TempDir Path files) {
     List<ManagementClient> nodes = Stream.of(1, 2, 3).map(this::start).toList();
     EntityTypeKey<Append> notes = EntityTypeKey.create(Append.class, "Note");

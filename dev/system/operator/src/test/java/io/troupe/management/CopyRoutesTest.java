@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Copies from and to other plugins, asked for over HTTP. */
+@Tag("ci")
 class CopyRoutesTest {
   private static final String EMBEDDED = "troupe.persistence.leveldb";
 
@@ -115,7 +116,7 @@ class CopyRoutesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void events_move_out_with_offsets_for_projections_and_in_with_their_tags() {
     String journal = "'journal':'" + EMBEDDED + ".journal'";
     try (Rig own = nodeWithJournalIn("allowed")) {

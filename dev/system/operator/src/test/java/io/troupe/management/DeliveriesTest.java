@@ -20,6 +20,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Operators see and drop the sends and timers of a store. Each test leaves none waiting. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class DeliveriesTest {
   private static final String TOKEN = "the-token-of-this-test";
   private static final String DROP = "/troupe/deliveries/drop";
@@ -147,7 +148,7 @@ class DeliveriesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_store_below_level_3_has_none_and_says_why() {
     try (Rig own = ManagedStores.alone(SETTINGS + "troupe.compatibility.max-level = 2").start()) {
       ManagementClient old = new ManagementClient(own.system());

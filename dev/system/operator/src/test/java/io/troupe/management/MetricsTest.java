@@ -51,6 +51,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The metrics and the dashboard's routes of one node. Each test has an entity type of its own. */
+@Tag("ci")
 class MetricsTest {
   private static Rig cluster;
   private static ManagementClient node;
@@ -116,7 +117,7 @@ class MetricsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void an_entity_that_cannot_recover_counts_by_its_type_until_it_is_erased() {
     Notes.add(node, "Unread|secret-3", "fine", "unreadable");
     entity("Unread", "secret-3").tell(new Append(List.of(), node.system().ignoreRef()));

@@ -19,9 +19,11 @@ import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.management.javadsl.ManagementRouteProvider;
 import org.apache.pekko.management.javadsl.ManagementRouteProviderSettings;
 import org.apache.pekko.management.javadsl.PekkoManagement;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who serves the management port, and where. These applications have no store. */
+@Tag("ci")
 public class PortTest {
   private static final String PORT = "pekko.management.http.port";
   private static final String ON = "troupe.management.server = on\n";

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application with one node that has only added the dependency, asked over HTTP. */
+@Tag("ci")
 class RoutesTest {
   private static Rig cluster;
   private static ManagementClient node;

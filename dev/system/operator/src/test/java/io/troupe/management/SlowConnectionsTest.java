@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("full")
 class SlowConnectionsTest {
   private static final String GET = "GET /troupe/groups HTTP/1.1\r\nHost: localhost\r\n";
 

@@ -38,8 +38,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** One node with its management port starts and stops, as on a developer's machine. */
-@Tag("ci")
 @Isolated("reads all that is logged")
+@Tag("full")
 class StartAndStopTest {
   private static final String SETTINGS =
       """

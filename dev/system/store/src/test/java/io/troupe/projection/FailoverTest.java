@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("ci")
+@Tag("full")
 class FailoverTest {
   private final Map<ActorSystem<?>, Seen> seen = new ConcurrentHashMap<>();
 

@@ -37,6 +37,7 @@ import org.apache.pekko.projection.testkit.javadsl.TestSourceProvider;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.Future;
 import scala.jdk.javaapi.DurationConverters;
@@ -44,6 +45,7 @@ import scala.jdk.javaapi.FutureConverters;
 import scala.runtime.BoxedUnit;
 
 /** Handlers that are actors, and projections that fail. Each test has a tag of its own. */
+@Tag("full")
 class HandlersTest {
   private static ActorTestKit kit;
   private static ActorSystem<?> system;

@@ -55,6 +55,7 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Projections on a store in one ActorSystem. Each test has an item, and so a tag, of its own. */
+@Tag("ci")
 class ReplicatedProjectionTest {
   private static ActorTestKit kit;
   private static ActorSystem<?> system;
@@ -484,7 +485,7 @@ class ReplicatedProjectionTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void an_entity_that_was_erased_is_counted_again_from_its_first_event() {
     Popularity.init(system);
     Cart.add(system, "erased", "gin", 5);
@@ -500,7 +501,7 @@ class ReplicatedProjectionTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_projection_that_is_of_no_use_any_more_can_be_erased() {
     Waiting.get(store.slot("gone", "all").reset(7L));
 

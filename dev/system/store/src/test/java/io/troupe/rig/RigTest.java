@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the other tests rely on when they start or borrow a cluster. */
-@Tag("ci")
+@Tag("full")
 class RigTest {
 
   @Test

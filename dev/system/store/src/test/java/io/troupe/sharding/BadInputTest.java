@@ -29,10 +29,12 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.Passivate
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mistakes in configurations and code: each is named, and what can be served is served. */
+@Tag("ci")
 class BadInputTest {
   @TempDir Path directory;
 

@@ -41,7 +41,7 @@ class BreakpointTest {
   private static final long AMOUNT_THAT_BREAKS = 13;
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void three_nodes_answer_the_command_and_the_next_ones(@TempDir Path directory)
       throws IOException {
     assertAnswered(3, directory);

@@ -9,10 +9,12 @@ import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node without a node-id is named after its address, and so is its directory. */
+@Tag("ci")
 class ChangedAddressTest {
 
   @TempDir Path directory;

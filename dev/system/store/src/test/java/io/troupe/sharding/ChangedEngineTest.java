@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Nodes are restarted with another engine. {@link InterruptedEngineChangeTest} has each step. */
-@Tag("ci")
+@Tag("full")
 class ChangedEngineTest {
   private static final String ALONE = "node-1";
 

@@ -12,10 +12,12 @@ import java.time.Duration;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster of docs/build/testkit.md. */
+@Tag("ci")
 class ClusterExampleTest {
 
   private static final String SETTINGS =

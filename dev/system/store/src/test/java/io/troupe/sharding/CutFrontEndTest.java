@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulator has the other cut links, but no front ends. */
-@Tag("ci")
+@Tag("full")
 class CutFrontEndTest {
   private static final NodeId FIRST = new NodeId("node-1");
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Bits are flipped in the tables of the shards' database. */
+@Tag("ci")
 class DamagedStateTest {
   private static final String NO_SCAN = "troupe.sharding.state.scan-rate = 0";
   private static final String SCAN = "troupe.sharding.state.scan-interval = 1s";
@@ -47,7 +48,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @EnumSource(names = {"JAVA", "ROCKSDB"})
-  @Tag("ci")
+  @Tag("full")
   void it_does_so_on_the_other_engines(TestEngine engine) throws IOException {
     damageLeader(engine);
   }
@@ -74,7 +75,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @MethodSource("usualAndJava")
-  @Tag("ci")
+  @Tag("full")
   void damage_that_nobody_reads_is_found_on_two_nodes_at_once_and_both_are_filled(TestEngine engine)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
@@ -96,7 +97,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @MethodSource("usualAndJava")
-  @Tag("ci")
+  @Tag("full")
   void a_damaged_state_stays_in_place_until_the_others_are_back(TestEngine engine)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
@@ -122,7 +123,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_node_that_ends_while_its_state_is_set_aside_goes_on_with_that() throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.USUAL, SCAN)) {
       accounts.depositUntilCompacted();
@@ -143,7 +144,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void when_all_nodes_are_damaged_each_keeps_its_state_until_one_can_fill_the_others()
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.USUAL, NO_SCAN)) {
@@ -170,7 +171,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("ci")
+  @Tag("full")
   void two_nodes_with_damage_in_different_shards_fill_each_other_and_a_stale_third(
       TestEngine engine) throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
@@ -199,7 +200,7 @@ class DamagedStateTest {
 
   @ParameterizedTest
   @MethodSource("usualAndJava")
-  @Tag("ci")
+  @Tag("full")
   void the_last_node_serves_the_shards_that_its_damage_does_not_touch(TestEngine engine)
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, engine, SCAN)) {
@@ -227,7 +228,7 @@ class DamagedStateTest {
 
   /** RocksDB cannot read a table without its footer. */
   @Test
-  @Tag("ci")
+  @Tag("full")
   void the_last_node_serves_all_shards_although_the_footer_of_a_table_is_damaged()
       throws IOException {
     try (StoredAccounts accounts = new StoredAccounts(directory, TestEngine.NATIVE, SCAN)) {
@@ -275,7 +276,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void the_only_copy_stays_in_place_and_is_named() throws IOException {
     try (StoredAccounts accounts =
         new StoredAccounts(directory, TestEngine.USUAL, SCAN + ", troupe.sharding.replicas = 1")) {
@@ -295,7 +296,7 @@ class DamagedStateTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_replica_that_differs_from_the_others_with_sound_files_is_filled_again()
       throws IOException {
     try (StoredAccounts accounts =

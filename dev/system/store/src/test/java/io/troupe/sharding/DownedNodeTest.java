@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes are cut off until Pekko Cluster has removed them, and then their links return. */
-@Tag("ci")
+@Tag("full")
 class DownedNodeTest {
   private static final String SETTINGS =
       """

@@ -56,6 +56,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("ci")
 class ErasureTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Diary");
   private static final String SETTINGS = "pekko.cluster.sharding.remember-entities = on";
@@ -157,7 +158,6 @@ class ErasureTest {
 
   /** A snapshot of this size goes in pieces, and its id shows only when all have come. */
   @Test
-  @Tag("ci")
   void a_write_that_comes_after_the_erasure_leaves_nothing_in_the_files() {
     try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
       ActorSystem<?> system = cluster.system("node-1");
@@ -177,7 +177,6 @@ class ErasureTest {
 
   /** The erasure does not stop an actor that is no entity, so its write is as late as can be. */
   @Test
-  @Tag("ci")
   void the_first_write_of_an_actor_from_before_the_erasure_is_refused() {
     try (Rig cluster = Rig.of(1, directory).start()) {
       ActorSystem<?> system = cluster.system("node-1");
@@ -206,7 +205,6 @@ class ErasureTest {
 
   /** So it is for a new replica that gets the old log of a node that was away. */
   @Test
-  @Tag("ci")
   void a_replica_that_gets_an_erasure_in_its_log_when_no_round_is_due_removes_it_from_its_files() {
     try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
       ActorSystem<?> system = cluster.system("node-1");
@@ -243,7 +241,6 @@ class ErasureTest {
   }
 
   @Test
-  @Tag("ci")
   void an_entity_that_writes_and_restarts_by_itself_is_stopped_before_it_is_erased() {
     try (Rig cluster = Rig.of(1, directory).settings(SETTINGS).start()) {
       ActorSystem<?> system = cluster.system("node-1");
@@ -290,7 +287,6 @@ class ErasureTest {
   /** A node that comes back with another engine first copies what the others have erased. */
   @ParameterizedTest
   @CsvSource({"NATIVE, NATIVE", "ROCKSDB, NATIVE"})
-  @Tag("ci")
   void no_file_has_an_erased_entity_and_a_node_that_was_away_follows(
       TestEngine engine, TestEngine later) {
     try (Rig cluster = Rig.of(3, directory).settings(SETTINGS + engine.settings()).start()) {

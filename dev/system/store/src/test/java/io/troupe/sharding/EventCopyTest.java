@@ -29,10 +29,12 @@ import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The present journal is an embedded one here. Each test has persistence ids of its own. */
+@Tag("ci")
 class EventCopyTest {
   private static final String OLD = "troupe.persistence.leveldb";
   private static final String NEW = "troupe.sharding";

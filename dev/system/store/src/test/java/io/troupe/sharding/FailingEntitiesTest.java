@@ -62,6 +62,7 @@ import scala.Option;
 
 /** Which entities are listed as failing, for each kind of entity and each step of a recovery. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class FailingEntitiesTest {
 
   /** Names the bugs of the present release, each as a place in the code and a stored text. */
@@ -180,7 +181,7 @@ class FailingEntitiesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void health_has_type_and_count_the_node_stays_ready_and_an_erasure_ends_it() {
     storeWithBug("Restarting", "secret", "handler", 3);
     awaitFailing("Restarting", "secret");

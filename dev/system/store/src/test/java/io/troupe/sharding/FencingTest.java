@@ -21,10 +21,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An entity of an earlier term cannot take its persistence id back, whatever that id is. */
+@Tag("ci")
 class FencingTest {
   private static final EntityTypeKey<Write> TYPE = EntityTypeKey.create(Write.class, "Thing");
 

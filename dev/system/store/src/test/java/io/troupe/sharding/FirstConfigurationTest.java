@@ -36,6 +36,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * for the rest.
  */
 @Isolated("a pause of the JVM is rightly warned of")
+@Tag("full")
 class FirstConfigurationTest {
   /** A node that has waited for about so long rightly says that the cluster is not founded yet. */
   private static final Duration SLOW_START = Duration.ofSeconds(8);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real nodes go from three replicas to five and back, while clients write. */
-@Tag("ci")
+@Tag("full")
 class FiveReplicasTest {
   private static final String SYSTEM = "five";
   private static final List<String> IDS =

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A cluster is founded once, and as most of its founders want it. A founder logs its objection only
  * after ten seconds; {@code FounderTest} has the short forms of the tests that wait for that.
  */
+@Tag("ci")
 class FoundingTest {
   @TempDir Path directory;
 
@@ -57,7 +58,6 @@ class FoundingTest {
 
   /** The first node names no founding nodes, so Pekko lets the second one join. */
   @Test
-  @Tag("ci")
   void a_founder_that_has_joined_a_cluster_with_a_store_founds_no_other() {
     try (Rig cluster = Rig.of(1, directory).build()) {
       get(StoreNode.get(cluster.startUnready("node-1", NodeSettings.UNNAMED)).shards().open());
@@ -95,7 +95,6 @@ class FoundingTest {
   }
 
   @Test
-  @Tag("ci")
   void founders_that_may_not_found_serve_their_store_and_no_empty_one() {
     String off = "troupe.sharding.may-found = off\n";
     try (Rig cluster = Rig.of(1, directory).start()) {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The rules that hold for every kind of job of {@link ShardingAdmin}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag("ci")
 class JobRulesTest {
   private static final String NODE = "node-1";
   private static final String BUSY = "is running on node node-1: wait for its end";

@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mends that meet later releases, busy entities, sends and timers. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class LastingMendTest {
   private static final Mend TO_FIRST = Mend.toEvent("diary", 1);
 
@@ -201,7 +202,6 @@ class LastingMendTest {
   }
 
   @Test
-  @Tag("ci")
   void the_plan_asks_for_the_events_that_mends_without_a_list_have_taken_back() {
     Path file = directory.resolve("level-5.jsonl");
     try (Rig old = describe("old", "troupe.compatibility.max-level = 5").start()) {
@@ -259,7 +259,6 @@ class LastingMendTest {
   }
 
   @Test
-  @Tag("ci")
   void an_import_of_a_later_snapshot_must_have_the_mend() {
     List<String> ids = List.of("unmended", "otherwise", "alike");
     Path early = directory.resolve("early.jsonl");
@@ -340,7 +339,6 @@ class LastingMendTest {
   }
 
   @Test
-  @Tag("ci")
   void a_restored_or_imported_mend_is_not_skipped_either_and_can_be_made_again() {
     writeAndMend("restored");
     URI target = directory.resolve("backups").toUri();

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A restarted first seed node gets to read its ring file only after {@code seed-node-timeout}. */
-@Tag("ci")
+@Tag("full")
 class LateRingFileTest {
   private static final Duration LONGER_THAN_TIMEOUT = Duration.ofSeconds(3);
   private static final CompletableFuture<Void> MAY_READ = new CompletableFuture<>();

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pekko's split brain resolver asks for its lease only once. */
-@Tag("ci")
+@Tag("full")
 class LeaseMajorityTest {
   private static final String SETTINGS =
       """

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Leases and singletons on real nodes. The simulator has their faults. */
+@Tag("ci")
 class LeasesAndSingletonsTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final String SETTINGS =

@@ -49,6 +49,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Live queries cost what they deliver, on a node with all shards and on one with none. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class LiveQueriesTest {
   private static final String HOLDER = "node-1";
   private static final String GUEST = "guest";

@@ -10,10 +10,12 @@ import java.util.List;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node of which a part has ended asks for its restart. */
+@Tag("ci")
 class LivenessTest {
 
   private static final List<String> ACTORS =

@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory of a running node leaves its place. {@code LostJournalTest} is the short form. */
-@Tag("ci")
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it moves no directory with open files")
+@Tag("full")
 class LostDirectoryTest {
   private static final String NODE = "node-1";
 

@@ -21,10 +21,12 @@ import java.util.stream.Stream;
 import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.JournalProtocol;
 import org.apache.pekko.persistence.Persistence;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Draws sequences of all that touches a mend, and compares each entity with a model. */
+@Tag("full")
 class MendSequencesTest {
   private static final int ENTITIES = Integer.getInteger("entities", 6);
   private static final int STORES = 2;

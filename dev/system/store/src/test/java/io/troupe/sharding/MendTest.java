@@ -29,6 +29,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class MendTest {
   private static final String SETTINGS =
       """
@@ -189,7 +190,6 @@ class MendTest {
   }
 
   @Test
-  @Tag("ci")
   void a_copy_in_either_direction_does_not_lose_a_mend() {
     CopySource journal = CopySource.empty().withJournal("pekko.persistence.journal.inmem");
     CopySource both =
@@ -307,7 +307,6 @@ class MendTest {
   }
 
   @Test
-  @Tag("ci")
   void an_erasure_reaches_what_a_mend_has_saved_and_no_mend_brings_it_back() {
     node.ask(MendedBooks.STATES, "erased", "good");
     Mend mend = Mend.fromBackup("page", backUp("erased"), Instant.MAX);
@@ -323,7 +322,6 @@ class MendTest {
   }
 
   @Test
-  @Tag("ci")
   void a_mend_survives_an_increment_and_an_export_which_both_need_level_6() {
     node.write("restored", "abc");
     backUp("moved");

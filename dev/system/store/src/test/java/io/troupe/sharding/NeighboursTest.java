@@ -43,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The application may use up what Pekko shares within an ActorSystem; the store goes on. */
+@Tag("full")
 class NeighboursTest {
   @Test
   void more_persistent_actors_than_pekko_has_permits_recover_at_the_start() {

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import scala.Option;
 
 /** Pekko Cluster beside a store on three nodes, which die without leaving it. */
-@Tag("ci")
+@Tag("full")
 class PekkoClusterTest {
 
   private static final Duration LONGER_THAN_TIMEOUTS = Duration.ofSeconds(5);

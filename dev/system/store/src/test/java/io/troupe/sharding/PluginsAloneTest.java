@@ -32,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * A service names Troupe only in its configuration. These tests use no {@code Rig}, which would
  * start the store of each node by asking whether it is ready.
  */
+@Tag("ci")
 class PluginsAloneTest {
   private static final String JOURNAL =
       "pekko.persistence.journal.plugin = troupe.sharding.journal";
@@ -40,7 +41,6 @@ class PluginsAloneTest {
   @TempDir Path directory;
 
   @Test
-  @Tag("ci")
   void a_rolling_restart_loses_no_write_of_the_only_persistent_actor() {
     try (TestCluster cluster = TestCluster.in(directory).settings(NodeSettings.PLUGINS).start()) {
       Writer writer = new Writer(cluster.system("node-1"));
@@ -77,7 +77,6 @@ class PluginsAloneTest {
   }
 
   @Test
-  @Tag("ci")
   void founders_prove_their_journal_first_and_then_join_by_code() {
     try (TestCluster cluster = TestCluster.in(directory).settings(NodeSettings.PLUGINS).build()) {
       String settings =

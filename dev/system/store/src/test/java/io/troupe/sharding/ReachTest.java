@@ -21,10 +21,12 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.eventstream.EventStream.Subscribe;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every node reaches all entities, whatever it holds and whenever it started. */
+@Tag("full")
 class ReachTest {
   private static final Duration BETWEEN_ASKS = Duration.ofMillis(20);
 

@@ -30,12 +30,14 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * All nodes are in untrusted mode. Node 1 runs the entities, and node 2, a guest, sends to them.
  */
+@Tag("ci")
 class RefusedMessagesTest {
   private static final String UNTRUSTED =
       """

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On real nodes. The simulator's {@code RememberedIdsTest} has the short forms. */
-@Tag("ci")
+@Tag("full")
 class RememberedEntitiesTest {
   private static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Alarm");
   private static final String REMEMBER =

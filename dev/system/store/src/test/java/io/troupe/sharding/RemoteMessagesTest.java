@@ -40,6 +40,7 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -48,6 +49,7 @@ import troupe.shaded.protobuf.ByteString;
 
 /** Node 1 runs all entities. Guests send to them: node 2 directly, node 3 through Artery. */
 @Execution(ExecutionMode.SAME_THREAD) // one test breaks the connection of all
+@Tag("full")
 class RemoteMessagesTest {
   private static final int BYTE_ARRAY_SERIALIZER = 4;
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A list of seed nodes that is filled from variables may name the only node twice. */
-@Tag("ci")
+@Tag("full")
 class RepeatedSeedNodeTest {
   @Test
   void the_node_forms_a_pekko_cluster_after_a_restart(@TempDir Path directory) {

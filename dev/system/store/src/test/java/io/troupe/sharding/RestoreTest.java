@@ -55,6 +55,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** A backup is restored into nodes on which the application runs already. */
+@Tag("ci")
 class RestoreTest {
   private static final String REMEMBER = "pekko.cluster.sharding.remember-entities = on\n";
   private static final String AWAIT =
@@ -101,7 +102,6 @@ class RestoreTest {
 
   @ParameterizedTest
   @CsvSource({"ROCKSDB, NATIVE", "NATIVE, ROCKSDB"})
-  @Tag("ci")
   void it_does_so_on_another_engine(TestEngine from, TestEngine into) throws IOException {
     restoreBeside(from, into);
   }
@@ -185,7 +185,6 @@ class RestoreTest {
   }
 
   @Test
-  @Tag("ci")
   void the_largest_snapshot_that_a_cluster_takes_is_restored_with_the_same_settings() {
     int maxBytes = 200 << 10;
     String limit = "troupe.sharding.max-object-bytes = " + maxBytes + "\n";
@@ -206,7 +205,6 @@ class RestoreTest {
   }
 
   @Test
-  @Tag("ci")
   void a_cluster_that_does_not_wait_for_it_is_refused_although_it_is_empty() throws IOException {
     writeBackup(1);
     try (Rig cluster = Rig.of(1, directory.resolve("new")).start()) {
@@ -218,7 +216,6 @@ class RestoreTest {
   }
 
   @Test
-  @Tag("ci")
   void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part() throws Exception {
     int entities = 20_000;
     writeBackup(entities);
@@ -258,7 +255,6 @@ class RestoreTest {
   }
 
   @Test
-  @Tag("ci")
   void shards_that_the_caller_left_closed_are_opened_by_the_waiting_nodes() {
     try (Rig cluster = Rig.of(1, directory.resolve("new")).settings(AWAIT).startUnready()) {
       List<Shard> shards = get(StoreNode.get(cluster.system("node-1")).shards().placed()).all();

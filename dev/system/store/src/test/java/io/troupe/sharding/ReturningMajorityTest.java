@@ -68,7 +68,7 @@ class ReturningMajorityTest {
 
   @ParameterizedTest
   @EnumSource
-  @Tag("ci")
+  @Tag("full")
   void two_of_three_come_back_without_the_first_which_joins_them_later(Finding finding) {
     this.finding = finding;
     found(1, 2, 3);

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections between three nodes go silent for good, and neither end is told. */
+@Tag("full")
 class SilentConnectionsTest {
   private static final Duration ATTEMPT = Duration.ofSeconds(1);
 
@@ -77,7 +78,6 @@ class SilentConnectionsTest {
 
   /** Downing is off, as a quarantine would end the silent connections too, only much later. */
   @Test
-  @Tag("ci")
   void a_front_end_that_has_ended_unnoticed_comes_back_at_its_address() {
     try (Rig cluster =
         Rig.of(2)
@@ -100,7 +100,6 @@ class SilentConnectionsTest {
   }
 
   @Test
-  @Tag("ci")
   void a_copy_of_a_data_directory_at_another_address_leaves_the_peers_of_the_original_alone()
       throws IOException {
     try (Rig cluster = Rig.of(2).onStart(Accounts::init).start();

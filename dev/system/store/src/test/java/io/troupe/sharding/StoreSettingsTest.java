@@ -14,12 +14,14 @@ import io.troupe.sharding.spi.TroupeDowningProvider;
 import java.nio.file.Path;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The settings below {@code troupe.sharding} are checked with those of the node. */
+@Tag("ci")
 class StoreSettingsTest {
   private static final String GOOD =
       """

@@ -49,6 +49,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The switch's keys and refusals. The conformance suite shows how switched entities behave. */
+@Tag("ci")
 class SwitchTest {
   private static final String INCLUDE = "include required(\"troupe-switch\")\n";
   private static final String UNSWITCHED =
@@ -280,7 +281,7 @@ class SwitchTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void an_unswitched_newcomer_is_reported_and_a_switched_newcomer_beside_it_ends() {
     try (LoggedWarnings log = new LoggedWarnings("mixed");
         Rig cluster =
@@ -318,7 +319,7 @@ class SwitchTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_switched_node_that_unswitched_members_refuse_names_the_fix() {
     try (LoggedWarnings log = new LoggedWarnings("rolling");
         Rig cluster = Rig.of(1).systemName("rolling").startUnready()) {

@@ -17,12 +17,14 @@ import org.apache.pekko.cluster.sharding.typed.GetShardRegionState;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pekko's own Cluster Sharding, without anything else of Troupe. */
 @Timeout(120)
+@Tag("ci")
 class TableAllocationStrategyTest {
   private static final int SHARDS = 20;
   private static final int ENTITIES = 400;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Tests as Pekko's users write them, with no setting of Troupe but the ids of the plugins. */
 @Timeout(120)
+@Tag("ci")
 class TestKitsTest {
   private static final String CLUSTER =
       """

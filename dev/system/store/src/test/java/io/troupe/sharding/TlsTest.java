@@ -21,6 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes whose Artery uses TLS, with the settings of the manual. */
+@Tag("full")
 class TlsTest {
   @TempDir static Path keys;
   @TempDir Path directory;
@@ -39,7 +40,6 @@ class TlsTest {
   }
 
   @Test
-  @Tag("ci")
   void a_running_node_takes_renewed_stores(@TempDir Path own) throws IOException {
     try (Rig cluster =
         Rig.of(2, directory)

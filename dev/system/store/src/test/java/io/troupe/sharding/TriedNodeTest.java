@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A developer tries a second node beside the one that has founded the store. */
-@Tag("ci")
+@Tag("full")
 class TriedNodeTest {
   @Test
   void the_founder_goes_on_with_all_events_when_the_second_node_has_left() {

@@ -13,10 +13,12 @@ import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.node.StoreNode;
 import java.nio.file.Path;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that hold no shards are upgraded last. One that is held at level 1 stands for 58752d80. */
+@Tag("ci")
 class UpgradeOfGuestsTest {
   @Test
   void an_upgraded_front_end_does_not_cut_off_an_older_one_that_it_has_not_met(

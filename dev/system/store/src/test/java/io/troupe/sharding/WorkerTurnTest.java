@@ -16,10 +16,12 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.ShardedDaemonProcessSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The successor of a daemon worker on the same node. */
+@Tag("full")
 class WorkerTurnTest {
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 

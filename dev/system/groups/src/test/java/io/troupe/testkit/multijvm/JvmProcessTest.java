@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real JVMs that are started, stopped, paused and killed. */
 @Timeout(120)
+@Tag("full")
 class JvmProcessTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final Duration MOMENT = Duration.ofMillis(200);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The example of docs/parts/test-tools.md: it compiles, it runs, and the page shows this very code.
  */
 @Timeout(120)
+@Tag("ci")
 class MultiJvmExampleTest {
   private static final Path PAGE = Path.of("../../../docs/parts/test-tools.md");
   private static final Path SOURCE =

@@ -32,10 +32,12 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What clients of three nodes see, while one of the nodes stops and comes back. */
+@Tag("ci")
 class RegisterHistoryTest {
   private static final long SEED = Long.getLong("seed", 20_261_125);
   private static final int CLIENTS = 6;

@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A copy of a journal that is being written to. */
 @Timeout(120)
+@Tag("ci")
 class BackupTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final ProgressListener UNSEEN = (done, total) -> {};

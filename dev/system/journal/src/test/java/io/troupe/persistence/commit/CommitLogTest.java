@@ -40,6 +40,7 @@ import scala.concurrent.duration.FiniteDuration;
 
 /** What the commit log keeps, for how long, and how a start goes on from it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class CommitLogTest {
   private static final String WRITER = "w";
   private static final int AT_A_TIME = 8;

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Any file of a closed journal is altered, cut, blanked, deleted, or replaced by another, at places
  * drawn from the seed ({@code -Dseed}): either every event is there, or the file is named.
  */
+@Tag("ci")
 class DamageSamplingTest {
   private static final long SEED = Long.getLong("seed", 1);
   private static final String SAMPLE = "the-sample";

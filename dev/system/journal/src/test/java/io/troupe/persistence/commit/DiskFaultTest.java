@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A disk that fails under the pure-Java engine: full, unreadable, or not to be written to. */
 @Timeout(120)
+@Tag("ci")
 class DiskFaultTest {
   private static final String FULL = "No space left on device";
   private static final long SEED = Long.getLong("seed", 1);

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
  * of each engine, at random moments, again and again on the same directories. A failure names the
  * seed ({@code -Dseed}) and keeps the directory; the moments are the machine's.
  */
+@Tag("ci")
 class KillTest {
   private static final long SEED = Long.getLong("seed", 1);
 

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * every event is there, and none that was deleted, or the journal is refused, also at the next
  * start. With its own parts it opens again.
  */
+@Tag("ci")
 class MixedPartsTest {
   private static final List<String> DATA = List.of("high-water", "log", "db");
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which order two threads reach the disk is up to the machine. So a failure keeps its directory,
  * with the operations in it.
  */
+@Tag("ci")
 class PowerLossTest {
   private static final long SEED = Long.getLong("seed", 1);
 

@@ -1,5 +1,8 @@
 package io.troupe.persistence.leveldb;
 
+import org.junit.jupiter.api.Tag;
+
+@Tag("ci")
 class JavaEngineContractTest extends LeveldbJournalContract {
   @Override
   boolean useNative() {

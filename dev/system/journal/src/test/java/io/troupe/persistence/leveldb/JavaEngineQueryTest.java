@@ -2,7 +2,7 @@ package io.troupe.persistence.leveldb;
 
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("full")
 class JavaEngineQueryTest extends QueriesBeyondContract {
   @Override
   boolean useNative() {

@@ -5,7 +5,7 @@ import io.troupe.persistence.contract.ReadJournalContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("full")
 class JavaEngineReadJournalTest extends ReadJournalContract {
   @Override
   protected Config config(Path files) {

@@ -5,7 +5,7 @@ import io.troupe.persistence.contract.DurableStateContract;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
-@Tag("ci")
+@Tag("full")
 class JavaEngineStateStoreTest extends DurableStateContract {
   @Override
   protected Config config(Path files) {

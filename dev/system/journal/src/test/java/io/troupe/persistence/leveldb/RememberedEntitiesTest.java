@@ -22,10 +22,12 @@ import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Stock Cluster Sharding, whose own records of what is to be started are on the journal too. */
+@Tag("ci")
 class RememberedEntitiesTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final EntityTypeKey<String> KEY = EntityTypeKey.create(String.class, "Word");

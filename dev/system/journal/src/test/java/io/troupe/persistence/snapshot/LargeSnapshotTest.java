@@ -18,6 +18,7 @@ import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotProtocol;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.apache.pekko.testkit.javadsl.TestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A snapshot in a JVM whose heap has room for its bytes once and a half; {@code
  * -Dtroupe.snapshot.mebibytes=N} chooses another size.
  */
+@Tag("ci")
 class LargeSnapshotTest {
   private static final int MEBIBYTES = Integer.getInteger("troupe.snapshot.mebibytes", 64);
   private static final int PEKKO_MEBIBYTES = 24;

@@ -34,6 +34,7 @@ import org.iq80.leveldb.Options;
 import org.iq80.leveldb.impl.Iq80DBFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * that names the directory and what to do; and no file is changed.
  */
 @Timeout(60)
+@Tag("ci")
 class SecondProcessTest {
   private static final ProgressListener UNSEEN = (done, total) -> {};
   private static final String SECTION = "troupe.persistence.leveldb.journal";

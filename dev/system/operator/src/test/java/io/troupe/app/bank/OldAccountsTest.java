@@ -16,9 +16,11 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Accounts that an earlier release has stored, with its book of ids and its outbox. */
+@Tag("ci")
 class OldAccountsTest {
   private static final int JACKSON_CBOR = 33;
 

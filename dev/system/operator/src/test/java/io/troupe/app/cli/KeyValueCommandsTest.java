@@ -27,12 +27,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code put}, {@code get}, {@code delete} and {@code status}, against a real node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class KeyValueCommandsTest {
   private AppNode node;
   private String url;

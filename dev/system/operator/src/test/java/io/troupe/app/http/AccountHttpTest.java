@@ -16,10 +16,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accounts on a real node, over real HTTP; the node is started twice on the same directory. */
+@Tag("full")
 class AccountHttpTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 

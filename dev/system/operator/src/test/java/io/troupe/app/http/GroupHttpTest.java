@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code ./troupe group} and {@code ./troupe shards}, asked of a real node over HTTP. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("full")
 class GroupHttpTest {
   private final List<AppNode> nodes = new ArrayList<>();
 

@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real node with a single voter, asked over real HTTP. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("ci")
 class KvHttpTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 

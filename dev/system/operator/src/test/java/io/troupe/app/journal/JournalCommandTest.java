@@ -26,12 +26,14 @@ import org.apache.pekko.pattern.Patterns;
 import org.apache.pekko.persistence.journal.Tagged;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class JournalCommandTest {
   @TempDir static Path template;
   @TempDir Path directory;

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A whole service on a test's clock. The first test is that of docs/build/testkit.md. */
+@Tag("full")
 class BillingTest {
   static final String SETTINGS =
       """
@@ -115,7 +116,6 @@ class BillingTest {
   }
 
   @Test
-  @Tag("ci")
   void three_nodes_bill_a_year_while_one_is_lost_for_months(@TempDir Path directory) {
     try (TestCluster cluster = billing(directory, 3, JANUARY_31).start()) {
       List<String> customers = List.of("anna", "ben", "cleo", "dan", "eve");

@@ -61,6 +61,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The rules by which a test's clock moves, and what makes it give up. */
+@Tag("full")
 class TimePassesTest {
   private static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
   private static final Duration YEAR = ofDays(365);
@@ -289,7 +290,6 @@ class TimePassesTest {
   }
 
   @Test
-  @Tag("ci")
   void a_timer_that_is_always_due_is_named() {
     start();
     ask("anna", new Later(ofDays(1), new Every(Duration.ZERO)));

@@ -39,7 +39,7 @@ class ReadersTest extends Cases {
   }
 
   /** On one node, a reader shares the entity's ActorSystem, which no claim shuts out. */
-  @Tag("ci")
+  @Tag("full")
   @TestFactory
   Stream<DynamicTest> on_three_nodes() {
     return casesIn(Variant.THREE_IDLE);

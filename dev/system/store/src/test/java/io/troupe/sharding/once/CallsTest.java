@@ -62,6 +62,7 @@ import scala.concurrent.Future;
 
 /** Subscriptions read the prices of their plans, and charge cards. The manual shows this code. */
 @SuppressWarnings("serial") // references can be serialized
+@Tag("ci")
 class CallsTest {
   record Charge(String card, long cents) implements Serializable {}
 
@@ -236,7 +237,6 @@ class CallsTest {
   }
 
   @Test
-  @Tag("ci")
   void a_call_keeps_its_key_in_a_restore_and_in_an_import_and_no_copy_loses_it(
       @TempDir Path directory) {
     Provider provider = new Provider();

@@ -53,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Keys, sends and timers leave one cluster and go on in another. The old cluster has not started
  * the type of the vaults, so sends to them wait.
  */
+@Tag("ci")
 class OnceDataTest {
   private static final EntityTypeKey<Command> VAULT = EntityTypeKey.create(Command.class, "Vault");
   private static final Consumer<Progress> UNSEEN = progress -> {};
@@ -203,7 +204,6 @@ class OnceDataTest {
   }
 
   @Test
-  @Tag("ci")
   void rows_of_an_earlier_level_keep_their_seeds_in_an_import() {
     Path early = directory.resolve("early.jsonl");
     Path file = directory.resolve("all.jsonl");
@@ -244,7 +244,6 @@ class OnceDataTest {
 
   /** The timers take several pages, and their names have the opposite order. */
   @Test
-  @Tag("ci")
   void overdue_timers_fire_in_the_order_of_their_times_after_an_import() throws IOException {
     Path file = directory.resolve("timers.jsonl");
     List<String> texts = IntStream.range(0, 40).mapToObj(i -> "ring " + i).toList();
@@ -326,7 +325,6 @@ class OnceDataTest {
   }
 
   @Test
-  @Tag("ci")
   void a_cluster_below_level_3_refuses_the_backup_and_the_file() {
     Path file = directory.resolve("all.jsonl");
     done(ShardingAdmin.get(old).export(file, UNSEEN));

@@ -29,10 +29,12 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryFailed;
 import org.apache.pekko.serialization.JSerializer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An actor gives a recovery up and is restarted, and then the answer to that recovery comes. */
+@Tag("ci")
 class AbandonedRecoveryTest extends OnJournal {
   private static final int EVENTS = 600;
 

@@ -13,9 +13,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What is deleted leaves the disk, also if nobody writes any more. */
+@Tag("full")
 class DeletedSpaceTest extends OnJournal {
   private static final int MEGABYTE = 1 << 20;
 

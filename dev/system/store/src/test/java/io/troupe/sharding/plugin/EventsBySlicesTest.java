@@ -33,9 +33,11 @@ import org.apache.pekko.projection.eventsourced.javadsl.EventSourcedProvider;
 import org.apache.pekko.projection.javadsl.Handler;
 import org.apache.pekko.projection.testkit.javadsl.ProjectionTestKit;
 import org.apache.pekko.projection.testkit.javadsl.TestProjection;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Events of a type of entity, divided among several readers. */
+@Tag("ci")
 class EventsBySlicesTest extends OnJournal {
   private static final int ENTITIES = 50;
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What does not fit into one message between nodes. */
+@Tag("ci")
 class LargeObjectsTest extends OnJournal {
   private static final Duration PATIENCE = Duration.ofMinutes(1);
 

@@ -35,10 +35,12 @@ import org.apache.pekko.projection.javadsl.SourceProvider;
 import org.apache.pekko.projection.testkit.javadsl.ProjectionTestKit;
 import org.apache.pekko.projection.testkit.javadsl.TestProjection;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A projection gets another number of slice ranges, as the guide describes it. */
+@Tag("ci")
 class SliceRangesTest extends OnJournal {
   private static final int ENTITIES = 40;
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A user's serializer that takes long holds up only the actor whose object it works on. */
+@Tag("full")
 class SlowSerializerTest extends OnJournal {
   private static final Duration TIMEOUT = Duration.ofSeconds(20);
   private static final Semaphore BEGUN = new Semaphore(0);

@@ -29,12 +29,14 @@ import org.apache.pekko.persistence.query.scaladsl.PagedPersistenceIdsQuery;
 import org.apache.pekko.persistence.query.typed.scaladsl.DurableStateStoreBySliceQuery;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import scala.Option;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Changes of durable states, and pages of persistence ids. */
+@Tag("ci")
 class StateQueriesTest extends OnJournal {
   private static final Offset START = Offset.noOffset();
 

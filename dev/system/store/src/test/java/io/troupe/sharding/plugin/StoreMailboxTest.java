@@ -51,6 +51,7 @@ import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import scala.Option;
 
 /** The store's messages reach persistent actors whose mailboxes drop, block or reorder. */
+@Tag("full")
 class StoreMailboxTest {
   private static final String REPLICATED = "troupe.sharding.journal";
   private static final int EVENTS = 2_000;

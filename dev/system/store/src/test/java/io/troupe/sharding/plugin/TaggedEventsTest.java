@@ -20,9 +20,11 @@ import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.stream.javadsl.Source;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Events by tag over all shards. */
+@Tag("ci")
 class TaggedEventsTest extends OnJournal {
   private static final int IDS = 40;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-@Tag("ci")
+@Tag("full")
 class ThreeProcessesReadJournalTest extends ReadJournalContract {
   @RegisterExtension final Outages outages = Outages.withProcesses("journal");
 

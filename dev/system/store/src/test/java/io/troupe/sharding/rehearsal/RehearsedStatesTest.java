@@ -28,10 +28,12 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A rehearsal writes the states of a release, and compares its replays with the snapshots. */
+@Tag("ci")
 class RehearsedStatesTest {
   private static final List<Noted> ABC = List.of(new Noted("a"), new Noted("b"), new Noted("c"));
 

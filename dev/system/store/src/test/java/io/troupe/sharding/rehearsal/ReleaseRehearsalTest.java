@@ -60,7 +60,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Releases are rehearsed against a chain that a node has written. The node has stopped. */
-@Tag("ci")
+@Tag("full")
 class ReleaseRehearsalTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 

@@ -38,10 +38,12 @@ import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.journal.ReadEventAdapter;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Releases are rehearsed against backups that are made for one case each. */
+@Tag("full")
 class UnusualDataTest {
   private static final Noted A = new Noted("a");
 

@@ -47,12 +47,14 @@ import org.apache.pekko.persistence.typed.scaladsl.EventSourcedBehavior$;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.MDC;
 
 /** The forms in which people write entities. The id of an entity names its form. */
+@Tag("ci")
 class EntityFormsTest {
   /** With a single permit to recover, one that is lost stops all entities. */
   private static final String SETTINGS = "pekko.persistence.max-concurrent-recoveries = 1";

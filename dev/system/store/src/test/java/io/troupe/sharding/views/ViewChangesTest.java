@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Views on nodes that declare different types, and across releases. */
+@Tag("ci")
 class ViewChangesTest {
 
   private static final View<Integer> VIEW = View.of("words", Integer.class);
@@ -63,7 +64,7 @@ class ViewChangesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_view_stays_readable_while_one_node_of_three_adds_a_type() {
     try (Rig cluster = Rig.of(3, directory).onStart(on -> start(on, "One", VIEW)).start()) {
 
@@ -82,7 +83,7 @@ class ViewChangesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_type_leaves_a_view_long_before_its_rows_are_dropped_and_can_come_back() {
     try (Rig cluster = oneNode("store", "troupe.sharding.views.drop-after = 40s").start()) {
       ActorSystem<?> first = cluster.system("node-1");
@@ -109,7 +110,7 @@ class ViewChangesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_view_stays_readable_through_a_release_that_declares_both_versions() {
     View<Integer> second = VIEW.withVersion(2);
     View.RowMaker<Object, Integer> plain = (text, rows) -> rows.put(ViewKey.of(text), 1);
@@ -150,7 +151,7 @@ class ViewChangesTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void a_build_reads_snapshots_of_another_plugin_and_refuses_a_restore_that_lacks_them() {
     URI backups = directory.resolve("backups").toUri();
     try (Rig cluster = oneNode("store", localSnapshots("snapshots")).start()) {

@@ -55,6 +55,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Views and lists as an application uses them, on one node with several shards. */
+@Tag("ci")
 class ViewsTest {
 
   static final Consumer<Progress> UNSEEN = progress -> {};
@@ -157,7 +158,7 @@ class ViewsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void rows_are_counted_while_a_node_may_be_of_an_earlier_release() {
     String old = NodeSettings.NO_NETWORK + "troupe.compatibility.max-level = 4";
     try (Rig cluster = Rig.of(1).settings(old).start()) {
@@ -470,7 +471,7 @@ class ViewsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void an_entity_that_is_erased_while_its_rows_are_made_gets_into_no_file(@TempDir Path directory) {
     View<Integer> view = View.of("late", Integer.class);
     CompletableFuture<Done> isMaking = new CompletableFuture<>();

@@ -20,7 +20,7 @@ class SmallVolumesTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  @Tag("ci")
+  @Tag("full")
   @ParameterizedTest
   @EnumSource(names = {"NATIVE", "ROCKSDB"})
   void an_engine_does_not_fill_its_disk_and_goes_on_when_there_is_room(TestEngine engine)

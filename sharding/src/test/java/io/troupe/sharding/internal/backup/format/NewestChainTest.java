@@ -36,7 +36,7 @@ class NewestChainTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void the_cost_of_an_increment_does_not_grow_and_a_lost_object_is_still_found()
       throws IOException {
     for (int round = 0; round < 4; round++) {

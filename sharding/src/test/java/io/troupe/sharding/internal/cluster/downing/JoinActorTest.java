@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class JoinActorTest {
   private static final Duration PATIENCE = Duration.ofSeconds(10);
 

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The watches of some nodes, which tick together and get their answers at once. */
@@ -125,6 +126,7 @@ class FitnessWatchTest {
 
   /** For all ways in which links among five nodes can be cut, and any first leader. */
   @Test
+  @Tag("ci")
   void a_group_never_returns_to_a_node_and_ends_on_a_node_that_all_reach_if_there_is_one() {
     List<NodeId> all = List.of(A, B, C, D, E);
     for (int bits = 0; bits < 1 << 10; bits++) {

@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ring group's machine and what its leader plans, without a group. */
+@Tag("ci")
 class PlanningTest {
   private static final int SHARDS = 31;
   private static final int MOVES = 4;
@@ -479,7 +480,6 @@ class PlanningTest {
     nodesComeAndLeave(8);
   }
 
-  @Tag("ci")
   @Test
   void the_rules_for_nodes_that_come_and_leave_hold_under_more_seeds() {
     fromThreeNodesToFiveAndBack(20);

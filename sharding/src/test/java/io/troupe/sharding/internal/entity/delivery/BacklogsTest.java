@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The queues and the turns of one shard of 31, in virtual time. The node ends one attempt in each
  * millisecond, in the order in which they began, and reads one range of the index in 20 ms.
  */
+@Tag("ci")
 class BacklogsTest {
   private static final int MAX_QUEUES = 16_384 / 31;
   private static final int READ_MILLIS = 20;
@@ -84,7 +85,7 @@ class BacklogsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void sends_pass_the_backlog_of_50_000_receivers() {
     floodAndProbe(3, 50_000);
 
@@ -150,7 +151,7 @@ class BacklogsTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("full")
   void receivers_with_few_sends_are_found_among_50_000_with_a_backlog() {
     stallAmidSingles(DueKind.NEW_SENDS, 50_000, 6);
   }

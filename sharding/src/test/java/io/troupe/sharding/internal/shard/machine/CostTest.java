@@ -31,6 +31,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** The work of a shard, counted in bytes to and from its database, follows what it is asked. */
+@Tag("ci")
 class CostTest {
   private static final Writer WRITER = new Writer("writer", 1);
   private static final int LARGE = 4 << 20;

@@ -13,11 +13,13 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Two ActorSystems. No name server knows the host name of the second. */
 @Timeout(120)
+@Tag("ci")
 class ArteryStreamsTest {
   private static final String NAME = "moved.invalid";
 

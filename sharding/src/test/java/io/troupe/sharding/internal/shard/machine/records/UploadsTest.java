@@ -17,11 +17,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import troupe.shaded.protobuf.ByteString;
 
 /** Commands that come in pieces. */
+@Tag("ci")
 class UploadsTest {
   private static final int PIECE = 96 << 10;
 

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A new key seldom costs a read from the database. The shard has as much memory for each key as a
  * node with the default settings, 512 MB of heap and 30 million keys, and as many keys a second.
  */
+@Tag("ci")
 class ManyKeysTest {
   private static final int KEYS_IN_DAY = 15_000;
   private static final int SCALE = 30_000_000 / KEYS_IN_DAY;

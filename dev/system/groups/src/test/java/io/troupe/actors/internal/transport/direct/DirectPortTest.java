@@ -48,12 +48,14 @@ import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two nodes' ports in one process; what arrives goes to a probe. */
 @Timeout(60)
+@Tag("ci")
 class DirectPortTest {
   private static final String ADDRESS = "pekko://test@127.0.0.1:1";
   private static final String NAMED = "pekko://test@there:1";

@@ -58,6 +58,7 @@ import pekko.contrib.persistence.mongodb.OwnOffsets;
 import scala.jdk.javaapi.CollectionConverters;
 
 /** The source is the embedded plugins, known by their queries. Each test has ids of its own. */
+@Tag("ci")
 class CopyFromPluginsTest {
   private static final String SNAPSHOTS = "troupe.sharding.snapshot-store";
   private static final String STATES = "troupe.sharding.durable-state";
@@ -244,7 +245,6 @@ class CopyFromPluginsTest {
    * for the first batch, and the copy ends when the shard of the small ones has all of its part.
    */
   @Test
-  @Tag("ci")
   void a_copy_keeps_the_order_if_it_was_interrupted_and_its_node_has_restarted(
       @TempDir Path directory) {
     String settings = "%s.dir = \"%s\"".formatted(OLD, directory.resolve("old"));
@@ -453,7 +453,6 @@ class CopyFromPluginsTest {
   }
 
   @Test
-  @Tag("ci")
   void a_round_of_changes_finds_events_without_a_tag_and_the_tags_of_late_events(
       @TempDir Path directory) {
     String settings = "%s.dir = \"%s\"".formatted(OLD, directory.resolve("old"));

@@ -20,10 +20,12 @@ import org.apache.pekko.persistence.journal.EventSeq;
 import org.apache.pekko.persistence.state.javadsl.GetObjectResult;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The other plugins are the embedded ones here. Each test has ids of its own. */
+@Tag("ci")
 class CopyToPluginsTest {
   private static final String STATES = "troupe.sharding.durable-state";
   private static final String OTHER_JOURNAL = "troupe.persistence.leveldb.journal";

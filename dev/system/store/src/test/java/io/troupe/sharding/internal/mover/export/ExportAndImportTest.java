@@ -31,10 +31,12 @@ import java.util.stream.IntStream;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each test has an entity type of its own in one store. */
+@Tag("ci")
 class ExportAndImportTest {
   private static final String STATES = "troupe.sharding.durable-state";
   private static final Consumer<Progress> UNSEEN = progress -> {};

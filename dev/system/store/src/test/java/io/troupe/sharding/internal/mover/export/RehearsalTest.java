@@ -47,10 +47,12 @@ import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 import org.apache.pekko.persistence.typed.state.javadsl.DurableStateBehavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The source is the embedded plugins here. Each test has types of its own. */
+@Tag("ci")
 class RehearsalTest {
   private static final String OLD_JOURNAL = "troupe.persistence.leveldb.journal";
   private static final String OLD_SNAPSHOTS = "troupe.persistence.leveldb.snapshot-store";
