@@ -16,7 +16,7 @@ import java.util.Collection;
  */
 public interface Compatibility {
   /** The highest level that this release understands. {@link Feature} says what each one has. */
-  int NEWEST = 6;
+  int NEWEST = 7;
 
   /** Returns the level that this node may use, which is durable. Does not block. */
   int level();

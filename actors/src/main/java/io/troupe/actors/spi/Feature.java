@@ -157,6 +157,11 @@ public enum Feature {
   ANSWERED_CONNECTIONS(6),
   /** An erasure in steps removes an entity's sends and timers before its events or its state. */
   DELIVERIES_ERASED_FIRST(6),
+
+  // Level 7
+
+  /** The ring group records each shard that has begun. */
+  BEGUN_SHARDS(7),
   ;
 
   private final int level;

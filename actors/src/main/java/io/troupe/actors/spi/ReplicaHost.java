@@ -154,6 +154,14 @@ public interface ReplicaHost {
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters);
 
   /**
+   * Starts a replica of a group that has begun with these voters. It differs from one that is
+   * {@linkplain #start started} only if it is empty: it then does not help to begin the group
+   * again.
+   */
+  <C, Q, R> HostedGroup<C, Q, R> resume(
+      ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters);
+
+  /**
    * Starts a replica of a group that exists already. It never begins a new group, and votes only
    * once the group has made it a member.
    *

@@ -78,12 +78,15 @@ final class GroupSettingsReader {
     return new GroupSettings(Members.of(voters).voters(), replicaOf(new Variant(options, true)));
   }
 
+  /** Returns the settings of a replica that never helps to begin its group. */
+  GroupSettings begun(GroupOptions options, List<NodeId> voters) {
+    return new GroupSettings(Members.of(voters).voters(), replicaOf(new Variant(options, false)));
+  }
+
   /** Leaves this node out of the voters: only the group can tell it that it is a member. */
   GroupSettings joining(GroupOptions options, List<NodeId> members, NodeId self) {
     List<NodeId> others = members.stream().filter(node -> !node.equals(self)).toList();
-    return new GroupSettings(
-        Members.of(others.isEmpty() ? members : others).voters(),
-        replicaOf(new Variant(options, false)));
+    return begun(options, others.isEmpty() ? members : others);
   }
 
   private ReplicaSettings replicaOf(Variant variant) {

@@ -314,6 +314,12 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
+  public <C, Q, R> HostedGroup<C, Q, R> resume(
+      ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> firstVoters) {
+    return groups.start(host(), group, groupSettings.begun(options, firstVoters));
+  }
+
+  @Override
   public <C, Q, R> HostedGroup<C, Q, R> join(
       ReplicatedGroup<C, Q, R> group, GroupOptions options, List<NodeId> members) {
     RunningNode node = host();

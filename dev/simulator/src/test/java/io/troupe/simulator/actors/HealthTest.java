@@ -334,8 +334,8 @@ class HealthTest extends StoreSteps {
     loseDisk(0);
     world.pass(Duration.ofSeconds(20));
 
-    assertThat(codes(1)).containsExactly("disk-not-replaced");
-    assertThat(health(1).problems().get(0)).contains("the only replica");
+    assertThat(codes(1)).containsExactlyInAnyOrder("shards-unavailable", "disk-not-replaced");
+    assertThat(health(1).problems().toString()).contains("the only replica", "mount their volumes");
   }
 
   private void loseDisk(int node) {

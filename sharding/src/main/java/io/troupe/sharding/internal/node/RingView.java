@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** The ring group as this node knows it. Thread-safe. */
@@ -40,6 +41,11 @@ public final class RingView {
   /** Returns this node's way to the ring group. Call it once there is a {@link #placement}. */
   public RingClient client() {
     return Objects.requireNonNull(client, "this node has not joined a Pekko Cluster yet");
+  }
+
+  /** See {@link RingClient#begunShards}. Call it once there is a {@link #placement}. */
+  IntPredicate begunShards() {
+    return client().begunShards();
   }
 
   /** Returns whether this node is known to have no replica of the ring group. */

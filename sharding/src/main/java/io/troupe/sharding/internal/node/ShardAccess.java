@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Activity;
+import io.troupe.sharding.internal.shard.client.BeginRecords;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
 import io.troupe.sharding.internal.shard.client.PromiseRounds;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -81,7 +82,9 @@ public final class ShardAccess {
     ReplicaLink link = new ReplicaLink(largeItems, own.offsetClock(), own.clock());
     List<Shard> shards =
         IntStream.range(0, keys.shards())
-            .mapToObj(number -> new Shard(number, group, List.of(own.self()), link, own))
+            .mapToObj(
+                number ->
+                    new Shard(number, group, List.of(own.self()), link, BeginRecords.NONE, own))
             .toList();
     return new ShardAccess(this, own, new Shards(keys, shards));
   }

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.client.BeginRecords;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.internal.shard.machine.ReplicaLink;
@@ -18,6 +19,7 @@ import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.ring.Placement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /**
  * The groups of all shards on this node, with or without a replica. Each list is by shard.
@@ -29,9 +31,15 @@ record ShardGroups(
   /** The prefix of the names of shards' groups. */
   private static final String NAME = "shard-";
 
-  /** Starts this node's replicas, and calls the other shards. */
+  /**
+   * Starts this node's replicas, and calls the other shards.
+   *
+   * @param hasBegun by the state of the ring group that {@code first} comes from
+   */
   static ShardGroups open(
       Placement first,
+      IntPredicate hasBegun,
+      BeginRecords records,
       ReplicaHost host,
       ShardDatabase database,
       LargeItems largeItems,
@@ -58,14 +66,21 @@ record ShardGroups(
               describe(number, count, database, link, memory, shared),
               StoreSettings.GROUP_OPTIONS,
               first.nodesOf(number),
-              /* areFirstMembers= */ !first.moved().contains(number),
+              pastOf(number, first, hasBegun),
               database.hasState(number));
       replica.deleteAgainAfter(database::reopenings);
-      shards.add(new Shard(number, replica.group(), first.nodesOf(number), link, shared));
+      shards.add(new Shard(number, replica.group(), first.nodesOf(number), link, records, shared));
       replicas.add(replica);
       links.add(link);
     }
     return new ShardGroups(List.copyOf(shards), List.copyOf(replicas), List.copyOf(links));
+  }
+
+  private static LocalReplica.Past pastOf(int shard, Placement first, IntPredicate hasBegun) {
+    if (first.moved().contains(shard)) {
+      return LocalReplica.Past.MOVED;
+    }
+    return hasBegun.test(shard) ? LocalReplica.Past.BEGUN : LocalReplica.Past.NONE;
   }
 
   private static ReplicatedGroup<Command, Query, Reply> describe(

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.cluster.health.LeaderQuota;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.leave.Departure;
 import io.troupe.sharding.internal.cluster.maintenance.Maintenance;
+import io.troupe.sharding.internal.cluster.placement.BegunShards;
 import io.troupe.sharding.internal.cluster.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.cluster.placement.PlacementActor;
 import io.troupe.sharding.internal.cluster.placement.TypeWatch;
@@ -132,6 +133,7 @@ public final class StoreNode implements Extension {
             new HealthMonitor.Setup(
                 run.id(),
                 ring::placement,
+                ring::begunShards,
                 ring::lacksReplica,
                 maintenance::isRefilling,
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
@@ -315,7 +317,10 @@ public final class StoreNode implements Extension {
   }
 
   private ActorRef<PlacementActor.Event> startShards(Placement first) {
-    ShardGroups groups = ShardGroups.open(first, host, database, shards.largeItems(), shared);
+    BegunShards begun = new BegunShards(ring.client(), host.compatibility());
+    ShardGroups groups =
+        ShardGroups.open(
+            first, ring.begunShards(), begun, host, database, shards.largeItems(), shared);
     groups.replicas().forEach(replica -> health.watch(replica.group()));
     TypeWatch types = new TypeWatch(host, health, shards.usedTypes(), fitness);
     SystemActors.start(
@@ -347,6 +352,7 @@ public final class StoreNode implements Extension {
                 host::isReachable,
                 health::mayEndAtAnyMoment,
                 ring.client(),
+                begun,
                 groups.shards(),
                 groups.replicas(),
                 first,

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,16 +33,18 @@ import java.util.stream.Stream;
  * @param earlier some seconds older than {@code now}
  * @param isReachable as it is now, which may be newer than the surveys
  * @param isRefusing whether the machine of a node refuses connections to its port
+ * @param hasBegun whether a shard was known to have had a log before {@code now} was taken
  */
 public record HealthCheck(
     NodeId self,
     Survey now,
     Survey earlier,
     Predicate<NodeId> isReachable,
-    Predicate<NodeId> isRefusing) {
-  /** Creates the check of a node that knows of no refused connection. */
+    Predicate<NodeId> isRefusing,
+    IntPredicate hasBegun) {
+  /** Creates the check of a node that knows of no refused connection, and of no begun shard. */
   public HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> isReachable) {
-    this(self, now, earlier, isReachable, node -> false);
+    this(self, now, earlier, isReachable, node -> false, shard -> false);
   }
 
   /**
@@ -62,7 +65,7 @@ public record HealthCheck(
       if (!isServed(group)) {
         unavailable.add(shard);
         Remedy remedy =
-            remedy(group.id())
+            (hasLostAllDisks(group) ? Remedy.MOUNT_OR_RESTORE : remedy(group.id()))
                 .given(
                     group.holders().stream()
                         .filter(isReachable.negate())
@@ -91,7 +94,8 @@ public record HealthCheck(
         node ->
             found.addAll(
                 problemsOf(node, held.getOrDefault(node, List.of()), refilled.contains(node))));
-    remedies.forEach((remedy, shards) -> found.add(remedy.of(shards, away)));
+    remedies.forEach(
+        (remedy, shards) -> found.add(remedy.of(shards, concerned(remedy, shards, away))));
     if (!canMove && remedies.isEmpty()) { // the remedies of the shards mend the ring group, too
       found.add(ringWithoutMajority(away));
     }
@@ -102,6 +106,18 @@ public record HealthCheck(
     found.addAll(RackRisk.in(racks));
     return new Health(
         away, unavailable, degraded, canMove, racks, refilled, here, ofNodes, Causes.among(found));
+  }
+
+  /** Returns the nodes on which the operator must act. */
+  private List<NodeId> concerned(Remedy remedy, List<Integer> shards, List<NodeId> away) {
+    return remedy == Remedy.MOUNT_OR_RESTORE
+        ? shards.stream()
+            .map(now.placement()::nodesOf)
+            .flatMap(List::stream)
+            .distinct()
+            .sorted()
+            .toList()
+        : away;
   }
 
   private List<Finding> reportedBy(List<NodeId> nodes, List<Finding> problemsHere) {
@@ -130,6 +146,15 @@ public record HealthCheck(
     return remedy != Remedy.RESTORE || (remedyIn(earlier, shard) == remedy && isUnchanged(shard))
         ? remedy
         : Remedy.UNCLEAR;
+  }
+
+  /** Returns whether a group is a shard that has begun, and of which no node has a log. */
+  private boolean hasLostAllDisks(GroupView group) {
+    if (!group.isEmptyEverywhere() || !group.holders().stream().allMatch(isReachable)) {
+      return false;
+    }
+    int shard = now.shards().indexOf(group);
+    return shard >= 0 && hasBegun.test(shard);
   }
 
   /** Returns whether no holder has restarted, and each one's replica is as damaged as it was. */
@@ -180,7 +205,11 @@ public record HealthCheck(
     if (trouble.isPresent()) {
       return trouble
           .filter(it -> it.isCertain() || hadTrouble(group.id(), node))
-          .map(it -> wasLeftEmpty(group.id(), node) ? it : it.ofNewReplica());
+          .map(
+              it ->
+                  wasLeftEmpty(group.id(), node) || hasLostAllDisks(group)
+                      ? it
+                      : it.ofNewReplica());
     }
     long due = earlier.committedIndex(group.id());
     return group

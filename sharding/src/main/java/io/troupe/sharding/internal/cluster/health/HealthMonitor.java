@@ -71,6 +71,8 @@ public final class HealthMonitor {
    * The facts of this node. They are read on any thread, and must not block.
    *
    * @param run the random id of this run of the node
+   * @param begunShards gives the shards that are known to have begun by now, once there is a
+   *     placement
    * @param lacksRing whether it is known to have no replica of the ring group
    * @param isRefilling whether its state was damaged, and is not complete again yet
    * @param isDamaged whether anything is wrong with the shards' database
@@ -81,6 +83,7 @@ public final class HealthMonitor {
   public record Setup(
       long run,
       Supplier<Optional<Placement>> placement,
+      Supplier<IntPredicate> begunShards,
       BooleanSupplier lacksRing,
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
@@ -89,7 +92,10 @@ public final class HealthMonitor {
       Supplier<List<String>> whyClosed,
       LeaderQuota quota) {}
 
-  private record View(Survey now, Optional<Survey> earlier) {}
+  /**
+   * @param hasBegun as it was known before {@code now} was taken: a shard is empty until it begins
+   */
+  private record View(Survey now, Optional<Survey> earlier, IntPredicate hasBegun) {}
 
   private record Problems(List<Finding> findings, long nanos) {}
 
@@ -245,9 +251,10 @@ public final class HealthMonitor {
     }
     boolean asksOthers = surveyor.asksOthers();
     Survey last = recent.newest().orElseGet(() -> noSurvey.apply(placement.get()));
+    IntPredicate hasBegun = setup.begunShards().get();
     return surveyor
         .askRoutinely(nodesOf.apply(placement.get()))
-        .thenAccept(reports -> onSurvey(last.next(placement.get(), asksOthers, reports)));
+        .thenAccept(reports -> onSurvey(last.next(placement.get(), asksOthers, reports), hasBegun));
   }
 
   /** Returns whether the last survey found all as it shall be, and nothing has changed since. */
@@ -286,10 +293,10 @@ public final class HealthMonitor {
     }
   }
 
-  private void onSurvey(Survey now) {
+  private void onSurvey(Survey now, IntPredicate hasBegun) {
     Survey before = recent.newest().orElse(now);
     recent.add(now, clock.getAsLong());
-    view = new View(now, recent.earlier());
+    view = new View(now, recent.earlier(), hasBegun);
     if (!awaited.isEmpty() && now.placement().isCurrent()) {
       boolean isPatient = clock.getAsLong() - waitsSinceNanos < PATIENCE.toNanos();
       awaited =
@@ -409,16 +416,21 @@ public final class HealthMonitor {
 
   private HealthCheck check(Placement placement) {
     View known = view;
-    return check(known == null ? noSurvey.apply(placement) : known.now().with(placement));
+    return check(known == null ? noSurvey.apply(placement) : known.now().with(placement), known);
   }
 
   /** Compares a new survey with the earlier ones. */
   public HealthCheck check(Survey now) {
+    return check(now, view);
+  }
+
+  private HealthCheck check(Survey now, @Nullable View known) {
+    IntPredicate hasBegun = known == null ? shard -> false : known.hasBegun();
     Survey earlier =
-        Optional.ofNullable(view)
+        Optional.ofNullable(known)
             .flatMap(View::earlier)
             .orElseGet(() -> noSurvey.apply(now.placement()));
-    return new HealthCheck(self, now, earlier, host::isReachable, this::isRefusing);
+    return new HealthCheck(self, now, earlier, host::isReachable, this::isRefusing, hasBegun);
   }
 
   private boolean isRefusing(NodeId node) {
@@ -432,7 +444,7 @@ public final class HealthMonitor {
         nodesOf.apply(placement).stream().filter(this::isRefusing).collect(Collectors.toSet());
     Verdicts known = verdicts;
     if (known == null || !known.holdFor(facts.now(), facts.earlier(), peers, refusing)) {
-      known = new Verdicts(self, facts.now(), facts.earlier(), peers, refusing);
+      known = new Verdicts(self, facts.now(), facts.earlier(), peers, refusing, facts.hasBegun());
       verdicts = known;
     }
     return known;

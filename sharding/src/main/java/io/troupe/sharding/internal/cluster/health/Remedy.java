@@ -34,6 +34,10 @@ enum Remedy {
   RECOVER(
       "the shards %s have lost the disks of a majority",
       "run `troupe recover`, which gives up the writes that only those disks had"),
+  MOUNT_OR_RESTORE(
+      "all nodes of the shards %s run without the data that they had",
+      "mount their volumes, check troupe.data-dir, and restart them. If all those disks are lost"
+          + " for good, keep the other nodes' data directories, and restore a backup"),
   RESTORE_WITHOUT_RING(
       "the shards %s cannot be recovered, as all disks of the group ring are lost",
       "bring one back, or keep the nodes' data directories and restore a backup"),
@@ -130,8 +134,8 @@ enum Remedy {
                 it -> it.condition() == Condition.LACKS_STATE && it.storedIndex() > newestState);
   }
 
-  Finding of(List<Integer> shards, List<NodeId> away) {
+  Finding of(List<Integer> shards, List<NodeId> nodes) {
     return FindingCode.SHARDS_UNAVAILABLE.of(
-        away, "shards are not served; " + summary.formatted(shards), advice);
+        nodes, "shards are not served; " + summary.formatted(shards), advice);
   }
 }

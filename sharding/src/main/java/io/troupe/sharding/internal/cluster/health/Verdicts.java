@@ -7,6 +7,7 @@ import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,15 +29,23 @@ final class Verdicts {
   /**
    * @param peers the other nodes that are reachable
    * @param refusing the nodes whose machines refuse connections
+   * @param hasBegun see {@link HealthCheck}
    */
-  Verdicts(NodeId self, Survey now, Survey earlier, Set<NodeId> peers, Set<NodeId> refusing) {
+  Verdicts(
+      NodeId self,
+      Survey now,
+      Survey earlier,
+      Set<NodeId> peers,
+      Set<NodeId> refusing,
+      IntPredicate hasBegun) {
     this.check =
         new HealthCheck(
             self,
             now,
             earlier,
             node -> peers.contains(node) || node.equals(self),
-            refusing::contains);
+            refusing::contains,
+            hasBegun);
     this.refusing = refusing;
     this.peers = peers;
     this.health = new LastResult<>(own -> check.health(own.isRefilling(), own.problems()));

@@ -33,7 +33,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * Makes this node's replicas follow the placement, for each shard and for the ring group. It starts
  * the replicas that the node shall have and deletes the others. Where this node leads a group, it
- * changes the group's members, and tells the ring group when a shard has arrived.
+ * changes the group's members, and tells the ring group when a shard has begun or arrived.
  */
 public final class PlacementActor extends AbstractBehavior<PlacementActor.Event> {
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -70,6 +70,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
       Predicate<NodeId> isReachable,
       BooleanSupplier mayEndAtAnyMoment,
       RingClient ring,
+      BegunShards begun,
       List<Shard> shards,
       List<LocalReplica<?, ?, ?>> replicas,
       Placement placement,
@@ -137,7 +138,7 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
       replica.callOthersIfStopped(placement.nodesOf(shard));
       setup.shards().get(shard).setReplicaStopped(replica.isStopped());
       update(replica, placement.needs(setup.self(), shard), placement.nodesOf(shard));
-      if (replica.leads() && !isAtRest(shard)) {
+      if (replica.leads() && (!isAtRest(shard) || setup.begun().lacks(shard))) {
         askStatusIfLeader(replica, status -> new ShardStatus(shard, status));
       }
     }
@@ -178,6 +179,10 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
 
   private Behavior<Event> onShardStatus(ShardStatus found) {
     int shard = found.shard();
+    if (setup.begun().lacks(shard)
+        && found.status().filter(it -> it.commitIndex() > 0).isPresent()) {
+      setup.begun().add(shard); // if it fails, the next tick asks again
+    }
     List<NodeId> target = targetOf(shard);
     GroupStatus status = found.status().filter(it -> mayMove(shard, target)).orElse(null);
     if (status != null && target.size() < status.members().voters().size()) {

@@ -33,6 +33,16 @@ import org.slf4j.LoggerFactory;
 public final class LocalReplica<C, Q, R> {
   private static final Logger LOG = LoggerFactory.getLogger(LocalReplica.class);
 
+  /** The past of a group, as far as this node knows it at its start. */
+  public enum Past {
+    /** Nothing, so its members may begin it. */
+    NONE,
+    /** Its present members have begun it. */
+    BEGUN,
+    /** It may have had other members. */
+    MOVED
+  }
+
   /** The actors that run on this node for the group. */
   private sealed interface State {}
 
@@ -80,7 +90,6 @@ public final class LocalReplica<C, Q, R> {
    * Starts a replica if this node is a member or has stored anything for the group, since only the
    * group can tell whether that is still needed. Otherwise calls the members.
    *
-   * @param areFirstMembers whether the group never had other members, so that these may begin it
    * @param hasState whether the state machine has data on this node
    */
   public static <C, Q, R> LocalReplica<C, Q, R> open(
@@ -88,7 +97,7 @@ public final class LocalReplica<C, Q, R> {
       ReplicatedGroup<C, Q, R> description,
       GroupOptions options,
       List<NodeId> members,
-      boolean areFirstMembers,
+      Past past,
       boolean hasState) {
     NodeId self = host.self().orElseThrow();
     if (!members.contains(self) && !hasState && !host.hasReplica(description.id())) {
@@ -96,10 +105,12 @@ public final class LocalReplica<C, Q, R> {
       return new LocalReplica<>(host, self, options, called, new Calling(members));
     }
     HostedGroup<C, Q, R> started =
-        areFirstMembers
-            ? host.start(description, options, members)
-            : host.join(description, options, members);
-    if (areFirstMembers && members.get(0).equals(self)) {
+        switch (past) {
+          case NONE -> host.start(description, options, members);
+          case BEGUN -> host.resume(description, options, members);
+          case MOVED -> host.join(description, options, members);
+        };
+    if (past == Past.NONE && members.get(0).equals(self)) {
       started.offerLeadership(self); // saves a new group one election timeout
     }
     return new LocalReplica<>(host, self, options, started, new Running());

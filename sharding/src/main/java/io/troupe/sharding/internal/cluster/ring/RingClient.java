@@ -14,6 +14,7 @@ import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.ring.Begun;
 import io.troupe.sharding.internal.proto.ring.Erased;
 import io.troupe.sharding.internal.proto.ring.Move;
 import io.troupe.sharding.internal.proto.ring.Refill;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -99,7 +101,7 @@ public final class RingClient {
             description(this::onState, host.compatibility()::level),
             GroupOptions.DEFAULT,
             known.hasTable() ? RingRecords.voters(known) : founders,
-            /* areFirstMembers= */ !knewTable && !mustJoin,
+            knewTable || mustJoin ? LocalReplica.Past.MOVED : LocalReplica.Past.NONE,
             /* hasState= */ false);
     if (!known.hasFounding()) {
       // The others may be waiting for this node.
@@ -187,6 +189,21 @@ public final class RingClient {
     Move move = Move.newBuilder().setShard(shard).setRow(RingRecords.row(nodes)).build();
     coordinator.accept(
         new RingCoordinatorActor.Write(RingCommand.newBuilder().setFinish(move).build()));
+  }
+
+  /**
+   * Reports that the groups of these shards have committed an entry; see {@link #writeState}. The
+   * answer becomes the {@link #newestState} without a poll.
+   */
+  public CompletionStage<?> reportBegun(Collection<Integer> shards) {
+    Begun begun = Begun.newBuilder().addAllShards(shards).build();
+    return writeState(RingCommand.newBuilder().setBegun(begun).build()).thenAccept(this::onState);
+  }
+
+  /** Returns which shards have begun, by the newest placement. The result never changes. */
+  public IntPredicate begunShards() {
+    RingState known = newest;
+    return shard -> known.hasTable() && RingRecords.hasBegun(known, shard);
   }
 
   /** Tells all nodes whether this one is being refilled. Harmless to repeat. */

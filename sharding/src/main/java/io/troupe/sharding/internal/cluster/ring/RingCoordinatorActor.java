@@ -14,10 +14,10 @@ import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -289,12 +289,14 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   /**
    * A node that has lost its disk gets the ring group's log from its beginning. By an old table, it
-   * would begin a shard again that it once held alone, beside the nodes that have it now.
+   * would help to begin a shard again that has begun since.
    */
   private boolean mustBeConfirmed() {
-    List<NodeId> alone = List.of(setup.self().node());
+    String self = setup.self().node().value();
     return !setup.knewTable()
-        && RingRecords.placement(state, false).table().replicas().contains(alone);
+        && IntStream.range(0, state.getTable().getRowsCount())
+            .filter(shard -> !RingRecords.hasBegun(state, shard))
+            .anyMatch(shard -> state.getTable().getRows(shard).getNodesList().contains(self));
   }
 
   private void publish() {

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
+import io.troupe.sharding.internal.proto.ring.Begun;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Member;
 import io.troupe.sharding.internal.proto.ring.Move;
@@ -55,6 +56,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
           case GIVE_BACK -> giveBack(command.getGiveBack());
           case BEGIN -> begin(command.getBegin());
           case FINISH -> finish(command.getFinish());
+          case BEGUN -> begun(command.getBegun());
           case KEEPERS ->
               state.toBuilder()
                   .clearKeepers()
@@ -201,6 +203,16 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
             .setRows(move.getShard(), move.getRow().toBuilder().setMoved(true));
       } else {
         next.addMoves(move);
+      }
+    }
+    return next.build();
+  }
+
+  private RingState begun(Begun begun) {
+    RingState.Builder next = state.toBuilder();
+    for (int shard : begun.getShardsList()) {
+      if (shard >= 0 && shard < state.getTable().getRowsCount()) {
+        next.getTableBuilder().getRowsBuilder(shard).setHasBegun(true);
       }
     }
     return next.build();

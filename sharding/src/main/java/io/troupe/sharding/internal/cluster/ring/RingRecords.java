@@ -97,6 +97,12 @@ public final class RingRecords {
     return new KeySpace(TokenHash.valueOf(founding.getHash()), founding.getShards());
   }
 
+  /** Returns whether a shard is known to have had a log, so that no node may begin it again. */
+  public static boolean hasBegun(RingState state, int shard) {
+    Row row = state.getTable().getRows(shard);
+    return row.getHasBegun() || row.getMoved();
+  }
+
   /** Returns what a state that has a table says. */
   public static Placement placement(RingState state, boolean isCurrent) {
     return new Placement(

@@ -124,6 +124,7 @@ public final class Shard {
       HostedGroup<Command, Query, Reply> group,
       List<NodeId> nodes,
       ReplicaLink link,
+      BeginRecords begun,
       Shared shared) {
     this.number = number;
     this.group = group;
@@ -138,7 +139,7 @@ public final class Shard {
             shared.clock(),
             shared.scheduler(),
             shared.executor());
-    this.commands = new ShardWrites(number, group, retries, shared);
+    this.commands = new ShardWrites(number, group, retries, begun, shared);
     this.handOver = new ShardHandOver(group, shared::schedule);
     group.watchLeader(now -> leader = now.leader().orElse(null));
   }

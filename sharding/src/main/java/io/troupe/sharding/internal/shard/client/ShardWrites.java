@@ -47,13 +47,19 @@ final class ShardWrites {
   private final int shard;
   private final HostedGroup<Command, Query, Reply> group;
   private final Retries retries;
+  private final BeginRecords begun;
   private final Shard.Shared shared;
   private final RequestNumbers requests;
   private final LargeWrites largeWrites;
   private final HeldWrites heldWrites;
 
   ShardWrites(
-      int shard, HostedGroup<Command, Query, Reply> group, Retries retries, Shard.Shared shared) {
+      int shard,
+      HostedGroup<Command, Query, Reply> group,
+      Retries retries,
+      BeginRecords begun,
+      Shard.Shared shared) {
+    this.begun = begun;
     this.shard = shard;
     this.group = group;
     this.retries = retries;
@@ -189,10 +195,32 @@ final class ShardWrites {
     void onReply(Reply reply) {
       if (reply.hasRefused() && reply.getRefused().hasHold()) {
         onHold(reply.getRefused().getHold());
+      } else if (begun.lacks(shard)) {
+        answerOnceRecorded(reply);
       } else {
-        shared.activity().end();
-        answered(number, reply, callback);
+        answer(reply);
       }
+    }
+
+    /** The reply shows that the shard has committed an entry. */
+    private void answerOnceRecorded(Reply reply) {
+      begun
+          .add(shard)
+          .whenComplete(
+              (recorded, failure) -> {
+                if (failure == null) {
+                  answer(reply);
+                } else {
+                  repeat(
+                      "the group ring has not recorded that this shard has begun, and needs a"
+                          + " majority for that: see `troupe status`");
+                }
+              });
+    }
+
+    private void answer(Reply reply) {
+      shared.activity().end();
+      answered(number, reply, callback);
     }
 
     private void onHold(CutStep hold) {

@@ -12,7 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LinksTest {
   private static HealthCheck check(String self, Survey earlier, Reports now, String refusing) {
     return new HealthCheck(
-        id(self), now.survey(), earlier, now.nodes::containsKey, ids(refusing)::contains);
+        id(self),
+        now.survey(),
+        earlier,
+        now.nodes::containsKey,
+        ids(refusing)::contains,
+        shard -> true);
   }
 
   private static List<String> lasting(String self, Reports reports, String refusing) {
