@@ -7,6 +7,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
+import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.sharding.ring.Finding;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
@@ -18,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -257,7 +259,7 @@ class HealthTest extends StoreSteps {
   }
 
   @Test
-  void one_lost_disk_is_filled_without_an_operator_and_a_second_one_within_a_day_is_not() {
+  void a_lost_disk_is_filled_without_an_operator_and_the_next_loss_of_that_node_is_critical() {
     loseDisk(0);
     world.pass(Duration.ofSeconds(55));
     assertThat(codes(1)).containsExactly("disk-lost");
@@ -265,10 +267,60 @@ class HealthTest extends StoreSteps {
     assertThat(codes(1)).isEmpty();
     assertThat(canStop(N2).isYes()).isTrue();
 
-    loseDisk(2);
+    loseDisk(0);
     world.pass(Duration.ofSeconds(75));
     assertThat(codes(1)).containsExactly("disk-not-replaced");
-    assertThat(health(1).problems().get(0)).contains("within a day", "troupe nodes replace n3");
+    assertThat(health(1).problems().get(0)).contains("within a day", "troupe nodes replace n1");
+    assertThat(health(1).findings().get(0).severity()).isEqualTo(Finding.Severity.CRITICAL);
+  }
+
+  @Test
+  @Given(settings = "troupe.sharding.replace-lost-disk-after = 5s")
+  void all_machines_are_replaced_in_turn_and_twice() {
+    replaceMachines(0, 1, 2, 0, 1, 2);
+  }
+
+  @Test
+  @Tag("soak")
+  @Given(nodes = 5, settings = "troupe.sharding { shards = 5, replace-lost-disk-after = 5s }")
+  void five_machines_are_replaced_in_turn() {
+    awaitHolders(5);
+    replaceMachines(4, 3, 2, 1, 0);
+  }
+
+  @Test
+  @Given(settings = "troupe.sharding.replace-lost-disk-after = 5s")
+  void a_machine_is_replaced_although_the_clock_has_gone_back_since_the_last_one() {
+    IntStream.range(0, 3).forEach(node -> world.setTimeOfDayError(node, Duration.ofHours(1)));
+    replaceMachines(0);
+    IntStream.range(0, 3).forEach(node -> world.setTimeOfDayError(node, Duration.ofMinutes(1)));
+    replaceMachines(1);
+  }
+
+  @Test
+  @Given(settings = "troupe.sharding.replace-lost-disk-after = off")
+  void a_lost_disk_is_critical_if_the_store_may_not_fill_it() {
+    loseDisk(2);
+    world.pass(Duration.ofSeconds(75));
+
+    assertThat(codes(0)).containsExactly("disk-not-replaced");
+    assertThat(health(0).problems().get(0)).contains("replace-lost-disk-after is off");
+  }
+
+  /** Gives each node an empty disk as soon as the node before is ready. */
+  private void replaceMachines(int... nodes) {
+    ReplicatedStateStore before = StateWriter.storeAt(NodeProcess.of(world.all().get(0)));
+    String id = "before-" + world.time().nowNanos();
+    world.get(before.upsertObject(id, 1, "kept", ""));
+    for (int node : nodes) {
+      loseDisk(node);
+      world.await(
+          () -> world.admin(node).readiness().isYes(),
+          () -> "a machine is not filled: " + world.problemsAt(node));
+      requireWrites();
+    }
+    ReplicatedStateStore after = StateWriter.storeAt(NodeProcess.of(world.all().get(0)));
+    assertThat(world.get(after.getObject(id)).value()).contains("kept");
   }
 
   @Test

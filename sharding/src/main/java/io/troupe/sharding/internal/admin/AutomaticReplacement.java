@@ -35,20 +35,28 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the {@link DiskReplacement} of one lost disk on the leader of the ring group. Every node
  * measures how long the loss has lasted, as it may lead next. The ring group remembers the last
- * replacement, so that the next leader finishes it, and leaves a second loss to an operator.
+ * replacement, so that the next leader finishes it, and leaves a node that loses its disk again to
+ * an operator.
  */
 final class AutomaticReplacement {
   private static final Logger LOG = LoggerFactory.getLogger(AutomaticReplacement.class);
   private static final String KEY = "replace-lost-disk-after";
   private static final Requester REQUESTER = new Requester("troupe", "troupe.sharding." + KEY);
 
-  /** Losses that follow each other have a cause, such as a volume that is not always mounted. */
+  /**
+   * One node's losses that follow each other have a cause, such as a volume that is not always
+   * mounted. Different nodes lose their disks in turn whenever their machines are replaced.
+   */
   private static final Duration BETWEEN_LOSSES = Duration.ofDays(1);
+
+  /** If no disk is filled automatically, a loss that has lasted so long is said to wait. */
+  private static final Duration DELAY_IF_OFF = Duration.ofMinutes(1);
 
   private final StoreNode store;
   private final ReplicaHost host;
   private final Steps steps;
   private final MemberJobs jobs;
+  private final boolean isOn;
   private final Duration delay;
 
   /** The nodes that last reported a loss, with their runs. Used by one survey at a time. */
@@ -58,16 +66,21 @@ final class AutomaticReplacement {
   private volatile boolean isBusy;
   private volatile List<Finding> problems = List.of();
 
-  private AutomaticReplacement(ActorSystem<?> system, StoreNode store, Duration delay) {
+  private AutomaticReplacement(ActorSystem<?> system, StoreNode store, Optional<Duration> delay) {
     this.store = store;
     this.host = ReplicaHost.get(system);
     this.steps = Steps.of(system);
     this.jobs =
         new MemberJobs(system, store, new JobRunner(system, store.run(), store.shards().placed()));
-    this.delay = delay;
+    this.isOn = delay.isPresent();
+    this.delay = delay.orElse(DELAY_IF_OFF);
   }
 
-  static AutomaticReplacement start(ActorSystem<?> system, StoreNode store, Duration delay) {
+  /**
+   * @param delay empty if each lost disk is left to an operator
+   */
+  static AutomaticReplacement start(
+      ActorSystem<?> system, StoreNode store, Optional<Duration> delay) {
     AutomaticReplacement started = new AutomaticReplacement(system, store, delay);
     store.health().problems().add("lost disks", () -> started.problems);
     store.health().watchSurveys(started::onSurvey);
@@ -134,11 +147,11 @@ final class AutomaticReplacement {
     Replacement last = last();
     long nowMillis = store.run().currentMillis();
     boolean isRecent =
-        !last.getNode().isEmpty() && nowMillis - last.getMillis() < BETWEEN_LOSSES.toMillis();
+        last.getNode().equals(node.value())
+            && nowMillis - last.getMillis() < BETWEEN_LOSSES.toMillis();
     Optional<String> doubt =
-        isRecent && (last.getIsDone() || !last.getNode().equals(node.value()))
-            ? Optional.of("the disk of node " + last.getNode() + " was replaced within a day")
-            : disks.doubtAbout(node, replicaBytes);
+        objection(node, isRecent && last.getIsDone())
+            .or(() -> disks.doubtAbout(node, replicaBytes));
     problems =
         doubt.stream()
             .flatMap(why -> disks.nodes().stream().map(it -> leftAlone(it, why)))
@@ -146,16 +159,26 @@ final class AutomaticReplacement {
     if (doubt.isPresent()) {
       return CompletableFuture.completedStage(Done.getInstance());
     }
+    // The ring group takes only a later one, and the last leader's clock may have been ahead.
+    long millis = Math.max(nowMillis, last.getMillis() + 1);
     Replacement next =
-        isRecent
-            ? last
-            : Replacement.newBuilder().setNode(node.value()).setMillis(nowMillis).build();
+        isRecent ? last : Replacement.newBuilder().setNode(node.value()).setMillis(millis).build();
     return write(next)
         .thenCompose(
             state ->
                 state.getReplacement().equals(next)
                     ? replace(node, Set.copyOf(disks.groupsOf(node)))
                     : CompletableFuture.completedStage(Done.getInstance()));
+  }
+
+  /** Returns why a node is not filled even if its groups can do without it. */
+  private Optional<String> objection(NodeId node, boolean hasLostAgain) {
+    if (!isOn) {
+      return Optional.of("troupe.sharding." + KEY + " is off");
+    }
+    return hasLostAgain
+        ? Optional.of("the disk of node " + node + " was replaced within a day")
+        : Optional.empty();
   }
 
   /** Groups that have not taken the node in are asked again after the delay. */

@@ -4,7 +4,9 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.node.StoreParts;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Checks the setting of the {@link AutomaticReplacement}, and starts that with the store. */
@@ -17,12 +19,10 @@ public final class ReplacementModule implements NodeModule {
 
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
-    AutomaticReplacement.delayIn(system.settings().config())
-        .ifPresent(
-            delay ->
-                StoreParts.add(
-                    system,
-                    AutomaticReplacement.class,
-                    store -> AutomaticReplacement.start(system, store, delay)));
+    Optional<Duration> delay = AutomaticReplacement.delayIn(system.settings().config());
+    StoreParts.add(
+        system,
+        AutomaticReplacement.class,
+        store -> AutomaticReplacement.start(system, store, delay));
   }
 }
