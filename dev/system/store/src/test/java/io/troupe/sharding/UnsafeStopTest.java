@@ -27,9 +27,13 @@ class UnsafeStopTest {
   private static final String SYSTEM = "unsafeStop";
 
   @Test
-  void a_node_that_stops_beside_a_wiped_one_says_that_this_is_not_safe(@TempDir Path directory)
-      throws IOException {
-    try (Rig cluster = Rig.of(3, directory).systemName(SYSTEM).start();
+  void a_node_that_stops_beside_one_that_stays_empty_says_that_this_is_not_safe(
+      @TempDir Path directory) throws IOException {
+    try (Rig cluster =
+            Rig.of(3, directory)
+                .systemName(SYSTEM)
+                .settings("troupe.sharding.replace-lost-disk-after = off")
+                .start();
         LoggedWarnings log = new LoggedWarnings(SYSTEM)) {
       List<NodeId> ids =
           cluster.systems().stream().map(system -> ShardingAdmin.get(system).self()).toList();

@@ -84,7 +84,12 @@ final class AutomaticReplacement {
     AutomaticReplacement started = new AutomaticReplacement(system, store, delay);
     store.health().problems().add("lost disks", () -> started.problems);
     store.health().watchSurveys(started::onSurvey);
+    store.health().watchReplacement(() -> started.isOn && started.isSupported());
     return started;
+  }
+
+  private boolean isSupported() {
+    return host.compatibility().supports(Feature.AUTOMATIC_REPLACEMENT);
   }
 
   static Optional<Duration> delayIn(Config system) {
@@ -97,9 +102,7 @@ final class AutomaticReplacement {
   private void onSurvey(Survey now) {
     LostDisks disks = new LostDisks(now);
     noteLosses(disks);
-    boolean decides =
-        store.ring().client().replica().leads()
-            && host.compatibility().supports(Feature.AUTOMATIC_REPLACEMENT);
+    boolean decides = store.ring().client().replica().leads() && isSupported();
     boolean isDue = !disks.nodes().isEmpty() && steps.nowNanos() - sinceNanos >= delay.toNanos();
     if (!decides || !isDue) {
       problems = List.of();

@@ -126,6 +126,7 @@ public final class HealthMonitor {
   private volatile @Nullable Verdicts verdicts;
   private volatile @Nullable Problems reportedProblems;
   private volatile Consumer<Survey> surveyWatcher = survey -> {};
+  private volatile BooleanSupplier fillsLostDisks = () -> false;
   private volatile long tickNanos;
   private volatile boolean hasNews;
   private volatile boolean isReady;
@@ -177,6 +178,11 @@ public final class HealthMonitor {
   /** Sets who gets each routine survey, one at a time. The watcher must not block. */
   public void watchSurveys(Consumer<Survey> watcher) {
     surveyWatcher = watcher;
+  }
+
+  /** Sets what says whether the store may fill a lost disk by itself. It must not block. */
+  public void watchReplacement(BooleanSupplier isEnabled) {
+    fillsLostDisks = isEnabled;
   }
 
   /** Returns the registry by which other parts add problems to this node's health. */
@@ -430,7 +436,14 @@ public final class HealthMonitor {
         Optional.ofNullable(known)
             .flatMap(View::earlier)
             .orElseGet(() -> noSurvey.apply(now.placement()));
-    return new HealthCheck(self, now, earlier, host::isReachable, this::isRefusing, hasBegun);
+    return new HealthCheck(
+        self,
+        now,
+        earlier,
+        host::isReachable,
+        this::isRefusing,
+        hasBegun,
+        fillsLostDisks.getAsBoolean());
   }
 
   private boolean isRefusing(NodeId node) {
@@ -444,7 +457,7 @@ public final class HealthMonitor {
         nodesOf.apply(placement).stream().filter(this::isRefusing).collect(Collectors.toSet());
     Verdicts known = verdicts;
     if (known == null || !known.holdFor(facts.now(), facts.earlier(), peers, refusing)) {
-      known = new Verdicts(self, facts.now(), facts.earlier(), peers, refusing, facts.hasBegun());
+      known = new Verdicts(facts, peers, refusing);
       verdicts = known;
     }
     return known;

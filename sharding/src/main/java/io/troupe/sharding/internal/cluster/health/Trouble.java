@@ -87,7 +87,10 @@ public enum Trouble {
     LOST
   }
 
-  /** The effect of the trouble on the shutdown of another node. */
+  /**
+   * The effect of the trouble on the shutdown of another node. If no shard can move, a shutdown
+   * also waits for the {@link SelfRepairs}.
+   */
   public enum Outlook {
     /** The node counts. */
     HARMLESS,

@@ -7,7 +7,6 @@ import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.spi.NodeHealth;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -29,23 +28,17 @@ final class Verdicts {
   /**
    * @param peers the other nodes that are reachable
    * @param refusing the nodes whose machines refuse connections
-   * @param hasBegun see {@link HealthCheck}
    */
-  Verdicts(
-      NodeId self,
-      Survey now,
-      Survey earlier,
-      Set<NodeId> peers,
-      Set<NodeId> refusing,
-      IntPredicate hasBegun) {
+  Verdicts(HealthCheck facts, Set<NodeId> peers, Set<NodeId> refusing) {
     this.check =
         new HealthCheck(
-            self,
-            now,
-            earlier,
-            node -> peers.contains(node) || node.equals(self),
+            facts.self(),
+            facts.now(),
+            facts.earlier(),
+            node -> peers.contains(node) || node.equals(facts.self()),
             refusing::contains,
-            hasBegun);
+            facts.hasBegun(),
+            facts.fillsLostDisks());
     this.refusing = refusing;
     this.peers = peers;
     this.health = new LastResult<>(own -> check.health(own.isRefilling(), own.problems()));

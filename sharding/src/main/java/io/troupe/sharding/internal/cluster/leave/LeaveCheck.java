@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.cluster.health.HealthCheck;
 import io.troupe.sharding.internal.cluster.health.NodeReport;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
 import io.troupe.sharding.internal.cluster.health.Quorum;
+import io.troupe.sharding.internal.cluster.health.SelfRepairs;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.health.Trouble;
 import io.troupe.sharding.internal.cluster.health.Trouble.Outlook;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Finds, in one survey, the groups that need a node whose shutdown has begun. {@code can-stop} says
@@ -67,6 +69,26 @@ final class LeaveCheck {
   /** Returns whether a group would do without this node after a move to {@code voters}. */
   boolean wouldBeSafeOn(GroupView group, List<NodeId> voters) {
     return quorum.holds(group, List.of(voters), (node, trouble) -> mayPass(group, node, trouble));
+  }
+
+  /**
+   * Returns whether the store is repairing a node of a group by itself, after which the group does
+   * without this node. The present voters do not count: a node that is being filled is none of
+   * them.
+   */
+  boolean becomesSafeByRepair(GroupView group) {
+    SelfRepairs repairs = new SelfRepairs(health);
+    Quorum afterRepair = new Quorum(now, health.isReachable(), Optional.of(self), now::trouble);
+    Predicate<NodeId> isRepaired =
+        node ->
+            afterRepair.troubles(group, node).stream()
+                .anyMatch(it -> repairs.covers(group, node, it));
+    return group.holders().stream().anyMatch(isRepaired)
+        && afterRepair.holds(
+            group,
+            List.of(group.holders(), group.target()),
+            (node, trouble) ->
+                repairs.covers(group, node, trouble) || mayPass(group, node, trouble));
   }
 
   /** Returns whether a group would do without this node if all other nodes were well. */

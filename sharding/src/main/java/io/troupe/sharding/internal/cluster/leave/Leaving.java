@@ -30,6 +30,9 @@ final class Leaving {
   /** During this first part of the wait, any trouble of a running node may still pass. */
   private static final Duration EARLY = Duration.ofSeconds(10);
 
+  /** A repair that was seen counts for so long, as an election or a late report may hide it. */
+  private static final Duration AFTER_REPAIR = Duration.ofSeconds(10);
+
   /** The next thing that a node does. */
   enum Action {
     STOP,
@@ -79,6 +82,7 @@ final class Leaving {
 
   private List<NodeId> toRemove = List.of();
   private Duration toRemoveFrom = Duration.ZERO;
+  private Duration repairCountsUntil = Duration.ZERO;
 
   /**
    * @param replicaBytes the mean size of a replica on disk
@@ -203,7 +207,11 @@ final class Leaving {
   }
 
   private Action withoutMoves(LeaveCheck check, List<GroupView> endangered, Duration elapsed) {
-    if (endangered.stream().filter(check::hasMajority).anyMatch(check::becomesSafe)) {
+    if (endangered.stream().filter(check::hasMajority).anyMatch(check::becomesSafeByRepair)) {
+      repairCountsUntil = elapsed.plus(AFTER_REPAIR);
+    }
+    if (elapsed.compareTo(repairCountsUntil) < 0
+        || endangered.stream().filter(check::hasMajority).anyMatch(check::becomesSafe)) {
       return Action.WAIT_FOR_NODES;
     } else if (waitsForAbsentNodes && endangered.stream().anyMatch(check::canBeSafe)) {
       return endangered.stream().filter(check::canBeSafe).allMatch(check::isSafeIfFirst)

@@ -170,7 +170,8 @@ class HealthCheckTest {
   @Test
   void verdicts_are_kept_only_while_their_facts_are_the_same() {
     Set<NodeId> peers = Set.copyOf(ids("bc"));
-    Verdicts verdicts = new Verdicts(id("a"), WELL, WELL, peers, Set.of(), shard -> true);
+    Verdicts verdicts =
+        new Verdicts(new HealthCheck(id("a"), WELL, WELL, node -> true), peers, Set.of());
     Function<Reports, Survey> next =
         it -> WELL.next(it.survey().placement(), true, it.survey().reports());
     Reports moving = new Reports();

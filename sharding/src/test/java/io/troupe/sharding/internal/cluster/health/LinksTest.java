@@ -17,7 +17,8 @@ class LinksTest {
         earlier,
         now.nodes::containsKey,
         ids(refusing)::contains,
-        shard -> true);
+        shard -> true,
+        true);
   }
 
   private static List<String> lasting(String self, Reports reports, String refusing) {

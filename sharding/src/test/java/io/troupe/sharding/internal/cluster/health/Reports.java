@@ -41,7 +41,7 @@ public final class Reports {
     public String unreachable = "";
     List<String> types = List.of("Account");
     public List<Stop> reserved = List.of();
-    List<Finding> problems = List.of();
+    public List<Finding> problems = List.of();
     public boolean hasReplicas = true;
     boolean hasShards = true;
     boolean lacksRing;

@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.cluster.health.Reports;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Action;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Step;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.common.LeaveSettings;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +56,10 @@ class LeavingTest {
     return arguments(name, ofC, votes, early, late);
   }
 
-  /** The trouble of c; whether health counts c; what a does after 1 s, and after 20 s. */
+  /**
+   * The trouble of c; whether health counts c; what a does after 1 s, and after 20 s. The store
+   * fills no lost disk.
+   */
   static Stream<Arguments> troubles() {
     Action waits = WAIT_FOR_NODES;
     Action warns = STOP_UNSAFELY;
@@ -69,8 +73,8 @@ class LeavingTest {
         row("stopping", c -> c.phase = Phase.STOPPING, true, warns, warns),
         row("full", c -> c.disk = new Disk(4096, 100L << 30), true, warns, warns),
         row("no replicas", c -> c.hasReplicas = false, false, waits, warns),
-        row("no state", c -> c.condition = Condition.LACKS_STATE, false, waits, warns),
-        row("learning", c -> c.condition = Condition.NO_VOTER, false, waits, warns),
+        row("no state", c -> c.condition = Condition.LACKS_STATE, false, waits, waits),
+        row("learning", c -> c.condition = Condition.NO_VOTER, false, waits, waits),
         row("empty", c -> c.condition = Condition.EMPTY, false, warns, warns),
         row("lost log", c -> c.condition = Condition.LOST_LOG, false, warns, warns));
   }
@@ -86,6 +90,62 @@ class LeavingTest {
     assertThat(next(leaving, reports, 1).action()).isEqualTo(early);
     assertThat(next(leaving, reports, 20).action()).isEqualTo(late);
     assertThat(reports.without("b").isServed()).isEqualTo(votes);
+  }
+
+  /** What a does if the store may fill lost disks, and c is changed so. */
+  private static Action beside(Leaving leaving, Consumer<Reports.Node> ofC, int second) {
+    Reports reports = new Reports().with("c", ofC).with("a", a -> a.phase = Phase.STOPPING);
+    Survey now = reports.survey();
+    HealthCheck health =
+        new HealthCheck(id("a"), now, now, node -> true, node -> false, shard -> true, true);
+    return leaving.next(health, Duration.ofSeconds(second)).action();
+  }
+
+  private static Consumer<Reports.Node> is(Condition condition) {
+    return node -> node.condition = condition;
+  }
+
+  private static Consumer<Reports.Node> says(FindingCode... codes) {
+    return node -> node.problems = Stream.of(codes).map(it -> it.of(ids("c"), "", "")).toList();
+  }
+
+  static Stream<Arguments> repairs() {
+    Consumer<Reports.Node> damaged = c -> c.isDamaged = true;
+    Consumer<Reports.Node> repairs = damaged.andThen(says(FindingCode.STATE_DAMAGED));
+    return Stream.of(
+        arguments("empty", is(Condition.EMPTY), WAIT_FOR_NODES),
+        arguments("lost log", is(Condition.LOST_LOG), WAIT_FOR_NODES),
+        arguments("learning", is(Condition.NO_VOTER), WAIT_FOR_NODES),
+        arguments("no state", is(Condition.LACKS_STATE), WAIT_FOR_NODES),
+        arguments("damaged", repairs, WAIT_FOR_NODES),
+        arguments("copies its state", repairs.andThen(c -> c.hasReplicas = false), WAIT_FOR_NODES),
+        arguments(
+            "left empty",
+            is(Condition.EMPTY).andThen(says(FindingCode.DISK_NOT_REPLACED)),
+            STOP_UNSAFELY),
+        arguments("old copy", is(Condition.OLD_COPY), STOP_UNSAFELY),
+        arguments("last copy", damaged.andThen(says(FindingCode.LAST_COPY_DAMAGED)), STOP_UNSAFELY),
+        arguments(
+            "disk fails",
+            damaged.andThen(says(FindingCode.STATE_DAMAGED, FindingCode.DISK_FAILS)),
+            STOP_UNSAFELY));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("repairs")
+  void a_node_waits_only_for_the_repairs_that_need_no_operator(
+      String name, Consumer<Reports.Node> ofC, Action action) {
+    assertThat(beside(new Leaving(0, false, false), ofC, 200)).as(name).isEqualTo(action);
+  }
+
+  @Test
+  void a_repair_that_one_survey_does_not_show_still_counts_for_some_seconds() {
+    Leaving leaving = new Leaving(0, false, false);
+    Consumer<Reports.Node> hidden = c -> c.hasReplicas = false;
+
+    assertThat(beside(leaving, is(Condition.EMPTY), 30)).isEqualTo(WAIT_FOR_NODES);
+    assertThat(beside(leaving, hidden, 35)).isEqualTo(WAIT_FOR_NODES);
+    assertThat(beside(leaving, hidden, 41)).isEqualTo(STOP_UNSAFELY);
   }
 
   @Test
