@@ -45,8 +45,12 @@ final class JournalIdentity {
       throw new IOException(
           journal.getParent()
               + " is not the journal that this node wrote (deleted, or another one), and without it"
-              + " the node has forgotten its votes: bring it back from where it is; a node that has"
-              + " really lost it cannot take part any more under this node-id");
+              + " the node has forgotten its votes: bring it back from where it is. If it is lost"
+              + " for good, move all of "
+              + copy.getParent()
+              + " to a safe place, and start the node empty with the same troupe.node-id. The other"
+              + " nodes then fill it, as docs/operate/recovery.md says for a lost disk. If no other"
+              + " node has its data, restore a backup");
     }
   }
 
