@@ -162,6 +162,8 @@ public enum Feature {
 
   /** The ring group records each shard that has begun. */
   BEGUN_SHARDS(7),
+  /** The ring group knows from which data directory a node has removed erased data. */
+  SCRUBBED_DIRECTORIES(7),
   ;
 
   private final int level;

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -62,6 +63,9 @@ public interface ReplicaHost {
 
   /** Returns a path in this node's data directory; it need not exist. */
   Path directory(String name);
+
+  /** Returns the random id that this node's data directory got when it was created. */
+  UUID directoryId();
 
   /** Opens this node's journal now, which may take seconds. Otherwise the first replica does. */
   void openJournal();

@@ -35,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -174,6 +175,11 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public Path directory(String name) {
     return running().directory().resolve(name);
+  }
+
+  @Override
+  public UUID directoryId() {
+    return running().directory().id();
   }
 
   @Override

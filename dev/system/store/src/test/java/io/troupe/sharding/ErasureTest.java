@@ -13,6 +13,8 @@ import io.troupe.rig.Rig;
 import io.troupe.rig.Shared;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
+import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
+import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
@@ -22,6 +24,8 @@ import io.troupe.sharding.internal.shard.machine.RowCommands;
 import io.troupe.sharding.plugin.ReplicatedReadJournal;
 import io.troupe.sharding.plugin.ReplicatedStateStore;
 import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -311,6 +315,35 @@ class ErasureTest {
       awaitNoSecretAt("node-3");
       assertThat(write(cluster.system("node-3"), "a", "!")).isEqualTo("a!");
       assertThat(write(system, SECRET, "anew")).isEqualTo("anew");
+    }
+  }
+
+  @Test
+  void a_volume_that_was_not_mounted_during_an_erasure_follows() throws IOException {
+    try (Rig cluster = Rig.of(3, directory).settings(SETTINGS).start()) {
+      cluster.systems().forEach(ErasureTest::init);
+      ActorSystem<?> system = cluster.system("node-1");
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      fill(system);
+      untilPresent("the third node has it", () -> filesWithSecret("node-3").stream().findAny());
+      cluster.stop("node-3");
+      Path volume = Files.move(directory.resolve("node-3"), directory.resolve("volume"));
+      done(admin.erase("Diary", SECRET, progress -> {}));
+
+      init(cluster.startUnready("node-3"));
+      RingClient ring = StoreNode.get(system).ring().client();
+      Waiting.until(
+          "the empty node has made its round",
+          () ->
+              ErasureRecords.scrubbedBy(ring.newestState(), new NodeId("node-3"))
+                  == ring.newestState().getErasures().getLast());
+      cluster.stop("node-3");
+      Files.move(directory.resolve("node-3"), directory.resolve("empty"));
+      Files.move(volume, directory.resolve("node-3"));
+      assertThat(filesWithSecret("node-3")).isNotEmpty();
+      init(cluster.startUnready("node-3"));
+
+      awaitNoSecretAt("node-3");
     }
   }
 

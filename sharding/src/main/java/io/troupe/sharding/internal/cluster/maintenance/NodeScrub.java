@@ -93,7 +93,7 @@ final class NodeScrub {
   }
 
   private void lookForTraces() {
-    List<Integer> due = ErasureRecords.dueAt(setup.ring().newestState(), setup.self());
+    List<Integer> due = dueIn(setup.ring().newestState());
     List<Integer> unasked = withTraces().filter(shard -> !due.contains(shard)).toList();
     CompletionStage<?> asked =
         unasked.isEmpty()
@@ -104,6 +104,10 @@ final class NodeScrub {
           willLookForTraces.set(false);
           lookAgainIfAnyTraces();
         });
+  }
+
+  private List<Integer> dueIn(RingState state) {
+    return ErasureRecords.dueAt(state, setup.self(), setup.host().directoryId());
   }
 
   private void lookAgainIfAnyTraces() {
@@ -124,7 +128,7 @@ final class NodeScrub {
   synchronized void check() {
     RingState state = setup.ring().newestState();
     long last = state.getErasures().getLast();
-    List<Integer> due = ErasureRecords.dueAt(state, setup.self());
+    List<Integer> due = dueIn(state);
     if (isRunning || due.isEmpty() || reported == last) {
       return;
     }

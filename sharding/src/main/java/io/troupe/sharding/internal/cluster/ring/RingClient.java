@@ -224,7 +224,10 @@ public final class RingClient {
 
   /** Reports that this node has done so; see {@link #writeState}. */
   public CompletionStage<RingState> reportScrubbed(long upTo) {
-    Scrubbed report = Scrubbed.newBuilder().setNode(self.node().value()).setUpTo(upTo).build();
+    Scrubbed.Builder report = Scrubbed.newBuilder().setNode(self.node().value()).setUpTo(upTo);
+    if (host.compatibility().supports(Feature.SCRUBBED_DIRECTORIES)) {
+      report.setDirectory(ErasureRecords.numberOf(host.directoryId()));
+    }
     return writeState(RingCommand.newBuilder().setScrubbed(report).build());
   }
 
