@@ -108,10 +108,7 @@
         <maven.test.skip>true</maven.test.skip>
       </properties>
     </profile>
-    <!--
-      With the profile "ci": runs the releases, which build-releases builds, beside this build. With
-      -Dreleases.rest=true, RollingUpgradeTest and the tests with the tag "sampled" run their other cases.
-    -->
+    <!-- With the profile "ci" or "soak": runs the releases, which build-releases builds, beside this build. -->
     <profile>
       <id>releases</id>
       <build>

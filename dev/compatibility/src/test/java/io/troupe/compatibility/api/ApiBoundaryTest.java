@@ -10,29 +10,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import troupe.shaded.protobuf.ByteString;
 
+@Tag("ci")
 public class ApiBoundaryTest {
   private static final int MAX_LISTED_TYPES = 109;
 
   private static final List<String> PUBLISHED =
       List.of("protocols", "persistence", "actors", "sharding", "testkit");
 
-  /** Of all test classes, only the contracts for authors of plugins are published. */
   private static final JavaClasses TROUPE =
-      new ClassFileImporter()
-          .withImportOption(
-              file -> !file.contains("/test-classes/") || file.contains("/persistence/contract/"))
-          .withImportOption(file -> !file.contains("/persistence/engine/")) // troupe-leveldb
-          // Generated code is half of all. Its interfaces show which messages use which.
-          .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
-          .importPackages(
-              Stream.concat(PUBLISHED.stream(), Stream.of("app"))
-                  .map(module -> "io.troupe." + module)
-                  .toList());
+      TroupeClasses.inFiles(file -> !file.contains("/persistence/engine/")); // troupe-leveldb
 
   @Test
   void the_javadoc_of_actors_and_sharding_lists_at_most_109_types() {

@@ -56,15 +56,20 @@ public record Build(List<Path> classPath, List<String> options) {
     return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
   }
 
-  /** Has the jars before the directories, as only those can be archived. */
+  /** Returns this checkout with a {@link ClassArchive}, which pays only for many starts. */
   public static Build today() throws Exception {
+    return todayWithoutArchive()
+        .withArchive(placeOf(Build.class).resolveSibling(ClassArchive.fileName()), false);
+  }
+
+  /** Has the jars before the directories, as only those can be archived. */
+  static Build todayWithoutArchive() {
     List<Path> entries =
         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
             .map(Path::of)
             .sorted(Comparator.comparing(Files::isDirectory))
             .toList();
-    return new Build(entries, OPTIONS)
-        .withArchive(placeOf(Build.class).resolveSibling(ClassArchive.fileName()), false);
+    return new Build(entries, OPTIONS);
   }
 
   /** An archive of an earlier run is of use only if the jars never change. */
@@ -79,7 +84,7 @@ public record Build(List<Path> classPath, List<String> options) {
   }
 
   /** Runs the builder only once for each release in this JVM. */
-  public static List<Path> jarsOf(Release release) throws IOException, InterruptedException {
+  private static List<Path> jarsOf(Release release) throws IOException, InterruptedException {
     if (!JARS.containsKey(release)) {
       JARS.put(release, Files.readAllLines(listOfJars(release)).stream().map(Path::of).toList());
     }

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Stores fresh data with the jars of each release. */
 @NeedsBuiltReleases
+@Tag("soak")
 @Execution(ExecutionMode.CONCURRENT) // each case mostly waits for its nodes
 class BuiltReleasesTest {
   private static final long SEED = Long.getLong("seed", 1);
@@ -52,39 +53,26 @@ class BuiltReleasesTest {
     }
   }
 
-  /**
-   * Returns a case for each JVM. In the sample, only the last scenario of a JVM is killed right
-   * after its last write. With {@code releases.rest}, each other scenario has a JVM of its own.
-   */
-  static List<Arguments> jvms() {
-    List<Arguments> jvms = new ArrayList<>();
+  static List<Arguments> scenarios() {
+    List<Arguments> cases = new ArrayList<>();
     for (Release release : Release.ALL) {
-      for (Engine engine : Engine.values()) {
-        List<Scenario> scenarios =
-            release.scenarios().stream().filter(it -> it.writers().contains(engine)).toList();
-        boolean isInSample = engine == Engine.NATIVE || release.equals(Release.LATEST);
-        if (Release.TRIES_REST) {
-          List<Scenario> rest = isInSample ? scenarios.subList(0, scenarios.size() - 1) : scenarios;
-          rest.forEach(it -> jvms.add(Arguments.of(release, List.of(it), engine)));
-        } else if (isInSample) {
-          jvms.add(Arguments.of(release, scenarios, engine));
-        }
+      for (Scenario scenario : release.scenarios()) {
+        scenario.writers().forEach(engine -> cases.add(Arguments.of(release, scenario, engine)));
       }
     }
-    return jvms;
+    return cases;
   }
 
+  /** Each scenario has a JVM of its own, which is killed right after its last write. */
   @ParameterizedTest(name = "{0}: {1}, on {2}")
-  @MethodSource("jvms")
-  @Tag("sampled")
-  void what_a_release_stores_is_read_back(Release release, List<Scenario> scenarios, Engine engine)
+  @MethodSource("scenarios")
+  void what_a_release_stores_is_read_back(Release release, Scenario scenario, Engine engine)
       throws Exception {
     long seed = SEED + engine.ordinal();
-    Build.of(release).run(log(), Scenario.command("write", directory, engine, seed, scenarios));
+    Build.of(release)
+        .run(log(), Scenario.command("write", directory, engine, seed, List.of(scenario)));
 
-    for (Scenario scenario : scenarios) {
-      scenario.check(scenario.in(directory), engine);
-    }
+    scenario.check(scenario.in(directory), engine);
   }
 
   /** Entities are left out: their nodes may raise the compatibility level. */

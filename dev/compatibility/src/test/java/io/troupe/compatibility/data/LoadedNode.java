@@ -29,7 +29,10 @@ final class LoadedNode {
 
   static final String FAILED = "failed";
 
-  private static final Duration PAUSE = Duration.ofMillis(100);
+  /** The system property with the milliseconds for which a client pauses after each request. */
+  static final String PAUSE_PROPERTY = "tests.pause-millis";
+
+  private static final Duration PAUSE = Duration.ofMillis(Long.getLong(PAUSE_PROPERTY, 0));
   private static final String FRONT_END = "pekko.remote.artery.canonical.port = 0";
 
   private static final String SETTINGS =

@@ -7,7 +7,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** Marks a test that runs the jars of a release. It runs with {@code -Pci,releases}. */
+/**
+ * Marks a test that runs the jars of a release. It runs with {@code -Pci,releases}, or with {@code
+ * -Psoak,releases} if it also has the tag "soak".
+ */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("ci")

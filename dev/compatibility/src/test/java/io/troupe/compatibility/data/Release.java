@@ -30,12 +30,6 @@ import java.util.stream.Stream;
  * @param level the highest compatibility level that it understands; 0 if it knows none
  */
 public record Release(String commit, int level, List<Scenario> scenarios) {
-  /**
-   * Whether the tests run the cases that their samples leave out, in place of the samples. {@code
-   * .ci/full} does so for {@link RollingUpgradeTest} and for the tests with the tag "sampled".
-   */
-  public static final boolean TRIES_REST = Boolean.getBoolean("releases.rest");
-
   static final Release FIRST = new Release("468f6c9", 0, List.of(JOURNAL, GROUPS));
   static final Release SECOND = new Release("58752d80", 1, List.of(JOURNAL, GROUPS, ENTITIES));
   static final Release THIRD = new Release("2c5f7b03", 2, List.of(JOURNAL, GROUPS, BACKUPS));

@@ -61,6 +61,7 @@ class RocksdbDataTest {
 
   @Test
   @NeedsBuiltReleases
+  @Tag("soak")
   void a_release_without_rocksdb_refuses_it_and_has_all_data_after_the_change_back()
       throws Exception {
     Release.FOURTH.unpack(BACKUPS, NATIVE, BACKUPS.in(directory));

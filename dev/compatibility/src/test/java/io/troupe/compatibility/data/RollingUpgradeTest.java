@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -44,8 +44,14 @@ class RollingUpgradeTest {
   private static final int FRONT_END = 4;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /** The requests that each node must answer between two steps. */
-  private static final int REQUESTS = 200;
+  /**
+   * @param pauseMillis of each client, after each request
+   * @param requests those that each node must answer between two steps
+   */
+  private record Load(int pauseMillis, int requests) {
+    static final Load LIGHT = new Load(300, 40);
+    static final Load FULL = new Load(100, 200);
+  }
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
@@ -56,6 +62,7 @@ class RollingUpgradeTest {
   private final List<JvmGroup> started = new ArrayList<>();
   private List<Engine> engines;
   private boolean hasSends;
+  private Load load = Load.FULL;
 
   /** A cold JVM on two busy cores may stand still for a second, which is no fault of an upgrade. */
   private boolean hasLongLease;
@@ -68,22 +75,41 @@ class RollingUpgradeTest {
   /** Returns each release with the engines of the three nodes. */
   static List<Arguments> upgrades() {
     List<Engine> usual = List.of(NATIVE, NATIVE, NATIVE);
-    List<Engine> mixed = List.of(NATIVE, NATIVE, JAVA);
     List<Engine> pureJava = List.of(JAVA, JAVA, JAVA);
-    if (Release.TRIES_REST) {
-      return List.of(
-          Arguments.of(Release.LATEST, usual),
-          Arguments.of(Release.LATEST, pureJava),
-          Arguments.of(Release.SIXTH, usual),
-          Arguments.of(Release.FIFTH, usual),
-          Arguments.of(Release.FOURTH, pureJava),
-          Arguments.of(Release.SECOND, usual));
+    return List.of(
+        Arguments.of(Release.LATEST, usual),
+        Arguments.of(Release.LATEST, pureJava),
+        Arguments.of(Release.SIXTH, usual),
+        Arguments.of(Release.FIFTH, usual),
+        Arguments.of(Release.FOURTH, pureJava),
+        Arguments.of(Release.SECOND, usual));
+  }
+
+  /** Has the fewest starts that show a rollback, and the level held by an old node. */
+  @Test
+  void no_request_fails_in_an_upgrade_from_the_latest_release_with_a_rollback() throws Exception {
+    engines = List.of(NATIVE, NATIVE, JAVA);
+    load = Load.LIGHT;
+    hasSends = true;
+    hasLongLease = true;
+    int level = Release.LATEST.level();
+    Build released = Build.of(Release.LATEST);
+    Build today = Build.todayWithoutArchive();
+    startAll(released, level);
+
+    restart(1, today, "node 1 is upgraded");
+    restart(1, released, "node 1 is rolled back");
+    upgradeAll(level, today);
+    if (level < Compatibility.NEWEST) {
+      assertLateRollbackIsRefused(released);
     }
-    return List.of(Arguments.of(Release.LATEST, mixed));
+
+    assertNothingFailedOrIsLost();
   }
 
   @ParameterizedTest
   @MethodSource("upgrades")
+  @Tag("soak")
   void no_request_fails_and_the_way_back_is_open_until_the_level_rises(
       Release release, List<Engine> used) throws Exception {
     engines = used;
@@ -92,25 +118,24 @@ class RollingUpgradeTest {
     Build released = Build.of(release);
     Build today = Build.today();
     Build held = today.withOptions("-Dtroupe.compatibility.max-level=" + release.level());
-    NODES.forEach(node -> start(node, released));
-    awaitRequests("all nodes run the release");
-    Systems.await("all nodes are at the release's level", () -> allAreAt(release.level()));
+    startAll(released, release.level());
 
     NODES.forEach(node -> restart(node, held, "node " + node + " is upgraded and held"));
     assertThat(allAreAt(release.level())).as("held by max-level").isTrue();
     restart(3, released, "node 3 is rolled back");
     if (release.level() < Compatibility.NEWEST) {
-      raiseLevel(release.level(), released, today);
+      upgradeAll(release.level(), today);
+      assertLateRollbackIsRefused(released);
+      start(1, today);
+      awaitRequests("a late rollback is refused");
     }
 
-    running.values().forEach(JvmProcess::kill);
-    assertAllIsStored();
-    assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
+    assertNothingFailedOrIsLost();
   }
 
   /** The upgraded nodes also change to Troupe's provider of TLS. */
   @Test
-  @EnabledIfSystemProperty(named = "releases.rest", matches = "true")
+  @Tag("soak")
   void no_request_fails_with_a_front_end_and_tls() throws Exception {
     engines = List.of(NATIVE, NATIVE, NATIVE, NATIVE);
     hasLongLease = true;
@@ -133,9 +158,7 @@ class RollingUpgradeTest {
     Systems.await("all nodes are at the newest level", () -> allAreAt(Compatibility.NEWEST));
     restart(2, today, "node 2 is restarted at the newest level");
 
-    running.values().forEach(JvmProcess::kill);
-    assertAllIsStored();
-    assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
+    assertNothingFailedOrIsLost();
     for (int node = 1; node <= FRONT_END; node++) {
       assertThat(Files.readAllLines(directory.resolve("node-" + node + ".log")))
           .noneMatch(
@@ -159,16 +182,31 @@ class RollingUpgradeTest {
     ofTls.add("-Dpekko.remote.artery.ssl.config-ssl-engine.trust-store=" + keys);
   }
 
-  /** Ends an upgrade in which nodes 1 and 2 are held, and node 3 runs the release. */
-  private void raiseLevel(int level, Build released, Build today) {
-    restart(1, today, "node 1 is not held any more");
-    restart(2, today, "node 2 is not held any more");
+  private void startAll(Build released, int level) {
+    NODES.forEach(node -> start(node, released));
+    awaitRequests("all nodes run the release");
+    Systems.await("all nodes are at the release's level", () -> allAreAt(level));
+  }
+
+  /** Node 3 must run the release, whose level is given. */
+  private void upgradeAll(int level, Build today) {
+    restart(1, today, "node 1 runs this build, and is not held");
+    restart(2, today, "node 2 runs this build, and is not held");
     assertThat(allAreAt(level)).as("held by the node that runs the release").isTrue();
 
-    restart(3, today, "node 3 is upgraded again");
+    restart(3, today, "node 3 runs this build, and is not held");
     Systems.await("all nodes are at the newest level", () -> allAreAt(Compatibility.NEWEST));
-    awaitRequests("the level is raised");
+    awaitRequests("the level is the newest");
+  }
 
+  private void assertNothingFailedOrIsLost() {
+    running.values().forEach(JvmProcess::kill);
+    assertAllIsStored();
+    assertThat(failures()).as("the logs in %s say whether a node stood still", directory).isEmpty();
+  }
+
+  /** Leaves node 1 stopped. */
+  private void assertLateRollbackIsRefused(Build released) {
     stop(1);
     JvmProcess tooLate = start(1, released);
     Waiting.until(
@@ -177,8 +215,7 @@ class RollingUpgradeTest {
         () -> Optional.of(tooLate).filter(jvm -> !jvm.isAlive()));
     assertThat(tooLate.logTail())
         .containsPattern("field format: expected 1.*, found " + Compatibility.NEWEST);
-    start(1, today);
-    awaitRequests("a late rollback is refused");
+    running.remove(1);
   }
 
   private void restart(int node, Build build, String step) {
@@ -203,6 +240,7 @@ class RollingUpgradeTest {
       options.add("-Dtroupe.gateway.lease=2s");
     }
     options.add("-D" + Courier.PROPERTY + "=" + hasSends);
+    options.add("-D" + LoadedNode.PAUSE_PROPERTY + "=" + load.pauseMillis());
     String name = "node-" + node;
     JvmSpec spec =
         JvmSpec.of(name, LoadedNode.class, directory.resolve(name + ".log"))
@@ -229,7 +267,7 @@ class RollingUpgradeTest {
                   running.values().forEach(JvmProcess::requireAlive);
                   Waiting.pause(Duration.ofMillis(200).toNanos());
                   return Optional.of(outcomesOf(node).size())
-                      .filter(now -> now >= count + REQUESTS);
+                      .filter(now -> now >= count + load.requests());
                 }));
     System.out.printf(
         "%s: %s; %d requests, %d failed%n", engines, step, outcomes().size(), failures().size());

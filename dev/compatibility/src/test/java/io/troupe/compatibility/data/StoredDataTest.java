@@ -20,32 +20,48 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Opens the data directories that the releases wrote, which are kept in {@code stored/}. */
 @Execution(ExecutionMode.CONCURRENT) // each case mostly waits for its nodes
 class StoredDataTest {
+  private static final String NAME = "{0}: {1}, written by {2}, read by {3}";
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  /** Returns every journal, and the node of the latest release that has the most kinds of rows. */
+  /** The tiers of the tests. Each case is in one of them. */
+  private enum Tier {
+    /** The journal of the latest release, and its node that has the most kinds of rows. */
+    VERIFY,
+    /** All else that the default engine has written and reads, and every other journal. */
+    CI,
+    /** The nodes on the Java engine, and all changes of the engine. */
+    SOAK;
+
+    static Tier of(Release release, Scenario scenario, Engine writer, Engine reader) {
+      if (reader != writer || (writer != NATIVE && scenario != JOURNAL)) {
+        return SOAK;
+      }
+      boolean isTypical = scenario == JOURNAL || scenario == EFFECTS;
+      return isTypical && release.equals(Release.LATEST) ? VERIFY : CI;
+    }
+  }
+
   static List<Arguments> sample() {
-    return stored(true);
+    return casesOf(Tier.VERIFY);
   }
 
-  /** With {@code releases.rest}, returns the nodes of earlier releases that change their engine. */
-  static List<Arguments> others() {
-    return stored(false);
+  static List<Arguments> ofAllReleases() {
+    return casesOf(Tier.CI);
   }
 
-  private static List<Arguments> stored(boolean takesSample) {
+  static List<Arguments> onOtherEngines() {
+    return casesOf(Tier.SOAK);
+  }
+
+  private static List<Arguments> casesOf(Tier tier) {
     List<Arguments> cases = new ArrayList<>();
     for (Release release : Release.ALL) {
       for (Scenario scenario : release.scenarios()) {
         for (Engine writer : scenario.writers()) {
-          boolean isTypical =
-              scenario == JOURNAL
-                  || (release.equals(Release.LATEST) && scenario == EFFECTS && writer == NATIVE);
           for (Engine reader : Engine.values()) {
-            boolean isInSample = isTypical && reader == writer;
-            boolean isInRest =
-                reader != writer && scenario != JOURNAL && !release.equals(Release.LATEST);
-            if (takesSample ? isInSample : !isInSample && isInRest == Release.TRIES_REST) {
+            if (Tier.of(release, scenario, writer, reader) == tier) {
               cases.add(Arguments.of(release, scenario, writer, reader));
             }
           }
@@ -55,7 +71,7 @@ class StoredDataTest {
     return cases;
   }
 
-  @ParameterizedTest(name = "{0}: {1}, written by {2}, read by {3}")
+  @ParameterizedTest(name = NAME)
   @MethodSource("sample")
   void it_opens_whole(Release release, Scenario scenario, Engine writer, Engine reader)
       throws Exception {
@@ -64,12 +80,19 @@ class StoredDataTest {
     scenario.check(directory, reader);
   }
 
-  @ParameterizedTest(name = "{0}: {1}, written by {2}, read by {3}")
-  @MethodSource("others")
+  @ParameterizedTest(name = NAME)
+  @MethodSource("ofAllReleases")
   @Tag("ci")
-  @Tag("sampled")
-  void all_else_opens_whole(Release release, Scenario scenario, Engine writer, Engine reader)
-      throws Exception {
+  void the_data_of_every_release_opens_whole(
+      Release release, Scenario scenario, Engine writer, Engine reader) throws Exception {
+    it_opens_whole(release, scenario, writer, reader);
+  }
+
+  @ParameterizedTest(name = NAME)
+  @MethodSource("onOtherEngines")
+  @Tag("soak")
+  void it_opens_whole_on_other_engines(
+      Release release, Scenario scenario, Engine writer, Engine reader) throws Exception {
     it_opens_whole(release, scenario, writer, reader);
   }
 }

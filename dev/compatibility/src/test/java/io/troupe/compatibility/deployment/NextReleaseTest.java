@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keys outlive a release of the application, and a deployment serves its clients. */
+@Tag("ci")
 class NextReleaseTest {
   private static Path lastRelease;
   private static Path thisBuild;
@@ -59,7 +60,6 @@ class NextReleaseTest {
   }
 
   @Test
-  @Tag("ci")
   void a_projection_that_is_killed_counts_each_event_once_whatever_its_commands_have() {
     try (Deployment deployment = Deployment.start(nodes, release(lastRelease))) {
       Client till = deployment.client(Client.class);
@@ -79,7 +79,7 @@ class NextReleaseTest {
   }
 
   @Test
-  @Tag("ci")
+  @Tag("soak")
   void a_node_that_has_ended_by_itself_gets_no_calls() {
     try (Deployment deployment = Deployment.start(nodes.size(3), release(lastRelease))) {
       Client till = deployment.client(Client.class);

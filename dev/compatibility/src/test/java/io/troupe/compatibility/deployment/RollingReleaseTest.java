@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Three nodes go to the second release of an application and back, under load. No ask may fail. */
-@Tag("ci")
+@Tag("soak")
 @Isolated
 class RollingReleaseTest {
   /** Longer than the timeout of an ask. */

@@ -4,8 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
+import io.troupe.compatibility.api.TroupeClasses;
 import io.troupe.persistence.internal.pekko.PekkoFeature;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -38,11 +37,12 @@ class HostRulesTest {
           "integrations/rocksdb",
           "integrations/s3");
   private static final JavaClasses TROUPE =
-      new ClassFileImporter()
-          .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-          .withImportOption(file -> !file.contains("/proto/") && !file.contains("-tests.jar"))
-          .importPackages(
-              LIBRARIES.stream().map(it -> "io.troupe." + Path.of(it).getFileName()).toList());
+      TroupeClasses.inFiles(
+          file ->
+              !file.matches(".*(/test-classes/|/proto/|-tests\\.jar).*")
+                  && LIBRARIES.stream()
+                      .anyMatch(
+                          it -> file.contains("/io/troupe/" + Path.of(it).getFileName() + "/")));
 
   private static final String REFLECTION =
       "java.lang.(Class.get(Declared)?(Field|Method|Constructor)s?\\(|StackWalker\\.|invoke.MethodHandles\\$Lookup).*";

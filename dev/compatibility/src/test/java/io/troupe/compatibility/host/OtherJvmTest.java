@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("ci")
+@Tag("soak")
 class OtherJvmTest {
   /** What Pekko Persistence needs, and {@code java.xml} for Logback. */
   private static final String MODULES = "--limit-modules=java.logging,java.xml,jdk.unsupported";

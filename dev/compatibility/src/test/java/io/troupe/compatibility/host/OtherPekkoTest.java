@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("ci")
+@Tag("soak")
 class OtherPekkoTest {
   private static final ChangedPekko RENAMED =
       new ChangedPekko()

@@ -13,39 +13,49 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Compiles programs against the jars of their release, and runs the class files on this build. */
 @NeedsBuiltReleases
 class CompiledProgramsTest {
+  private static final String RELEASES = "io.troupe.compatibility.data.Release#ALL";
+
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path directory;
 
-  static List<Release> releases() {
-    return Release.TRIES_REST
-        ? Release.ALL.stream().filter(it -> !it.equals(Release.LATEST)).toList()
-        : Release.ALL;
-  }
-
   @ParameterizedTest
-  @MethodSource("releases")
-  @Tag("sampled")
+  @FieldSource(RELEASES)
   void a_program_compiled_against_a_release_sees_the_same_on_this_build(Release release)
       throws Exception {
-    Programs programs = new Programs(release.commit());
-    Build released = Build.of(release);
-    programs.compile(released.joinedClassPath(), directory);
-    assertThat(programs.names()).isNotEmpty();
+    Programs programs = compile(release);
+    Path seen = Files.createDirectory(directory.resolve("today"));
 
-    // Neither a release nor its programs change, so the latest one serves as a sample.
-    if (release.equals(Release.LATEST) || Release.TRIES_REST) {
-      Path seen = run(programs, released, "released");
-      keepWhatIsNew(programs, seen);
-      assertAsKept(programs, seen);
-    }
-    if (!Release.TRIES_REST) {
-      assertAsKept(programs, run(programs, Build.today(), "today"));
-    }
+    Programs.runInThisJvm(directory, arguments(programs, seen));
+
+    assertAsKept(programs, seen);
+  }
+
+  /** Keeps what a program sees, if that is not kept yet. */
+  @ParameterizedTest
+  @FieldSource(RELEASES)
+  @Tag("soak")
+  void a_program_sees_on_its_release_what_is_kept(Release release) throws Exception {
+    Programs programs = compile(release);
+    Path seen = Files.createDirectory(directory.resolve("released"));
+    List<String> command = new ArrayList<>(List.of("Program"));
+    command.addAll(arguments(programs, seen));
+
+    Build.of(release).withClasses(directory).run(seen.resolve("log"), command);
+
+    keepWhatIsNew(programs, seen);
+    assertAsKept(programs, seen);
+  }
+
+  private Programs compile(Release release) throws Exception {
+    Programs programs = new Programs(release.commit());
+    programs.compile(Build.of(release).joinedClassPath(), directory);
+    assertThat(programs.names()).isNotEmpty();
+    return programs;
   }
 
   private static void keepWhatIsNew(Programs programs, Path seen) throws Exception {
@@ -62,14 +72,12 @@ class CompiledProgramsTest {
     }
   }
 
-  /** Runs the programs in one JVM, and returns the directory with what each of them saw. */
-  private Path run(Programs programs, Build troupe, String label) throws Exception {
-    Path own = Files.createDirectory(directory.resolve(label));
-    List<Object> arguments = new ArrayList<>(List.of("Program"));
+  /** Returns the arguments that have the programs write what they see into a directory. */
+  private static List<String> arguments(Programs programs, Path seen) throws Exception {
+    List<String> arguments = new ArrayList<>();
     for (String name : programs.names()) {
-      arguments.addAll(List.of(name, own.resolve(name), own.resolve(name + ".txt")));
+      arguments.addAll(List.of(name, "" + seen.resolve(name), "" + seen.resolve(name + ".txt")));
     }
-    troupe.withClasses(directory).run(own.resolve("log"), arguments);
-    return own;
+    return arguments;
   }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +49,22 @@ record Programs(String release) {
         ToolProvider.getSystemJavaCompiler()
             .run(null, messages, messages, arguments.toArray(String[]::new));
     assertThat(exitCode).as(messages.toString(Charset.defaultCharset())).isZero();
+  }
+
+  /** Runs compiled programs on this build. Takes the arguments of {@code Program.main}. */
+  static void runInThisJvm(Path classes, List<String> arguments) throws Exception {
+    Thread thread = Thread.currentThread();
+    ClassLoader before = thread.getContextClassLoader();
+    try (URLClassLoader loader =
+        new URLClassLoader(new URL[] {classes.toUri().toURL()}, Programs.class.getClassLoader())) {
+      thread.setContextClassLoader(loader); // Pekko finds the programs' classes by it
+      loader
+          .loadClass("Program")
+          .getMethod("main", String[].class)
+          .invoke(null, (Object) arguments.toArray(String[]::new));
+    } finally {
+      thread.setContextClassLoader(before);
+    }
   }
 
   private static List<String> filesIn(Path directory, String suffix) throws IOException {

@@ -2,14 +2,15 @@ package io.troupe.compatibility.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Compiles all programs against this build, and runs the one that needs no ActorSystem. */
+@Tag("ci")
 class RecompiledProgramsTest {
   private static final String QUICK = "Values";
 
@@ -20,14 +21,7 @@ class RecompiledProgramsTest {
     Path seen = directory.resolve("seen.txt");
     programs.compile(System.getProperty("java.class.path"), directory);
 
-    try (URLClassLoader loader =
-        new URLClassLoader(new URL[] {directory.toUri().toURL()}, getClass().getClassLoader())) {
-      String[] arguments = {QUICK, directory.toString(), seen.toString()};
-      loader
-          .loadClass("Program")
-          .getMethod("main", String[].class)
-          .invoke(null, (Object) arguments);
-    }
+    Programs.runInThisJvm(directory, List.of(QUICK, directory.toString(), seen.toString()));
 
     assertThat(seen).hasSameTextualContentAs(programs.expected(QUICK));
   }

@@ -1,0 +1,43 @@
+package io.troupe.compatibility.api;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The published classes and those of the demo node. They are read once, as that takes seconds. */
+public final class TroupeClasses {
+  /** Of all test classes, only the contracts for authors of plugins are published. */
+  private static final JavaClasses ALL =
+      new ClassFileImporter()
+          .withImportOption(
+              file -> !file.contains("/test-classes/") || file.contains("/persistence/contract/"))
+          // Generated code is half of all. Its interfaces show which messages use which.
+          .withImportOption(file -> !file.contains("/proto/") || file.contains("OrBuilder"))
+          .importPackages(
+              Stream.of(
+                      "protocols",
+                      "persistence",
+                      "actors",
+                      "sharding",
+                      "testkit",
+                      "management",
+                      "projection",
+                      "rocksdb",
+                      "s3",
+                      "app")
+                  .map(module -> "io.troupe." + module)
+                  .toList());
+
+  private TroupeClasses() {}
+
+  /** Returns the classes whose files, as URIs, pass a test. */
+  public static JavaClasses inFiles(Predicate<String> files) {
+    return ALL.that(
+        DescribedPredicate.describe(
+            "are chosen by their files",
+            (JavaClass type) -> files.test(type.getSource().orElseThrow().getUri().toString())));
+  }
+}
