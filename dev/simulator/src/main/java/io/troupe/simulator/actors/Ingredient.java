@@ -111,6 +111,17 @@ enum Ingredient {
     return all.stream().map(Ingredient::label).toList();
   }
 
+  /** Adds the ledgers to ingredients in which no client would write. */
+  static Set<Ingredient> withWorkload(Set<Ingredient> named) {
+    Set<Ingredient> writers = EnumSet.range(REGISTERS, SCHEDULE);
+    writers.removeAll(List.of(LATE_TYPES, QUERIES));
+    Set<Ingredient> all = EnumSet.copyOf(named);
+    if (Collections.disjoint(all, writers)) {
+      all.add(LEDGERS);
+    }
+    return all;
+  }
+
   /** Without these, shards stay in their places, and two of their states may be damaged. */
   static Set<Ingredient> unsteady() {
     return EnumSet.of(

@@ -29,8 +29,9 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
   static StoreScenario draw(Recipe recipe) {
     Seed seed = new Seed(recipe.seed());
     Set<Ingredient> has =
-        Ingredient.named(
-            recipe.ingredients().orElseGet(() -> Ingredient.draw(recipe.seed(), List.of())));
+        Ingredient.withWorkload(
+            Ingredient.named(
+                recipe.ingredients().orElseGet(() -> Ingredient.draw(recipe.seed(), List.of()))));
     ActorScenario drawn =
         EntityScenario.draw(
             Recipe.of(recipe.seed(), recipe.horizonMillis()),
