@@ -6,7 +6,6 @@ import io.troupe.actors.Troupe;
 import io.troupe.actors.internal.group.client.GroupHandle;
 import io.troupe.actors.spi.SurroundingsSetup;
 import io.troupe.protocols.NodeId;
-import io.troupe.simulator.FaultyDisk;
 import io.troupe.simulator.FaultyNode;
 import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
@@ -244,7 +243,7 @@ final class ActorNode<P> implements FaultyNode {
   }
 
   @Override
-  public FaultyDisk disk() {
+  public NodeDisk disk() {
     return parts.disk();
   }
 

@@ -57,6 +57,9 @@ public final class ActorSimulation extends ActorWorld<Group<String, String, Stri
     Seed seed = new Seed(scenario.recipe().seed());
     this.clients = new ActorClients(this, seed.stream("clients"));
     this.operator = new ActorOperator(this, seed.stream("operator"));
+    if (scenario.plan().equals(scenario.onOwnDisks().plan())) { // an old copy may lose commits
+      checkEvidence();
+    }
   }
 
   /** Has the nodes look for old copies of disks, as those of a store do (I75). */

@@ -129,6 +129,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** The incarnation of each node's latest life that has introduced itself. */
   private final Map<NodeId, Long> incarnations = new HashMap<>();
 
+  private @Nullable Evidence evidence;
   private long parcels;
 
   /** The violation that an actor caused: if it were thrown there, the actor would just restart. */
@@ -193,6 +194,12 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** Returns what shuffles and delays the turns of a process's actors, if anything does. */
   Optional<RandomGenerator> orderOfTurns(NodeId node, int life) {
     return Optional.empty();
+  }
+
+  /** Has the run check each grant against its evidence. Call it before the run. */
+  final Evidence checkEvidence() {
+    evidence = new Evidence(this);
+    return evidence;
   }
 
   /** Returns whether an ActorSystem is being made or taken down. */
@@ -345,7 +352,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
     if (message instanceof Hello hello) {
       incarnations.put(from, hello.incarnation());
     }
-    post(from, to, new Parcel(sender.system(), path, message, ++parcels));
+    Parcel parcel = new Parcel(sender.system(), path, message, ++parcels);
+    post(
+        from,
+        to,
+        evidence == null ? parcel : parcel.whenArriving(evidence.sent(from, to, path, message)));
   }
 
   /** Gives a parcel to the network. */
@@ -437,6 +448,9 @@ abstract class ActorWorld<P> implements FaultyWorld {
         coverage.count(Sometimes.OLD_COPY_NOTICED);
       }
     }
+    if (evidence != null) {
+      evidence.groups().stepped(group, node, input, outputs);
+    }
   }
 
   /** A replica writes to its log. */
@@ -495,6 +509,9 @@ abstract class ActorWorld<P> implements FaultyWorld {
   final void ended(NodeId node) {
     leading.remove(node);
     coverage.count(Sometimes.CRASHED);
+    if (evidence != null) {
+      evidence.groups().crashed(node);
+    }
   }
 
   /** Returns a path that is deleted after the run. */

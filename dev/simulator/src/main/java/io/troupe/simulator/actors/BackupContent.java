@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.backup.DeletedSnapshots;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
+import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -32,14 +33,17 @@ final class BackupContent {
     private StateRecord state = StateRecord.getDefaultInstance();
     private long highest;
     private long deletedTo;
+    private boolean isCut;
 
     private List<Object> all() {
-      return List.of(events, snapshots, state, highest, deletedTo);
+      return List.of(events, snapshots, state, highest, deletedTo, isCut);
     }
   }
 
   private final Map<String, Stored> byId = new TreeMap<>();
   private final Set<RememberedEntity> remembered = new HashSet<>();
+  private final BackupRows rows = new BackupRows();
+  private long cut;
 
   /** Returns the content of a backup with all that it builds on. */
   static BackupContent of(Catalog catalog, String id) throws IOException {
@@ -47,6 +51,13 @@ final class BackupContent {
     for (Manifest backup : catalog.chainTo(catalog.find(id))) {
       content.add(catalog, backup);
     }
+    return content;
+  }
+
+  /** Returns the content of a full backup with these records. */
+  static BackupContent of(List<BackupRecord> records) {
+    BackupContent content = new BackupContent();
+    records.forEach(content::add);
     return content;
   }
 
@@ -59,43 +70,64 @@ final class BackupContent {
     records.stream().filter(BackupRecord::hasErased).forEach(it -> erase(it.getErased().getHash()));
     records.forEach(this::add);
     byId.forEach(BackupContent::requireWhole);
+    cut = CutPosition.parseFrom(backup.getMoment().getPosition()).getCut();
   }
 
   private void erase(ByteString hash) {
     byId.keySet().removeIf(id -> IdHashes.of(id).equals(hash));
+    rows.erase(id -> IdHashes.of(id).equals(hash));
     remembered.removeIf(it -> IdHashes.of(it.getType(), it.getEntityId()).equals(hash));
   }
 
+  /** A kind of record that this class does not know fails the run. */
   private void add(BackupRecord record) {
-    if (record.hasHistory()) {
-      History history = record.getHistory();
-      Stored stored = storedOf(history.getPersistenceId());
-      stored.highest = history.getHighest();
-      stored.deletedTo = history.getDeletedTo();
-      stored.events.headMap(stored.deletedTo, true).clear();
-      for (EventRecord event : history.getEventsList()) {
-        if (stored.events.put(event.getEvent().getSequenceNr(), event) != null) {
-          throw new InvariantViolation("I36", "a chain has an event twice: " + event);
-        }
+    switch (record.getBodyCase()) {
+      case HISTORY -> add(record.getHistory());
+      case SNAPSHOT -> {
+        Snapshot snapshot = record.getSnapshot().getSnapshot();
+        storedOf(record.getSnapshot().getPersistenceId())
+            .snapshots
+            .put(snapshot.getSequenceNr(), snapshot);
       }
-    } else if (record.hasSnapshot()) {
-      Snapshot snapshot = record.getSnapshot().getSnapshot();
-      storedOf(record.getSnapshot().getPersistenceId())
-          .snapshots
-          .put(snapshot.getSequenceNr(), snapshot);
-    } else if (record.hasDeletedSnapshots()) {
-      DeletedSnapshots range = record.getDeletedSnapshots();
-      storedOf(range.getPersistenceId())
-          .snapshots
-          .subMap(range.getFrom(), true, range.getTo(), true)
-          .keySet()
-          .retainAll(range.getKeptList());
-    } else if (record.hasState()) {
-      storedOf(record.getState().getPersistenceId()).state = record.getState().getState();
-    } else if (record.getRemembered().getIsForgotten()) {
-      remembered.remove(record.getRemembered().toBuilder().clearIsForgotten().build());
-    } else if (record.hasRemembered()) {
-      remembered.add(record.getRemembered());
+      case DELETED_SNAPSHOTS -> {
+        DeletedSnapshots range = record.getDeletedSnapshots();
+        storedOf(range.getPersistenceId())
+            .snapshots
+            .subMap(range.getFrom(), true, range.getTo(), true)
+            .keySet()
+            .retainAll(range.getKeptList());
+      }
+      case STATE ->
+          storedOf(record.getState().getPersistenceId()).state = record.getState().getState();
+      case REMEMBERED -> add(record.getRemembered());
+      case RECEIPT -> rows.add(record.getReceipt());
+      case DELIVERY -> rows.add(record.getDelivery());
+      case ENDED_DELIVERIES -> rows.remove(record.getEndedDeliveries());
+      case ERASED -> {} // it concerns earlier backups, and has been carried out
+      default ->
+          throw new InvariantViolation(
+              "I36", "BackupContent does not know a record of the kind " + record.getBodyCase());
+    }
+  }
+
+  private void add(History history) {
+    Stored stored = storedOf(history.getPersistenceId());
+    stored.highest = history.getHighest();
+    stored.deletedTo = history.getDeletedTo();
+    stored.isCut = history.getIsCut();
+    stored.events.headMap(stored.deletedTo, true).clear();
+    for (EventRecord event : history.getEventsList()) {
+      if (stored.events.put(event.getEvent().getSequenceNr(), event) != null) {
+        throw new InvariantViolation("I36", "a chain has an event twice: " + event);
+      }
+    }
+  }
+
+  private void add(RememberedEntity entity) {
+    if (entity.getIsForgotten()) {
+      remembered.remove(entity.toBuilder().clearIsForgotten().build());
+    } else {
+      remembered.add(entity);
     }
   }
 
@@ -120,6 +152,15 @@ final class BackupContent {
 
   private Stored find(String id) {
     return byId.getOrDefault(id, new Stored());
+  }
+
+  /** Returns the cut from which the last backup of the chain was read. */
+  long cut() {
+    return cut;
+  }
+
+  BackupRows rows() {
+    return rows;
   }
 
   long highest(String id) {
@@ -162,7 +203,7 @@ final class BackupContent {
         && revision(id) <= other.revision(id);
   }
 
-  /** Returns the ids in which two contents differ. */
+  /** Returns the ids in which two contents differ, apart from their {@link #rows}. */
   Set<String> differences(BackupContent other) {
     Set<String> different = new TreeSet<>();
     Stream.concat(byId.keySet().stream(), other.byId.keySet().stream())

@@ -6,8 +6,10 @@ import io.troupe.sharding.Backups;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Retention;
 import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.simulator.InvariantViolation;
+import io.troupe.simulator.actors.evidence.Findings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -17,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** Takes and reads the backups of a run, which may be encrypted. */
@@ -56,12 +59,40 @@ final class BackupFiles {
       AdminResult<Backup> result =
           world.answerOf(world.random(), at -> at.admin().backup(target, isFull, progress -> {}));
       if (result instanceof AdminResult.Done<Backup> done) {
-        world.model().checkBackup(done.value().id(), contentOf(target, done.value()), asked);
+        check(done.value().id(), contentOf(target, done.value()), asked);
         return done.value();
       } else if (world.time().nowNanos() > dueNanos) {
         throw new InvariantViolation("L2", "no backup is done, after " + result);
       }
       world.pass(Duration.ofMillis(600));
+    }
+  }
+
+  /**
+   * Compares a backup with the model, and with the store at its cut.
+   *
+   * @param asked the moment at which it was asked for
+   */
+  void check(String name, BackupContent content, long asked) {
+    world.model().checkBackup(name, content, asked);
+    requireState("backup " + name, content, world.evidence().store().at(content.cut()));
+  }
+
+  /**
+   * G10: a backup has exactly the records of a state, and besides only receipts that have expired.
+   *
+   * @param state empty if the shards have never had one together
+   */
+  void requireState(String what, BackupContent backup, Optional<List<BackupRecord>> state) {
+    Findings findings = world.evidence().findings();
+    findings.require(state.isPresent(), "G10", "%s is no moment of all shards", what);
+    if (state.isPresent()) {
+      BackupContent store = BackupContent.of(state.get());
+      Set<String> different = backup.differences(store);
+      different.addAll(
+          backup.rows().differences(store.rows(), world.evidence().store()::hasExpired));
+      findings.require(
+          different.isEmpty(), "G10", "%s differs from the store in %s", what, different);
     }
   }
 

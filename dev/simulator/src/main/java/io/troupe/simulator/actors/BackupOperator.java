@@ -180,9 +180,7 @@ final class BackupOperator implements Workload {
       for (Backup backup : catalog.list(BackupOperator::unreadable)) {
         content = backup.isFull() ? new BackupContent() : content;
         content.add(catalog, catalog.find(backup.id()));
-        world
-            .model()
-            .checkBackup(backup.id(), content, began.getOrDefault(target + backup.id(), 0L));
+        world.backups().check(backup.id(), content, began.getOrDefault(target + backup.id(), 0L));
         world.count(
             backup.isFull() ? BackupCase.FULL_BACKUP_CHECKED : BackupCase.INCREMENT_CHECKED);
       }

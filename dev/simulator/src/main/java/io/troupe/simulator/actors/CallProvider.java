@@ -29,6 +29,7 @@ final class CallProvider {
       CallKind kind, NodeProcess process, long timeoutNanos, long timeoutsBefore) {}
 
   private final StoreSimulation world;
+  private final CallDeadlines deadlines;
   private final RandomGenerator random;
   private final Map<String, CallRecord> byKey = new HashMap<>();
   private final Map<String, String> keysByOrigin = new HashMap<>();
@@ -38,7 +39,8 @@ final class CallProvider {
   private final Map<NodeProcess, Timeouts> timeouts = new HashMap<>();
   private long downUntilNanos;
 
-  CallProvider(StoreSimulation world, RandomGenerator random) {
+  CallProvider(StoreSimulation world, CallDeadlines deadlines, RandomGenerator random) {
+    this.deadlines = deadlines;
     this.world = world;
     this.random = random;
   }
@@ -53,6 +55,7 @@ final class CallProvider {
     int percent = world.isResting() ? 99 : random.nextInt(100);
     if (!world.isResting() && world.time().nowNanos() < downUntilNanos) {
       world.count(CallCase.PROVIDER_DOWN);
+      deadlines.failed(call, process, Duration.ZERO);
       throw new IllegalStateException("the provider is down");
     }
     takeRoom(process, call.kind, answer);
@@ -177,9 +180,13 @@ final class CallProvider {
     } else if (percent < 10) {
       world.count(CallCase.PAUSE_NAMED);
       Duration pause = Duration.ofMillis(random.nextLong(10_000));
-      answer.completeExceptionally(new DurableCall.RetryAfter(pause, "busy"));
+      if (answer.completeExceptionally(new DurableCall.RetryAfter(pause, "busy"))) {
+        deadlines.failed(call, process, pause);
+      }
     } else if (percent < 32) {
-      answer.completeExceptionally(new IllegalStateException("the provider fails"));
+      if (answer.completeExceptionally(new IllegalStateException("the provider fails"))) {
+        deadlines.failed(call, process, Duration.ZERO);
+      }
     } else if (call.isDeclined) {
       call.isAnswered = true;
       answer.completeExceptionally(new DurableCall.FinalFailure("declined"));

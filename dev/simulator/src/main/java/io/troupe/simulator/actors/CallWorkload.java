@@ -9,12 +9,14 @@ import io.troupe.sharding.Outbox;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.DeliveryFilter;
 import io.troupe.sharding.spi.StoredDelivery;
 import io.troupe.sharding.spi.StuckDeliveries;
 import io.troupe.simulator.actors.CallLine.Verb;
+import io.troupe.simulator.actors.evidence.Commit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -43,6 +45,7 @@ final class CallWorkload implements Workload {
   private static final Duration LATEST_SERVING = Duration.ofSeconds(15);
 
   private final StoreSimulation world;
+  private final CallDeadlines deadlines;
   private final CallProvider provider;
   private final RandomGenerator choice;
   private final Map<Long, CallRecord> calls = new TreeMap<>();
@@ -59,7 +62,8 @@ final class CallWorkload implements Workload {
 
   CallWorkload(StoreSimulation world) {
     this.world = world;
-    this.provider = new CallProvider(world, world.stream("provider"));
+    this.deadlines = new CallDeadlines(world);
+    this.provider = new CallProvider(world, deadlines, world.stream("provider"));
     this.choice = world.stream("orders");
   }
 
@@ -143,6 +147,9 @@ final class CallWorkload implements Workload {
       boolean mustBeLatest = isWaking || world.scenario().hasLeases();
       int shard = NodeProcess.of(boot.owner()).shards().orElseThrow().of(call.caller).number();
       provider.checkLeader(call, shard, terms.getOrDefault(shard, 0L), mustBeLatest);
+      HostTerm host = new HostTerm(shard, terms.getOrDefault(shard, 0L));
+      world.runsOnLeader(boot, host, call);
+      deadlines.begins(call, NodeProcess.of(boot.owner()), host);
       if (call.endedNanos < sinceNanos) {
         world.fail("I80", node + " makes " + call + ", which had ended before the node started");
       } else if (call.attemptsBeforeRestore > 0) {
@@ -314,6 +321,11 @@ final class CallWorkload implements Workload {
     world.spread(choice, length, 24L * bursts, this::operate);
   }
 
+  @Override
+  public void committed(Commit commit) {
+    deadlines.committed(commit);
+  }
+
   private void operate(NodeProcess at) {
     int percent = choice.nextInt(100);
     if (percent < 3) {
@@ -353,7 +365,10 @@ final class CallWorkload implements Workload {
     switch (choice.nextInt(5)) {
       case 0 -> admin.pauseCalls(row.call().get());
       case 1 -> admin.resumeAllCalls();
-      case 2 -> admin.retryCalls(names);
+      case 2 -> {
+        deadlines.retried(recordOf(CallKind.numberOf(request)));
+        admin.retryCalls(names);
+      }
       default -> {
         recordOf(CallKind.numberOf(request)).isFailedByOperator = true;
         admin.failCalls(names);

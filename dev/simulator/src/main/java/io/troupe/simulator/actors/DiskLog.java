@@ -17,6 +17,15 @@ import org.apache.pekko.persistence.PersistentRepr;
 
 /** The events of one persistent actor in the journal of a simulated node. */
 final class DiskLog {
+  /** Is told what the disk holds, whether or not the writer hears of it. */
+  interface Watcher {
+    default void durable(Object event) {}
+
+    /** The last events are deleted. */
+    default void emptied() {}
+  }
+
+  private final Watcher watcher;
   private final SimulatedJournal<PersistentRepr> journal;
   private final WriteHooks hooks;
   private final TreeMap<Long, CompletableFuture<Done>> writes = new TreeMap<>();
@@ -24,7 +33,13 @@ final class DiskLog {
   private long highestSequenceNr;
   private boolean hasRefusedToBeRead;
 
-  DiskLog(VirtualTime time, DiskProfile profile, RandomGenerator random, WriteHooks hooks) {
+  DiskLog(
+      VirtualTime time,
+      DiskProfile profile,
+      RandomGenerator random,
+      WriteHooks hooks,
+      Watcher watcher) {
+    this.watcher = watcher;
     this.hooks = hooks;
     this.journal = new SimulatedJournal<>(time, profile, random, Set.of(), new Owner());
   }
@@ -71,6 +86,9 @@ final class DiskLog {
   void deleteTo(long sequenceNr) {
     long count = journal.events().stream().filter(e -> e.sequenceNr() <= sequenceNr).count();
     journal.deleteFirst((int) count);
+    if (count > 0 && journal.events().isEmpty()) {
+      watcher.emptied();
+    }
   }
 
   /** All that was written is gone. */
@@ -100,6 +118,7 @@ final class DiskLog {
   private final class Owner implements SimulatedJournal.Owner<PersistentRepr> {
     @Override
     public void durable(List<PersistentRepr> events) {
+      events.forEach(event -> watcher.durable(((EventOnDisk) event.payload()).wrapped()));
       events.forEach(event -> highestSequenceNr = Math.max(highestSequenceNr, event.sequenceNr()));
     }
 

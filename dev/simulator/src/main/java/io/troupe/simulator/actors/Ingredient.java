@@ -55,6 +55,8 @@ enum Ingredient {
   DEAD_NODE(25),
   /** A quiet time at the end, in which all keys expire. */
   EXPIRY(12),
+  /** Old messages arrive just when what they have granted or stored runs out. */
+  OLD_MESSAGES(25),
 
   // The application and the nodes.
   /** Ledgers are supervised and intercepted, may be remembered, and may throw after a write. */

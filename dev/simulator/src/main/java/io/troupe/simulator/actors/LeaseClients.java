@@ -1,5 +1,6 @@
 package io.troupe.simulator.actors;
 
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.ReplicatedLease;
 import java.time.Duration;
@@ -7,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -19,6 +21,10 @@ import org.apache.pekko.coordination.lease.javadsl.LeaseProvider;
  */
 final class LeaseClients implements Workload {
   private static final String NAME = "contested";
+
+  /** The default of {@code troupe.sharding.lease.heartbeat-timeout}. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
   private static final List<String> OWNERS = List.of("first", "second");
 
   /** All nodes use the same names for their owners. */
@@ -44,6 +50,9 @@ final class LeaseClients implements Workload {
   private final Set<Long> tokens = new HashSet<>();
   private long greatestToken;
   private boolean isReleased = true;
+
+  /** While set, no owner releases the lease. */
+  private boolean isKept;
 
   LeaseClients(StoreSimulation world) {
     this.world = world;
@@ -73,9 +82,32 @@ final class LeaseClients implements Workload {
         () -> "nobody acquires the lease");
   }
 
+  /** The messages of a holder's node arrive just when it stops trusting, or when the lease ends. */
+  @Override
+  public void exercise() {
+    if (!world.has(Ingredient.OLD_MESSAGES)) {
+      return;
+    }
+    for (Duration edge : List.of(OldMessages.trustIn(TIMEOUT), TIMEOUT)) {
+      isKept = true;
+      world.insist(
+          () -> operate(world.anyProcess(random)),
+          () -> !holders().isEmpty(),
+          () -> "nobody acquires the lease");
+      NodeId node = holders().get(0).process().node();
+      world.pass(Duration.ofMillis(random.nextInt(4_000))); // with or without a heartbeat
+      Duration age = world.evidence().store().leases().ageAt(NAME, node);
+      OldMessages.hold(world, random, node, edge.minus(age));
+      isKept = false;
+      world.settle();
+    }
+  }
+
   private CompletionStage<?> step(Owner owner) {
     if (random.nextInt(50) == 0 && world.scenario().allowsErasuresUnderLoad()) {
       return erase(owner.process());
+    } else if (isKept && owner.lease().checkLease()) {
+      return CompletableFuture.completedStage(null);
     } else if (owner.lease().checkLease() || random.nextInt(10) == 0) {
       isReleased |= owner.lease().checkLease();
       return owner.lease().release();
@@ -116,14 +148,21 @@ final class LeaseClients implements Workload {
   }
 
   /** Paused nodes count, too. */
+  private List<Owner> holders() {
+    return world.processes().stream()
+        .flatMap(LeaseClients::ownersOn)
+        .filter(owner -> owner.lease().checkLease())
+        .toList();
+  }
+
   private void requireOneHolder() {
-    List<Owner> holders =
-        world.processes().stream()
-            .flatMap(LeaseClients::ownersOn)
-            .filter(owner -> owner.lease().checkLease())
-            .toList();
+    List<Owner> holders = holders();
     if (keepsClocks && holders.size() > 1) {
       world.fail("I50", "the lease is held by " + holders);
+    } else if (keepsClocks) {
+      holders.forEach(
+          it ->
+              world.evidence().store().leases().requireHeld(NAME, it.name(), it.process().node()));
     }
   }
 

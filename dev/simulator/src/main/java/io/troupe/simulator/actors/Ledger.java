@@ -104,6 +104,7 @@ final class Ledger {
   private Optional<Step> decide(String book, long sequenceNr, Object message) {
     Object command = message instanceof Booking.Asked asked ? asked.booking() : message;
     ActorRef<String> replyTo = message instanceof Booking.Asked asked ? asked.replyTo() : null;
+    world.takesMessage(boot, context.getSelf());
     if (!boot.isOver()) {
       history.recovered(
           0,

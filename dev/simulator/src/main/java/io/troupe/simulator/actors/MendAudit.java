@@ -54,28 +54,35 @@ final class MendAudit {
 
   /** Checks a backup that was asked for after a mend. */
   static void requireHolds(BackupContent content, Acknowledged mend) {
-    String id = mend.id();
-    long newest = mend.before().getNewest();
-    long revision = mend.before().getState().getRevision() + 1;
-    Snapshot snapshot = content.snapshots(id).getOrDefault(newest, Snapshot.getDefaultInstance());
-    EventRecord target = content.events(id).get(mend.to());
+    EventRecord target = content.events(mend.id()).get(mend.to());
     require(
         target == null || textOf(target.getEvent().getEvent()).equals(mend.state()),
         mend + " has another state than its event");
-    boolean holds =
-        switch (Trail.typeOf(id)) {
-          case Trail.SPOILED -> content.snapshots(id).floorKey(newest) == null;
-          case Trail.STATE ->
-              content.revision(id) > revision
-                  || (content.revision(id) == revision
-                      && stateIn(content, id).equals(mend.state()));
-          default ->
-              snapshot.getMendedAt() == newest && textOf(snapshot.getState()).equals(mend.state());
-        };
     require(
-        holds,
+        holds(content, mend),
         "a later backup lacks the mend of %s at %d to '%s'"
-            .formatted(id, Math.max(newest, revision), mend.state()));
+            .formatted(
+                mend.id(), Math.max(mend.before().getNewest(), revisionOf(mend)), mend.state()));
+  }
+
+  /** Returns whether a store or a backup has a mend. */
+  static boolean holds(BackupContent content, Acknowledged mend) {
+    String id = mend.id();
+    long newest = mend.before().getNewest();
+    Snapshot snapshot = content.snapshots(id).getOrDefault(newest, Snapshot.getDefaultInstance());
+    return switch (Trail.typeOf(id)) {
+      case Trail.SPOILED -> content.snapshots(id).floorKey(newest) == null;
+      case Trail.STATE ->
+          content.revision(id) > revisionOf(mend)
+              || (content.revision(id) == revisionOf(mend)
+                  && stateIn(content, id).equals(mend.state()));
+      default ->
+          snapshot.getMendedAt() == newest && textOf(snapshot.getState()).equals(mend.state());
+    };
+  }
+
+  private static long revisionOf(Acknowledged mend) {
+    return mend.before().getState().getRevision() + 1;
   }
 
   static void require(boolean holds, String otherwise) {

@@ -187,7 +187,7 @@ final class MendWorkload implements Workload {
           if (!done.mended().isEmpty()
               && KEPT.contains(id)
               && (order.kind != Case.MEND_UNDONE || status.getNewest() == 0)) {
-            acknowledged.put(
+            onAcknowledged(
                 attempt, new MendAudit.Acknowledged(id, status, state, to, askedBackups));
           }
         });
@@ -206,6 +206,21 @@ final class MendWorkload implements Workload {
             Trail.extend(process.system(), id);
           }
         });
+  }
+
+  /** G10: the store has a mend when the mend is called done. */
+  private void onAcknowledged(Attempt attempt, MendAudit.Acknowledged mend) {
+    acknowledged.put(attempt, mend);
+    world
+        .evidence()
+        .findings()
+        .require(
+            mayBeReplaced(attempt)
+                || MendAudit.holds(BackupContent.of(world.evidence().store().now()), mend),
+            "G10",
+            "the mend of %s to '%s' is done, and the store lacks it",
+            mend.id(),
+            mend.state());
   }
 
   private <T> void whenDone(

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 /**
@@ -27,6 +28,7 @@ final class NodeDisk implements FaultyDisk {
   private final WriteHooks hooks = new WriteHooks();
   private final Map<String, DiskLog> logs = new TreeMap<>();
   private final SimulatedStates states;
+  private Function<String, DiskLog.Watcher> watchers = id -> new DiskLog.Watcher() {};
   private boolean isHealed;
   private boolean isFull;
   private long slowNanos;
@@ -40,11 +42,17 @@ final class NodeDisk implements FaultyDisk {
 
   /** Returns what a persistent actor has in the journal. */
   DiskLog of(String persistenceId) {
-    return logs.computeIfAbsent(persistenceId, id -> newLog());
+    return logs.computeIfAbsent(persistenceId, this::newLog);
   }
 
-  private DiskLog newLog() {
-    DiskLog log = new DiskLog(time, isHealed ? DiskProfile.FAST : profile, random, hooks);
+  /** Gives each log a watcher, by its persistence id. Call it before the node first starts. */
+  void watch(Function<String, DiskLog.Watcher> watcherOfLog) {
+    watchers = watcherOfLog;
+  }
+
+  private DiskLog newLog(String id) {
+    DiskLog log =
+        new DiskLog(time, isHealed ? DiskProfile.FAST : profile, random, hooks, watchers.apply(id));
     log.journal().slowDown(slowNanos);
     if (isFull) {
       log.journal().fill();

@@ -282,10 +282,9 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
   /** Returns the commands in the log that a node has on its disk, which is never compacted here. */
   private String logOf(ActorNode<Group<String, String, String>> node) {
     PersistentState state = new PersistentState();
-    ((NodeDisk) node.disk())
-        .of("troupe-" + NAME + "-" + node.id()).journal().events().stream()
-            .map(event -> EventOnDisk.load(event, Adapter.toClassic(life(node).system())))
-            .forEach(event -> state.apply((LogEvent) event.payload()));
+    node.disk().of("troupe-" + NAME + "-" + node.id()).journal().events().stream()
+        .map(event -> EventOnDisk.load(event, Adapter.toClassic(life(node).system())))
+        .forEach(event -> state.apply((LogEvent) event.payload()));
     StringBuilder text = new StringBuilder();
     state
         .log()

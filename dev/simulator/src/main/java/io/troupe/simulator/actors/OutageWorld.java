@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -40,6 +41,8 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   private final Map<NodeId, Duration> clockErrors = new HashMap<>();
   private final List<BiFunction<NodeProcess, Parcel, Optional<Parcel>>> filters = new ArrayList<>();
   private final Map<NodeId, Long> freeMib = new HashMap<>();
+  private final List<Runnable> held = new ArrayList<>();
+  private BiPredicate<NodeId, NodeId> heldLinks = (from, to) -> false;
   private long latestTimeOfDayMillis;
   private Duration leapt = Duration.ZERO;
   private Config settings = ConfigFactory.empty();
@@ -64,11 +67,16 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     all().forEach(node -> node.configure(settings));
   }
 
-  /** An empty cluster that awaits a restore takes the place of this one, on the same nodes. */
-  final void replaceCluster(int shards) {
+  /**
+   * An empty cluster that awaits a restore takes the place of this one, on the same nodes.
+   *
+   * @param between runs while neither cluster does
+   */
+  final void replaceCluster(int shards, Runnable between) {
     all().forEach(node -> node.crash(Loss.EVERYTHING));
     pass(Duration.ofSeconds(10));
     forgetTerms();
+    between.run();
     configureAll("troupe.sharding { await-restore = on, shards = " + shards + "}");
     all().forEach(ActorNode::wipe);
     all().forEach(ActorNode::restart);
@@ -107,6 +115,18 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     longestDelay = longest;
   }
 
+  /** Holds all parcels on some links for a time, even if a sender replaces its connection. */
+  final void holdLinks(BiPredicate<NodeId, NodeId> links, long nanos) {
+    heldLinks = links;
+    after(
+        nanos,
+        () -> {
+          heldLinks = (from, to) -> false;
+          held.forEach(Runnable::run);
+          held.clear();
+        });
+  }
+
   /** Loses all parcels to a node, until the result is run. */
   final Runnable deafen(NodeId node) {
     deaf = node;
@@ -133,7 +153,10 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
   }
 
   private void postOrHoldBack(NodeId from, NodeId to, Parcel parcel) {
-    if (latePercent == 0 || !parcel.hasWrite() || random.nextInt(100) >= latePercent) {
+    if (heldLinks.test(from, to)) {
+      held.add(() -> super.post(from, to, parcel));
+      return;
+    } else if (latePercent == 0 || !parcel.hasWrite() || random.nextInt(100) >= latePercent) {
       super.post(from, to, parcel);
       return;
     }

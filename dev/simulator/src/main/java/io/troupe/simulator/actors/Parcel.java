@@ -32,6 +32,7 @@ final class Parcel {
   private final String manifest;
   private final Bytes bytes;
   private final long number;
+  private Runnable onArrival = () -> {};
   private boolean hasArrived;
 
   /**
@@ -57,6 +58,7 @@ final class Parcel {
       return;
     }
     hasArrived = true;
+    onArrival.run();
     Object copy =
         SerializationExtension.get(Adapter.toClassic(receiver))
             .deserialize(bytes.sharedArray(), serializer, manifest)
@@ -64,6 +66,12 @@ final class Parcel {
     ActorRefResolver.get(receiver)
         .<Object>resolveActorRef("pekko://" + receiver.name() + path)
         .tell(copy);
+  }
+
+  /** Has a task run each time that the message reaches a process. Returns this parcel. */
+  Parcel whenArriving(Runnable task) {
+    onArrival = task;
+    return this;
   }
 
   /** Returns the size of the message, without the headers of a transport. */
@@ -102,7 +110,7 @@ final class Parcel {
             all.level(),
             all.round(),
             all.histories());
-    return new Parcel(sender, path, rest, number);
+    return new Parcel(sender, path, rest, number).whenArriving(onArrival);
   }
 
   /** Artery repeats no message, and requests of clients rely on that; Raft does not. */

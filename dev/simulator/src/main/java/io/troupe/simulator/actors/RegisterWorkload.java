@@ -99,6 +99,7 @@ final class RegisterWorkload implements Workload {
         return;
       }
       world.trace().record(boot.node().value(), "entity " + entity, request + " finds " + before);
+      world.runsOnLeader(boot, term, entity);
       if (!hasBegun) {
         hasBegun = true;
         newest.put(entity, this);

@@ -60,8 +60,9 @@ final class Residents implements Workload {
         timers -> {
           long incarnation = world.nextId();
           timers.startTimerWithFixedDelay("tick", Duration.ofMillis(300));
-          return Behaviors.receiveMessage(
-              message -> {
+          return Behaviors.receive(
+              (context, message) -> {
+                world.takesMessage(boot, context.getSelf());
                 if (!boot.isOver()) {
                   silent.remove(name);
                   if (newest.merge(name, incarnation, Math::max) > incarnation

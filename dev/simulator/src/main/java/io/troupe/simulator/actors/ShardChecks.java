@@ -66,6 +66,7 @@ final class ShardChecks {
       replicas = now.replicas();
     }
     agree("I29", at, tables, now.table().epoch(), now.table());
+    world.evidence().arrivals().used(now.table());
   }
 
   /** I20 without the store's own digest: disks that have applied the same log are equal. */

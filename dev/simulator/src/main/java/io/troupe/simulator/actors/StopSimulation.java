@@ -13,6 +13,7 @@ import io.troupe.simulator.InvariantViolation;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.Recipe;
 import io.troupe.simulator.Seed;
+import io.troupe.simulator.actors.evidence.SafeStops;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -55,6 +58,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   }
 
   private final RandomGenerator random;
+  private final SafeStops safeStops;
   private final List<NodeId> stopped = new ArrayList<>();
   private int busyOperators;
   private long lastId;
@@ -79,6 +83,12 @@ public final class StopSimulation extends ActorWorld<NodeId> {
                 .withFallback(ConfigFactory.parseResources(ActorWorld.class, "entities.conf"))),
         traceSink);
     this.random = new Seed(recipe.seed()).stream("operators");
+    Evidence evidence = checkEvidence();
+    List<GroupId> groups =
+        Stream.concat(Stream.of("ring"), IntStream.range(0, SHARDS).mapToObj(it -> "shard-" + it))
+            .map(GroupId::new)
+            .toList();
+    this.safeStops = new SafeStops(evidence.groups(), groups, evidence.findings());
   }
 
   @Override
@@ -110,6 +120,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
       requireWrites(victim, fault);
       stopped.forEach(node -> node(node).restart());
       stopped.clear();
+      safeStops.allReturned();
       mend.run();
       nodes().forEach(node -> untilDone(admin -> admin.admit(node)));
     }
@@ -134,6 +145,7 @@ public final class StopSimulation extends ActorWorld<NodeId> {
       return () -> {};
     }
     victim.wipe();
+    safeStops.wiped(id);
     victim.restart();
     if (fault == Fault.WIPED_AND_BEING_REPLACED) {
       pass(upTo(3_000));
@@ -202,6 +214,9 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   private void onAnswer(NodeId asked, NodeId node, HealthAnswer answer) {
     trace().record(asked.value(), "may " + node + " stop", answer);
     coverage().count(answer.isYes() ? YES : NO, 1);
+    if (answer.isYes()) {
+      safeStops.granted(node, connected());
+    }
     after(
         answer.isYes() ? upTo(random.nextBoolean() ? 10 : 14_000).toNanos() : 0,
         () -> {
@@ -284,6 +299,13 @@ public final class StopSimulation extends ActorWorld<NodeId> {
 
   private List<ActorNode<NodeId>> running() {
     return all().stream().filter(node -> node.life() != null).toList();
+  }
+
+  private List<NodeId> connected() {
+    return running().stream()
+        .map(ActorNode::id)
+        .filter(it -> nodes().stream().anyMatch(other -> network().connects(it, other)))
+        .toList();
   }
 
   private ActorNode<NodeId> anyRunning() {

@@ -7,8 +7,10 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent;
 import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.shard.client.HostTerm;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Outages.Outage;
+import io.troupe.simulator.actors.evidence.ReferenceStore;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -37,8 +40,10 @@ class StoreSimulation extends OutageWorld {
   private static final Duration BURST = Duration.ofMillis(1_500);
 
   private final StoreScenario scenario;
+  private final boolean hasLeases;
   private final Model model = new Model(this);
   private final ShardOperator operator;
+  private final Evidence evidence = checkEvidence();
   private final ShardChecks checks = new ShardChecks(this);
   private final Ledgers ledgers;
   private final BackupFiles backups;
@@ -58,6 +63,7 @@ class StoreSimulation extends OutageWorld {
   StoreSimulation(StoreScenario scenario, Optional<Appendable> traceSink) {
     super(scenario.setup(), traceSink);
     this.scenario = scenario;
+    this.hasLeases = scenario.hasLeases();
     this.operator = new ShardOperator(this, scenario.first(), stream("operator"));
     this.ledgers = new Ledgers(this);
     this.backups = new BackupFiles(this);
@@ -77,6 +83,19 @@ class StoreSimulation extends OutageWorld {
     add(Ingredient.BAD_RELEASE, BadRelease::new);
     add(Ingredient.RESIDENTS, Residents::new);
     add(Ingredient.BACKUPS, BackupOperator::new);
+    add(Ingredient.OLD_MESSAGES, OldMessages::new);
+    watchStore(scenario.first().settings().getInt("troupe.sharding.shards"));
+  }
+
+  private void watchStore(int shards) {
+    evidence.watchStore(
+        new ReferenceStore.Setup(
+            shards,
+            this::limit,
+            StoredRows.KEY_RETENTION,
+            evidence.clocks(),
+            this::latestTimeOfDayMillis),
+        commit -> workloads.forEach(it -> it.committed(commit)));
   }
 
   private void add(Ingredient ingredient, Function<StoreSimulation, Workload> workload) {
@@ -120,7 +139,7 @@ class StoreSimulation extends OutageWorld {
   void recover() {
     Placements placements = new Placements(this, operator);
     placements.bringAllBack();
-    active.forEach(Workload::settle);
+    settle();
     scenario.outages().forEach(this::undergo);
     awaitLateRequests();
     if (has(Ingredient.UPGRADE) || (has(Ingredient.RELEASES) && has(Ingredient.VIEWS))) {
@@ -136,7 +155,7 @@ class StoreSimulation extends OutageWorld {
       burst();
       kill(dead);
       endLoad();
-      active.forEach(Workload::settle);
+      settle();
       dead.restart();
     }
     if (has(Ingredient.RESTORE)) {
@@ -149,7 +168,12 @@ class StoreSimulation extends OutageWorld {
     }
   }
 
-  private void load(Duration length) {
+  /** L2: the clients are served again. */
+  void settle() {
+    active.forEach(Workload::settle);
+  }
+
+  void load(Duration length) {
     loadEndNanos = Math.max(loadEndNanos, time().nowNanos() + length.toNanos());
     active.forEach(it -> it.load(length, 1));
   }
@@ -183,7 +207,7 @@ class StoreSimulation extends OutageWorld {
     new ServiceCheck(this).requireRefusalIfFull(outage);
     end.run();
     new ServiceCheck(this).run();
-    active.forEach(Workload::settle);
+    settle();
   }
 
   private void update(ActorNode<NodeId> node) {
@@ -208,7 +232,7 @@ class StoreSimulation extends OutageWorld {
       pass(BURST);
     }
     await("the level does not rise", () -> Stream.of(Feature.values()).allMatch(this::supports));
-    active.forEach(Workload::settle);
+    settle();
   }
 
   /** Restores a chain that was taken under load. The restoring node may die halfway. */
@@ -226,7 +250,7 @@ class StoreSimulation extends OutageWorld {
     noteFault();
     RandomGenerator choice = stream("restore");
     int shards = List.of(2, 3, 5).get(choice.nextInt(3));
-    replaceCluster(shards);
+    replaceCluster(shards, () -> watchStore(shards));
     if (has(Ingredient.WRONG_TIME)) {
       setAllClocks(Duration.ofMinutes(-5)); // or offsets and tokens would grow with the time alone
     }
@@ -243,6 +267,7 @@ class StoreSimulation extends OutageWorld {
       node(first.node()).restart();
       SteppedRestore.run(this, anyProcess(choice), target, Integer.MAX_VALUE);
     }
+    backups.requireState("the restored backup", content, evidence.store().restored());
     countIf(
         replicas().anyMatch(it -> it.link().deliveries().sends() > 0),
         TransferCase.RESTORED_WAITING_SEND);
@@ -267,7 +292,7 @@ class StoreSimulation extends OutageWorld {
     active = workloads;
     burst();
     if (has(Ingredient.WRONG_TIME)) {
-      active.forEach(Workload::settle);
+      settle();
       setAllClocks(Duration.ZERO);
     }
   }
@@ -279,7 +304,7 @@ class StoreSimulation extends OutageWorld {
   private void audit() {
     endLoad();
     isResting = true;
-    active.forEach(Workload::settle);
+    settle();
     active.forEach(Workload::rest);
     new StoredRows(this).drain();
     workloads.forEach(Workload::audit);
@@ -351,6 +376,25 @@ class StoreSimulation extends OutageWorld {
 
   Model model() {
     return model;
+  }
+
+  Evidence evidence() {
+    return evidence;
+  }
+
+  /** G4: an entity takes a message. */
+  void takesMessage(Boot boot, ActorRef<?> entity) {
+    HostTerm host = HostTerm.of(entity.path()).orElseThrow();
+    runsOnLeader(boot, host, entity.path().name());
+  }
+
+  /** G4: something begins that only the one leader of a shard may do. */
+  void runsOnLeader(Boot boot, HostTerm host, Object what) {
+    if (hasLeases && !boot.isOver()) {
+      evidence
+          .groups()
+          .requireLease(new GroupId("shard-" + host.shard()), boot.node(), host.term(), what);
+    }
   }
 
   BackupFiles backups() {

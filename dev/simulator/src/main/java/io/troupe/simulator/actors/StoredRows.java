@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /** Follows the receipts, sends, timers and calls of all shards to their end. */
 record StoredRows(StoreSimulation world) {
   /** As in store.conf. It outlasts the longest outage. */
-  private static final Duration KEY_RETENTION = Duration.ofMinutes(20);
+  static final Duration KEY_RETENTION = Duration.ofMinutes(20);
 
   /** Longer than a command stays in a stash, and than the timers of a {@link CallWorkload}. */
   private static final Duration SOON = Duration.ofSeconds(4);

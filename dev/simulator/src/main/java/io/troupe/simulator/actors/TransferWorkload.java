@@ -1,8 +1,11 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.sharding.Outbox;
+import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.simulator.actors.Booking.Kind;
+import io.troupe.simulator.actors.evidence.Change;
+import io.troupe.simulator.actors.evidence.Commit;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -120,6 +123,26 @@ final class TransferWorkload implements Workload {
   @Override
   public void load(Duration length, int bursts) {
     clients.transferWithin(length.toNanos(), 12L * bursts);
+  }
+
+  /** G7: a timer is stored with the time that its entity has named, which its command has too. */
+  @Override
+  public void committed(Commit commit) {
+    for (Change change : commit.changesOf('W')) {
+      Delivery row = change.after(Delivery.parser()).orElse(Delivery.getDefaultInstance());
+      if (row.getId().getTimer().startsWith(NAME)) {
+        Booking command = Booking.parse(row.getCommand().getPayload().toStringUtf8());
+        world
+            .evidence()
+            .findings()
+            .require(
+                row.getDue() == command.millis(),
+                "G7",
+                "the timer of %s is stored for %d",
+                command,
+                row.getDue());
+      }
+    }
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.simulator.actors.Outages.Outage;
+import io.troupe.simulator.actors.evidence.Commit;
 import java.time.Duration;
 
 /**
@@ -18,6 +19,9 @@ interface Workload {
 
   /** Plans operations within a time from now, as many as in so many bursts. */
   default void load(Duration length, int bursts) {}
+
+  /** A shard has committed a command. It is called in a replica's turn, and must not wait. */
+  default void committed(Commit commit) {}
 
   /** An outage begins after its delay. */
   default void meet(Outage outage) {}

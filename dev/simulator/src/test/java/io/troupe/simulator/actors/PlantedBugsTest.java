@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.simulator.actors.evidence.Findings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +16,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
- * The simulations find the bugs of {@code planted-bugs.txt}: each is a call in Troupe's own classes
- * that is left out. The tag {@code ci} has a sample; {@code .ci/full} runs the others.
+ * The simulations find the bugs of {@code planted-bugs.txt}: each is an {@link OmittedCall} or a
+ * {@link ChangedValue} in Troupe's own classes. The tag {@code ci} has a sample; {@code .ci/full}
+ * runs the others.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class PlantedBugsTest {
@@ -47,6 +49,16 @@ class PlantedBugsTest {
     }
   }
 
+  /** Each of these runs shows what its check of evidence adds. */
+  @TestFactory
+  @Tag("soak")
+  Stream<DynamicTest> other_checks_miss_the_bugs_of_evidence_unless_a_row_names_one()
+      throws IOException {
+    return rows("/planted-bugs.txt")
+        .filter(it -> isOfEvidence(it) && it[1].contains(System.getProperty("bug", "")))
+        .map(it -> DynamicTest.dynamicTest(it[1], () -> requireMissedByOthers(it)));
+  }
+
   @Test
   @Tag("soak")
   void a_failure_shrinks_to_the_workload_that_it_needs() throws Exception {
@@ -70,11 +82,31 @@ class PlantedBugsTest {
   }
 
   private static MutantLoader plant(String calls) {
-    return new MutantLoader(Stream.of(calls.split(" ")).map(OmittedCall::parse).toList());
+    return new MutantLoader(Stream.of(calls.split(" ")).map(PlantedBugsTest::parse).toList());
+  }
+
+  /** The checks of evidence come first, and would keep a bug from the check that it is to test. */
+  private static MutantLoader plantWithoutEvidence(String calls) throws ClassNotFoundException {
+    MutantLoader mutant = plant(calls + " Findings:require:accept");
+    mutant.loadClass(Findings.class.getName()); // also for simulations that do not use it
+    return mutant;
+  }
+
+  private static boolean isOfEvidence(String[] row) {
+    return row[5].startsWith("G");
+  }
+
+  private static MutantLoader.Bug parse(String text) {
+    return ChangedValue.isMeantBy(text) ? ChangedValue.parse(text) : OmittedCall.parse(text);
+  }
+
+  private static void requireMissedByOthers(String[] row) throws ReflectiveOperationException {
+    assertThat(plantWithoutEvidence(row[1]).violation(row[2], Long.parseLong(row[3])))
+        .matches(row.length > 6 ? "(?s)" + row[6] + " violated: .*" : "");
   }
 
   private static void requireFound(String[] row) throws ReflectiveOperationException {
-    MutantLoader mutant = plant(row[1]);
+    MutantLoader mutant = isOfEvidence(row) ? plant(row[1]) : plantWithoutEvidence(row[1]);
     int first = Integer.parseInt(row[3]);
     String wanted = "(?s)" + row[5] + " violated: .*";
     String found = "";

@@ -98,6 +98,7 @@ public enum StoreSimulations implements Simulation {
             BackupCase.values(),
             ProjectionCase.values(),
             MendWorkload.Case.values(),
+            OldMessages.Case.values(),
             Readers.CASES.toArray(),
             further);
     return this == STORE ? Simulation.missing(cases.flatMap(Stream::of), happened) : List.of();
