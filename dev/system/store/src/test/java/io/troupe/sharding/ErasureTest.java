@@ -13,8 +13,6 @@ import io.troupe.rig.Rig;
 import io.troupe.rig.Shared;
 import io.troupe.rig.samples.Notebook;
 import io.troupe.rig.samples.Notebook.Write;
-import io.troupe.sharding.internal.cluster.ring.ErasureRecords;
-import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.shard.client.HostedEntities;
@@ -328,15 +326,11 @@ class ErasureTest {
       untilPresent("the third node has it", () -> filesWithSecret("node-3").stream().findAny());
       cluster.stop("node-3");
       Path volume = Files.move(directory.resolve("node-3"), directory.resolve("volume"));
-      done(admin.erase("Diary", SECRET, progress -> {}));
-
       init(cluster.startUnready("node-3"));
-      RingClient ring = StoreNode.get(system).ring().client();
-      Waiting.until(
-          "the empty node has made its round",
-          () ->
-              ErasureRecords.scrubbedBy(ring.newestState(), new NodeId("node-3"))
-                  == ring.newestState().getErasures().getLast());
+      untilPresent(
+          "the empty node is met", () -> admin.health().filter(now -> now.away().isEmpty()));
+
+      assertThat(done(admin.erase("Diary", SECRET, progress -> {}))).isEmpty();
       cluster.stop("node-3");
       Files.move(directory.resolve("node-3"), directory.resolve("empty"));
       Files.move(volume, directory.resolve("node-3"));
