@@ -135,6 +135,7 @@ public final class StoreNode implements Extension {
                 ring::placement,
                 ring::begunShards,
                 ring::lacksReplica,
+                settings.refills(),
                 maintenance::isRefilling,
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * @param isReachable as it is now, which may be newer than the surveys
  * @param isRefusing whether the machine of a node refuses connections to its port
  * @param hasBegun whether a shard was known to have had a log before {@code now} was taken
- * @param fillsLostDisks whether the store's settings and level let it fill a lost disk by itself
+ * @param repairs what the store's settings and level let it repair by itself
  */
 public record HealthCheck(
     NodeId self,
@@ -43,10 +43,10 @@ public record HealthCheck(
     Predicate<NodeId> isReachable,
     Predicate<NodeId> isRefusing,
     IntPredicate hasBegun,
-    boolean fillsLostDisks) {
+    SelfRepairs.Enabled repairs) {
   /** Creates the check of a node that knows only the surveys, and which nodes it reaches. */
   public HealthCheck(NodeId self, Survey now, Survey earlier, Predicate<NodeId> isReachable) {
-    this(self, now, earlier, isReachable, node -> false, shard -> false, false);
+    this(self, now, earlier, isReachable, node -> false, shard -> false, SelfRepairs.Enabled.NONE);
   }
 
   /**

@@ -74,6 +74,7 @@ public final class HealthMonitor {
    * @param begunShards gives the shards that are known to have begun by now, once there is a
    *     placement
    * @param lacksRing whether it is known to have no replica of the ring group
+   * @param refillsStates whether its settings have a damaged state filled again
    * @param isRefilling whether its state was damaged, and is not complete again yet
    * @param isDamaged whether anything is wrong with the shards' database
    * @param isWhole whether the state of a shard is sound nevertheless
@@ -85,6 +86,7 @@ public final class HealthMonitor {
       Supplier<Optional<Placement>> placement,
       Supplier<IntPredicate> begunShards,
       BooleanSupplier lacksRing,
+      boolean refillsStates,
       BooleanSupplier isRefilling,
       BooleanSupplier isDamaged,
       IntPredicate isWhole,
@@ -443,7 +445,7 @@ public final class HealthMonitor {
         host::isReachable,
         this::isRefusing,
         hasBegun,
-        fillsLostDisks.getAsBoolean());
+        new SelfRepairs.Enabled(fillsLostDisks.getAsBoolean(), setup.refillsStates()));
   }
 
   private boolean isRefusing(NodeId node) {

@@ -11,6 +11,11 @@ import io.troupe.sharding.internal.common.FindingCode;
 
 /** Finds the troubles that the store ends by itself, without an operator. Pure. */
 public record SelfRepairs(HealthCheck health) {
+  /** The repairs that are switched on. A node takes its own settings for those of all nodes. */
+  public record Enabled(boolean lostDisks, boolean damagedStates) {
+    static final Enabled NONE = new Enabled(false, false);
+  }
+
   /** Returns whether a trouble of a node in a group of the store is being repaired, or will be. */
   public boolean covers(GroupView group, NodeId node, Trouble trouble) {
     return group.leader().isPresent()
@@ -25,7 +30,7 @@ public record SelfRepairs(HealthCheck health) {
 
   /** The leader of the ring group fills a lost disk, or says why it does not. */
   private boolean willFill(NodeId node) {
-    return health.fillsLostDisks()
+    return health.repairs().lostDisks()
         && health.now().group(Survey.RING).orElseThrow().leader().isPresent()
         && health.now().reports().stream()
             .flatMap(report -> report.problems().stream())
@@ -38,7 +43,8 @@ public record SelfRepairs(HealthCheck health) {
   }
 
   private boolean repairsItsState(NodeId node) {
-    return (says(node, STATE_DAMAGED) || health.now().placement().refilled().contains(node))
+    return health.repairs().damagedStates()
+        && (says(node, STATE_DAMAGED) || health.now().placement().refilled().contains(node))
         && !says(node, LAST_COPY_DAMAGED)
         && !says(node, DISK_FAILS);
   }

@@ -38,7 +38,7 @@ final class Verdicts {
             node -> peers.contains(node) || node.equals(facts.self()),
             refusing::contains,
             facts.hasBegun(),
-            facts.fillsLostDisks());
+            facts.repairs());
     this.refusing = refusing;
     this.peers = peers;
     this.health = new LastResult<>(own -> check.health(own.isRefilling(), own.problems()));

@@ -18,7 +18,7 @@ class LinksTest {
         now.nodes::containsKey,
         ids(refusing)::contains,
         shard -> true,
-        true);
+        new SelfRepairs.Enabled(true, true));
   }
 
   private static List<String> lasting(String self, Reports reports, String refusing) {

@@ -15,6 +15,7 @@ import io.troupe.sharding.internal.cluster.health.NodeReport.Disk;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Phase;
 import io.troupe.sharding.internal.cluster.health.NodeReport.Stop;
 import io.troupe.sharding.internal.cluster.health.Reports;
+import io.troupe.sharding.internal.cluster.health.SelfRepairs;
 import io.troupe.sharding.internal.cluster.health.Survey;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Action;
 import io.troupe.sharding.internal.cluster.leave.Leaving.Step;
@@ -94,10 +95,15 @@ class LeavingTest {
 
   /** What a does if the store may fill lost disks, and c is changed so. */
   private static Action beside(Leaving leaving, Consumer<Reports.Node> ofC, int second) {
+    return beside(leaving, ofC, second, new SelfRepairs.Enabled(true, true));
+  }
+
+  private static Action beside(
+      Leaving leaving, Consumer<Reports.Node> ofC, int second, SelfRepairs.Enabled repairs) {
     Reports reports = new Reports().with("c", ofC).with("a", a -> a.phase = Phase.STOPPING);
     Survey now = reports.survey();
     HealthCheck health =
-        new HealthCheck(id("a"), now, now, node -> true, node -> false, shard -> true, true);
+        new HealthCheck(id("a"), now, now, node -> true, node -> false, shard -> true, repairs);
     return leaving.next(health, Duration.ofSeconds(second)).action();
   }
 
@@ -136,6 +142,24 @@ class LeavingTest {
   void a_node_waits_only_for_the_repairs_that_need_no_operator(
       String name, Consumer<Reports.Node> ofC, Action action) {
     assertThat(beside(new Leaving(0, false, false), ofC, 200)).as(name).isEqualTo(action);
+  }
+
+  @Test
+  void a_node_waits_for_no_repair_that_is_switched_off() {
+    Consumer<Reports.Node> damaged =
+        says(FindingCode.STATE_DAMAGED).andThen(c -> c.isDamaged = true);
+
+    assertThat(
+            beside(
+                new Leaving(0, false, false), damaged, 200, new SelfRepairs.Enabled(true, false)))
+        .isEqualTo(STOP_UNSAFELY);
+    assertThat(
+            beside(
+                new Leaving(0, false, false),
+                is(Condition.EMPTY),
+                200,
+                new SelfRepairs.Enabled(false, true)))
+        .isEqualTo(STOP_UNSAFELY);
   }
 
   @Test
