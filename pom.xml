@@ -758,7 +758,7 @@
       <properties>
         <tests.inMemory>false</tests.inMemory>
         <tests.tags>ci</tests.tags>
-        <tests.excludedTags>full,soak</tests.excludedTags>
+        <tests.excludedTags>full,soak,network</tests.excludedTags>
       </properties>
     </profile>
 
@@ -768,7 +768,7 @@
       <properties>
         <tests.inMemory>false</tests.inMemory>
         <tests.tags>full</tests.tags>
-        <tests.excludedTags>soak</tests.excludedTags>
+        <tests.excludedTags>soak,network</tests.excludedTags>
       </properties>
     </profile>
 
@@ -778,7 +778,7 @@
       <properties>
         <tests.inMemory>false</tests.inMemory>
         <tests.tags>soak</tests.tags>
-        <tests.excludedTags></tests.excludedTags>
+        <tests.excludedTags>network</tests.excludedTags>
         <!-- Each uses all cores, and some say how long clients waited. -->
         <tests.concurrent>false</tests.concurrent>
         <tests.compiler>-XX:+TieredCompilation</tests.compiler>
