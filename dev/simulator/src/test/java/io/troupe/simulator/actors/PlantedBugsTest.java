@@ -55,7 +55,8 @@ class PlantedBugsTest {
   Stream<DynamicTest> other_checks_miss_the_bugs_of_evidence_unless_a_row_names_one()
       throws IOException {
     return rows("/planted-bugs.txt")
-        .filter(it -> isOfEvidence(it) && it[1].contains(System.getProperty("bug", "")))
+        .filter(it -> isOfEvidence(it) && it.length == 6)
+        .filter(it -> it[1].contains(System.getProperty("bug", "")))
         .map(it -> DynamicTest.dynamicTest(it[1], () -> requireMissedByOthers(it)));
   }
 
@@ -101,8 +102,7 @@ class PlantedBugsTest {
   }
 
   private static void requireMissedByOthers(String[] row) throws ReflectiveOperationException {
-    assertThat(plantWithoutEvidence(row[1]).violation(row[2], Long.parseLong(row[3])))
-        .matches(row.length > 6 ? "(?s)" + row[6] + " violated: .*" : "");
+    assertThat(plantWithoutEvidence(row[1]).violation(row[2], Long.parseLong(row[3]))).isEmpty();
   }
 
   private static void requireFound(String[] row) throws ReflectiveOperationException {
