@@ -5,10 +5,12 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.StoreListener;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 
@@ -26,7 +28,7 @@ final class CallProvider {
    * @param timeoutsBefore those that the process had counted for the kind when the attempt began
    */
   private record Attempt(
-      CallKind kind, NodeProcess process, long timeoutNanos, long timeoutsBefore) {}
+      CallRecord call, NodeProcess process, long timeoutNanos, long timeoutsBefore) {}
 
   private final StoreSimulation world;
   private final CallDeadlines deadlines;
@@ -58,7 +60,7 @@ final class CallProvider {
       deadlines.failed(call, process, Duration.ZERO);
       throw new IllegalStateException("the provider is down");
     }
-    takeRoom(process, call.kind, answer);
+    takeRoom(process, call, answer);
     world.countIf(call.attemptsAtProvider > 0, CallCase.ATTEMPTS_OVERLAPPED);
     world.countIf(call.isAnswered && call.hasActed, CallCase.REPEATED_AFTER_SUCCESS);
     if (percent < 4) {
@@ -98,7 +100,8 @@ final class CallProvider {
     }
   }
 
-  private void takeRoom(NodeProcess process, CallKind kind, CompletableFuture<String> answer) {
+  private void takeRoom(NodeProcess process, CallRecord call, CompletableFuture<String> answer) {
+    CallKind kind = call.kind;
     underWay.values().removeIf(it -> it.process().isOver());
     for (CompletableFuture<String> earlier : List.copyOf(underWay.keySet())) {
       if (earlier.isCancelled()) {
@@ -108,15 +111,18 @@ final class CallProvider {
     long timeoutNanos = nanosAt(process) + CallKind.TIMEOUT.minus(TICK).toNanos();
     timeouts.keySet().removeIf(NodeProcess::isOver);
     long timeoutsNow = timeouts.computeIfAbsent(process, Timeouts::new).of(kind);
-    underWay.put(answer, new Attempt(kind, process, timeoutNanos, timeoutsNow));
+    underWay.put(answer, new Attempt(call, process, timeoutNanos, timeoutsNow));
     List<Attempt> open =
         underWay.values().stream()
-            .filter(it -> it.kind() == kind && it.process().equals(process))
+            .filter(it -> it.call().kind == kind && it.process().equals(process))
             .toList();
-    if (open.size() > 2 * CallKind.AT_ONCE) {
+    Set<CallKind> withOwnStages = Objects.requireNonNull(timeouts.get(process)).kindsWithOwnStages;
+    if (withOwnStages.contains(kind) && open.size() > CallKind.AT_ONCE) {
       world.fail("I85", "%s keeps %d stages of %s".formatted(process.node(), open.size(), kind));
+    } else if (open.stream().filter(it -> it.call().equals(call)).count() > 1) {
+      withOwnStages.add(kind);
     }
-    // A stage outlives its timeout, so only those since the last timeout are surely under way.
+    // A stage may outlive its timeout, so only those since the last timeout are surely under way.
     long count = open.stream().filter(it -> it.timeoutsBefore() == timeoutsNow).count();
     if (count > CallKind.AT_ONCE) {
       world.fail("I85", "%s has %d attempts of %s".formatted(process.node(), count, kind));
@@ -128,6 +134,9 @@ final class CallProvider {
   /** Counts the timeouts of one process, by their kinds. */
   private static final class Timeouts implements StoreListener {
     private final Map<String, Long> counts = new HashMap<>();
+
+    /** An attempt of these has got a new stage while the stage before it was open. */
+    private final Set<CallKind> kindsWithOwnStages = new HashSet<>();
 
     private Timeouts(NodeProcess process) {
       StoreNode.get(process.system()).run().measurements().addListener(this);
@@ -151,7 +160,7 @@ final class CallProvider {
 
   /** Errs towards yes, if another attempt of the kind has timed out meanwhile. */
   private boolean hasTimedOut(Attempt attempt) {
-    return Objects.requireNonNull(timeouts.get(attempt.process())).of(attempt.kind())
+    return Objects.requireNonNull(timeouts.get(attempt.process())).of(attempt.call().kind)
         > attempt.timeoutsBefore();
   }
 

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -108,13 +109,46 @@ class CallStagesTest extends CallSteps {
   }
 
   @Test
-  void no_more_stages_wait_for_their_next_attempt_than_may_be_under_way() {
-    startWithStagesOfTheirOwn(
-        CallPolicy.backoff(ofMinutes(1), ofMinutes(1)).timeout(ofSeconds(1)).atOnce(2));
-    payers.callOften("anna", CHARGE, "card", 5);
-    world.pass(ofSeconds(7));
+  void more_calls_than_have_room_each_get_the_result_of_the_stage_that_their_attempts_share() {
+    Map<String, CompletableFuture<Object>> running = new HashMap<>();
+    payers.start(CallPolicy.backoff(ofSeconds(5), ofSeconds(5)).timeout(ofSeconds(1)).atOnce(2));
+    payers.provider = request -> running.computeIfAbsent(request, any -> new CompletableFuture<>());
+    IntStream.range(0, 8).forEach(number -> payers.charge("anna", "report " + number));
+    world.pass(ofSeconds(30));
+    running.values().forEach(stage -> stage.complete("made"));
+    world.pass(ofSeconds(30));
 
-    assertThat(cancelled()).containsExactly(true, true, true, false, false);
+    assertThat(payers.notesOf("anna")).hasSize(8).allMatch(note -> note.endsWith(": made"));
+  }
+
+  @Test
+  void a_call_in_its_pause_keeps_the_shared_stage_when_the_other_calls_are_cancelled() {
+    CompletableFuture<Object> batch = new CompletableFuture<>();
+    payers.start(CallPolicy.backoff(ofMinutes(1), ofMinutes(1)).timeout(ofSeconds(1)).atOnce(2));
+    payers.provider = request -> batch;
+    for (String id : List.of("anna", "ben", "cleo")) {
+      payers.order(id, out -> out.call("it", CHARGE, id));
+      world.pass(ofSeconds(2));
+    }
+    List.of("ben", "cleo").forEach(id -> payers.order(id, out -> out.cancel("it")));
+    world.pass(ofSeconds(1));
+
+    assertThat(batch).isNotDone();
+  }
+
+  @Test
+  void once_a_function_has_returned_another_stage_all_its_stages_are_cancelled_at_their_timeouts() {
+    startWithStagesOfTheirOwn(
+        CallPolicy.backoff(ofSeconds(20), ofSeconds(20)).timeout(ofSeconds(1)));
+    payers.charge("anna", "card");
+    world.pass(ofSeconds(9));
+    payers.charge("ben", "card");
+    world.await("the first call has no second attempt", () -> stages.size() == 3);
+    world.pass(ofMillis(100));
+    assertThat(cancelled()).containsExactly(true, true, false);
+
+    world.pass(ofMillis(1_100));
+    assertThat(cancelled()).containsExactly(true, true, true);
   }
 
   @Test

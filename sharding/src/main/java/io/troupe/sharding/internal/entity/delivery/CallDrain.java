@@ -58,6 +58,7 @@ final class CallDrain {
     this.onHeldKindsChanged = onHeldKindsChanged;
   }
 
+  /** Notes an attempt that has ended by itself. A timeout says nothing of the usual duration. */
   void attemptEnded(String kind, long nanos) {
     Deque<Long> recent = durations.computeIfAbsent(kind, any -> new ArrayDeque<>());
     recent.add(nanos);

@@ -19,21 +19,36 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Cancels the stages that the functions of calls have returned, once no call on this node can use
- * them. A function may return one stage to several attempts or calls, so a timeout alone cancels
- * nothing: the stage waits for the next attempt of its call. A cancellation runs users' code, on a
- * thread of calls and outside the lock. Thread-safe.
+ * them. A function may return one stage to several attempts or calls, and only a next attempt shows
+ * whether it does. So a stage that has timed out waits for the next attempt of its call, unless the
+ * function has shown that each attempt has a stage of its own. A cancellation runs users' code, on
+ * a thread of calls and outside the lock. Thread-safe.
  */
 final class CallStages {
   /** A next attempt may be so late. It never comes if the shard has another leader by then. */
   private static final Duration LATENESS = Duration.ofMinutes(1);
 
+  /** A scheduler refuses a delay of many months. */
+  private static final Duration LONGEST_WAIT = Duration.ofDays(1);
+
+  /** So many stages of a kind may wait for their next attempts. */
+  private static final int MAX_WAITING = 10_000;
+
+  /** The use of stages that a function has shown on this node. */
+  private enum Sharing {
+    UNKNOWN,
+    /** An attempt has not got the incomplete stage of the attempt before it. */
+    OWN_STAGES,
+    /** An incomplete stage was returned twice. This outweighs all later evidence. */
+    SHARED_STAGES
+  }
+
   /** The holds of one kind of call. */
   private static final class Kind {
-    /** Those that wait for a next attempt, the oldest first. The policy's atOnce bounds them. */
+    /** Those that wait for a next attempt, the oldest first. */
     private final Set<Hold> waiting = new LinkedHashSet<>();
 
-    /** Whether the function has returned an incomplete stage twice. */
-    private boolean sharesStages;
+    private Sharing sharing = Sharing.UNKNOWN;
 
     /** Whether a thread cancels the waiting stages that are unwanted. */
     private boolean isSweeping;
@@ -81,7 +96,6 @@ final class CallStages {
 
     // Set at the timeout.
     private @Nullable Duration pause;
-    private int maxWaiting;
     private @Nullable Cancellable expiry;
 
     private Hold(long call, Kind kind) {
@@ -101,10 +115,17 @@ final class CallStages {
         if (returned != null && !isComplete) {
           stage = returned;
           byCall.put(call, this);
-          kind.sharesStages |= holdCounts.merge(returned, 1, Integer::sum) > 1;
+          if (holdCounts.merge(returned, 1, Integer::sum) > 1) {
+            kind.sharing = Sharing.SHARED_STAGES;
+          }
         }
         if (earlier != null) {
+          boolean isOther = earlier.stage != returned;
           earlier.drop(unused);
+          if (isOther && kind.sharing == Sharing.UNKNOWN) {
+            kind.sharing = Sharing.OWN_STAGES;
+            List.copyOf(kind.waiting).forEach(hold -> hold.drop(unused));
+          }
         }
       }
       cancel(unused);
@@ -118,15 +139,13 @@ final class CallStages {
     }
 
     /**
-     * Has {@link #release} keep the stage.
+     * Has {@link #release} keep the stage, if the function may return it again.
      *
      * @param pause the time until the next attempt is due
-     * @param maxWaiting bounds the stages of this kind that are kept
      */
-    void keepForNextAttempt(Duration pause, int maxWaiting) {
+    void keepForNextAttempt(Duration pause) {
       synchronized (CallStages.this) {
-        this.pause = pause;
-        this.maxWaiting = maxWaiting;
+        this.pause = pause.compareTo(LONGEST_WAIT) < 0 ? pause : LONGEST_WAIT;
       }
     }
 
@@ -134,12 +153,12 @@ final class CallStages {
     void release() {
       List<CompletionStage<?>> unused = new ArrayList<>();
       synchronized (CallStages.this) {
-        if (pause == null || isUnwanted || stage == null) {
+        if (pause == null || isUnwanted || stage == null || kind.sharing == Sharing.OWN_STAGES) {
           drop(unused);
         } else {
           kind.waiting.add(this);
           expiry = scheduler.apply(pause.plus(LATENESS), this::expire);
-          if (kind.waiting.size() > maxWaiting) {
+          if (kind.waiting.size() > MAX_WAITING) {
             Hold oldest = kind.waiting.iterator().next();
             oldest.drop(oldest.mayBeAskedFor() ? new ArrayList<>() : unused);
           }
@@ -150,7 +169,7 @@ final class CallStages {
 
     /** Such a stage is forgotten without a cancellation, which would fail its call for good. */
     private boolean mayBeAskedFor() {
-      return kind.sharesStages && !isUnwanted;
+      return kind.sharing == Sharing.SHARED_STAGES && !isUnwanted;
     }
 
     private void expire() {

@@ -337,6 +337,9 @@ public final class NodeCalls {
         timeout.cancel();
       }
       note(result);
+      if (!isEnding && !(result instanceof CallResult.NotBegun)) {
+        drain.attemptEnded(call.getCall().getKind(), run.clock().getAsLong() - startNanos);
+      }
       release();
       report(result);
     }
@@ -344,8 +347,7 @@ public final class NodeCalls {
     private void onTimeout(CallAttempt attempt, Duration time) {
       long now = run.currentMillis();
       if (!asksEntities(call.getCall().getKind())) { // no two asks share a stage
-        hold.keepForNextAttempt(
-            Duration.ofMillis(CallTimes.afterFailure(call, policy, now) - now), policy.atOnce());
+        hold.keepForNextAttempt(Duration.ofMillis(CallTimes.afterFailure(call, policy, now) - now));
       }
       CallAttempt.AtAbort found = attempt.abort();
       if (found == CallAttempt.AtAbort.ENDED) {
@@ -379,11 +381,7 @@ public final class NodeCalls {
     private void note(CallResult result) {
       if (!(result instanceof CallResult.NotBegun)) {
         turn.note(!(result instanceof CallResult.Retry));
-        long nanos = run.clock().getAsLong() - startNanos;
-        measure(call, isEnding, result, nanos);
-        if (!isEnding) {
-          drain.attemptEnded(call.getCall().getKind(), nanos);
-        }
+        measure(call, isEnding, result, run.clock().getAsLong() - startNanos);
       }
     }
 
