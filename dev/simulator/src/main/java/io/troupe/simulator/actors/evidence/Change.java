@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.Parser;
 
-/** What one command has done to one key of a shard. Null stands for no entry. */
+/** The effect of one command on one key of a shard. Null stands for no entry. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record Change(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
   /** Returns the letter that tells the kind of the key. */

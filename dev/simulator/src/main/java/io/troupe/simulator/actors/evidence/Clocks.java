@@ -9,7 +9,7 @@ import java.util.function.ToLongFunction;
 
 /** The monotonic clocks of all nodes. A node's clock goes on through its restarts. */
 public record Clocks(List<NodeId> nodes, ToLongFunction<NodeId> reading) {
-  /** What all clocks have shown at one moment. */
+  /** The readings of all clocks at one moment. */
   public record Moment(Clocks clocks, Map<NodeId, Long> readings) {
     /** Returns the time that has passed since, by the clock of a node. */
     public Duration ageAt(NodeId node) {

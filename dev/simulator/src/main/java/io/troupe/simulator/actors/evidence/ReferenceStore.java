@@ -14,11 +14,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * What the store holds by the commits of all its shards, at each moment, and the checks of that.
+ * The content of the store at each moment, by the commits of all its shards, and the checks of that
+ * content.
  */
 public final class ReferenceStore {
   /**
-   * What the reference knows of the nodes.
+   * The facts of the nodes that the reference needs.
    *
    * @param limits see {@link io.troupe.actors.spi.Surroundings#limit}
    * @param latestTimeOfDay the latest that any node has had, in milliseconds since 1970
