@@ -52,7 +52,7 @@ final class CallDeadlines {
     Attempts earlier = attempts.get(call.number);
     if (earlier == null || !earlier.process.equals(process) || !earlier.host.equals(host)) {
       attempts.put(call.number, new Attempts(process, host));
-    } else if (!retriedByOperator.contains(call.number) && !world.has(Ingredient.WRONG_TIME)) {
+    } else if (!retriedByOperator.contains(call.number) && !world.wasTimeOfDaySet()) {
       long earlyMillis = earlier.notBeforeMillis - world.timeOfDayMillis(process.node());
       findings.require(
           earlyMillis <= 0,
@@ -110,7 +110,7 @@ final class CallDeadlines {
     CallPause pause = row.getCall().getPause();
     if (pause.getNamedPauses() + pause.getWithoutAttempt() == 0
         && pause.getSince() > 0
-        && !world.has(Ingredient.WRONG_TIME)) {
+        && !world.wasTimeOfDaySet()) {
       long millis = row.getNextAttempt() - pause.getSince();
       findings.require(
           millis <= policy.longestPause().toMillis(),

@@ -187,6 +187,11 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
     clockErrors.put(nodes().get(node), error);
   }
 
+  /** Returns whether any node's time of day was set in this run, which moves the ends of pauses. */
+  final boolean wasTimeOfDaySet() {
+    return !clockErrors.isEmpty();
+  }
+
   final boolean hasWrongTimeOfDay(NodeId node) {
     return !clockErrors.getOrDefault(node, Duration.ZERO).isZero();
   }
