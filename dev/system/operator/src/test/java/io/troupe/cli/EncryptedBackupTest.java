@@ -18,7 +18,7 @@ class EncryptedBackupTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("ci")
   void keys_are_made_and_rotated_and_the_chain_is_verified_and_restored(@TempDir Path directory)
       throws Exception {
     String keys = directory.resolve("keys.json").toString();
@@ -58,7 +58,7 @@ class EncryptedBackupTest {
   }
 
   @Test
-  @Tag("full")
+  @Tag("ci")
   void a_mend_takes_a_backup_from_before_the_encryption_and_a_restore_survives_a_crash(
       @TempDir Path directory) throws Exception {
     String keys = directory.resolve("keys.json").toString();

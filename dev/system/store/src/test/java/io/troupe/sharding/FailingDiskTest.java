@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * For a while, the engine can make no file on any node: its directory is not there. The simulator's
  * {@code FailingStatesTest} has the short form.
  */
-@Tag("full")
+@Tag("ci")
 class FailingDiskTest {
   @TempDir Path directory;
 

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A store that node-1 has founded alone grows to three nodes. Then node-1 loses its disk. */
-@Tag("full")
+@Tag("ci")
 class GrownStoreTest {
   private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
 

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The change of one database's engine is stopped at each of its steps. */
-@Tag("full")
+@Tag("ci")
 class InterruptedEngineChangeTest {
   private static final int ENTRIES = 3;
   private static final int BUFFER_BYTES = 64 << 10;

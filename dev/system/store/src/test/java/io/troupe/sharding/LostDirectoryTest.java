@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory of a running node leaves its place. {@code LostJournalTest} is the short form. */
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it moves no directory with open files")
-@Tag("full")
+@Tag("ci")
 class LostDirectoryTest {
   private static final String NODE = "node-1";
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Founders lose their disks, and their store is restored. Its other nodes still have theirs. */
-@Tag("full")
+@Tag("ci")
 class OldNodesTest {
   private static final String AWAIT = "troupe.sharding.await-restore = on\n";
 

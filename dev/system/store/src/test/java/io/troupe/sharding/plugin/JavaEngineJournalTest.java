@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 /**
  * The store on the engine of all machines but x86-64, with so small a buffer that tables matter.
  */
-@Tag("full")
+@Tag("ci")
 class JavaEngineJournalTest extends JournalContract {
   @Override
   protected Config config(Path directory) {
