@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Starts the service in a JVM of its own, once for each row of the table in docs/build/setups.md.
- * {@code dev/setups/run --sample} leaves out the tests with the tag {@code full}.
  */
 @Execution(ExecutionMode.CONCURRENT)
 class SetupsTest {
@@ -40,7 +38,6 @@ class SetupsTest {
   private record Ended(int exitCode, String output) {}
 
   @Test
-  @Tag("full")
   void it_runs_on_a_minimal_runtime() throws Exception {
     Path runtime = directory.resolve("runtime");
     int exitCode =
@@ -63,7 +60,6 @@ class SetupsTest {
   }
 
   @Test
-  @Tag("full")
   void it_runs_under_play_and_keeps_its_data_through_a_reload() throws Exception {
     List<String> jars = new ArrayList<>(libraries("play"));
     jars.add(0, jar("play"));
@@ -84,19 +80,16 @@ class SetupsTest {
   }
 
   @Test
-  @Tag("full")
   void it_runs_from_a_spring_boot_jar() throws Exception {
     passes(THIS_JDK, "-jar", file("spring-boot", "spring-boot-1-boot.jar"));
   }
 
   @Test
-  @Tag("full")
   void it_runs_from_a_shaded_jar() throws Exception {
     passes(THIS_JDK, "-jar", file("shaded", "service.jar"));
   }
 
   @Test
-  @Tag("full")
   void it_runs_with_an_old_slf4j_and_an_old_protobuf() throws Exception {
     assertThat(classPath("old-slf4j")).contains("slf4j-api-1.7.", "protobuf-java-3.");
 
@@ -111,7 +104,6 @@ class SetupsTest {
   }
 
   @Test
-  @Tag("full")
   void its_projection_runs_on_the_oldest_pekko_with_queries() throws Exception {
     assertThat(classPath("oldest-queries")).contains("pekko-actor_2.13-1.2.1");
 
@@ -142,7 +134,6 @@ class SetupsTest {
   }
 
   @Test
-  @Tag("full")
   void it_runs_on_scala_3() throws Exception {
     assertThat(classPath("scala3")).contains("pekko-actor_3").doesNotContain("_2.13");
 
