@@ -109,6 +109,12 @@ public interface ReplicaHost {
   /** Returns the faults of this node's connections, and its certificate. Does not block. */
   Connections connections();
 
+  /** Returns the other processes that run with the id of this node or of a peer. */
+  List<Duplicate> duplicates();
+
+  /** Returns this process, if it has stopped its groups because another node holds its id. */
+  Optional<Duplicate> asDuplicate();
+
   /**
    * Sends a message to one of Troupe's system actors on the node that was last met, without
    * blocking. From compatibility level 5 it takes a direct connection if there is one, and

@@ -18,6 +18,7 @@ import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Contact;
+import io.troupe.actors.spi.Duplicate;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.OldCopies;
@@ -286,6 +287,16 @@ public final class Node implements ReplicaHost, Extension {
         met.values().stream().flatMap(peer -> peer.blockedPort().stream()).toList(),
         node.direct().map(DirectPort::failedHandshakes).orElse(Map.of()),
         node.certificate().flatMap(OwnCertificate::firstToExpire));
+  }
+
+  @Override
+  public List<Duplicate> duplicates() {
+    return running().duplicates().others();
+  }
+
+  @Override
+  public Optional<Duplicate> asDuplicate() {
+    return running().duplicates().own();
   }
 
   @Override

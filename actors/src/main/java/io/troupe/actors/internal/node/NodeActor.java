@@ -38,7 +38,6 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   private final GatewayTurns gateway = new GatewayTurns();
   private final ActorRef<Object> gatewayActor;
   private final ActorRef<SupervisorCommand> supervisor;
-  private boolean isDuplicate;
 
   private NodeActor(ActorContext<NodeCommand> context, GatewayPlan plan) {
     super(context);
@@ -117,16 +116,12 @@ final class NodeActor extends AbstractBehavior<NodeCommand> {
   }
 
   private Behavior<NodeCommand> onDuplicateFound(NodeCommand.DuplicateFound found) {
-    if (isDuplicate) {
-      return this;
-    }
     String what =
         "the node at "
             + found.address()
             + " already has this node's id: give each node its own troupe.node-id, and each cluster"
             + " its own name, that of its ActorSystems";
     LOG.error(what);
-    isDuplicate = true;
     supervisor.tell(new SupervisorCommand.Stop(what));
     return this;
   }

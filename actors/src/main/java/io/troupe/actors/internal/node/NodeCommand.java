@@ -31,7 +31,7 @@ sealed interface NodeCommand {
   /** Delete what a replica, which does not run any more, has stored on this node. */
   record Delete(ReplicaDeletion.Setup what) implements NodeCommand {}
 
-  /** An older node with this node's id was found at {@code address}. */
+  /** The node at {@code address} holds this node's id. */
   record DuplicateFound(String address) implements NodeCommand {}
 
   /** A node may run at {@code address}. */

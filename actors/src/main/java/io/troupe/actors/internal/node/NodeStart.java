@@ -9,6 +9,7 @@ import io.troupe.actors.internal.group.replica.ReplicaIncarnations;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.SerializationCheck;
 import io.troupe.actors.internal.transport.ArteryReconnection;
+import io.troupe.actors.internal.transport.Duplicates;
 import io.troupe.actors.internal.transport.GatewaySetup;
 import io.troupe.actors.internal.transport.Identity;
 import io.troupe.actors.internal.transport.MetNode;
@@ -142,6 +143,7 @@ final class NodeStart {
         surroundings instanceof ThisMachine machine ? machine.artery() : Optional.empty();
     SupportTable support =
         new SupportTable(leaseFile.earlierLease().toNanos(), incarnation, surroundings.nanoTime());
+    Duplicates duplicates = new Duplicates(surroundings::nanoTime);
     NodeActor.GatewayPlan gateway =
         onDuplicate ->
             new GatewaySetup(
@@ -156,6 +158,7 @@ final class NodeStart {
                 level,
                 filter,
                 witness,
+                duplicates,
                 onDuplicate);
     ActorRef<NodeCommand> actor =
         system.systemActorOf(NodeActor.create(gateway), "troupe", TroupeDispatcher.SELECTOR);
@@ -177,6 +180,7 @@ final class NodeStart {
         port,
         certificate,
         witness,
+        duplicates,
         new ReplicaIncarnations(incarnation));
   }
 

@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.node;
 
 import io.troupe.actors.internal.group.replica.ReplicaIncarnations;
+import io.troupe.actors.internal.transport.Duplicates;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.internal.transport.history.Witness;
@@ -28,4 +29,5 @@ record RunningNode(
     Optional<DirectPort> direct,
     Optional<OwnCertificate> certificate,
     Witness witness,
+    Duplicates duplicates,
     ReplicaIncarnations incarnations) {}

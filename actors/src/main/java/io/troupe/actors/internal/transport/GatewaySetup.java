@@ -23,7 +23,8 @@ import java.util.function.Consumer;
  * @param level this node's compatibility level
  * @param filter turns other nodes away
  * @param witness notices old copies of disks
- * @param onDuplicate gets the address of an older node that has this node's id
+ * @param duplicates the processes with the id of another node; the gateway writes it
+ * @param onDuplicate gets the address of the node that holds this node's id, once
  */
 public record GatewaySetup(
     Identity identity,
@@ -37,6 +38,7 @@ public record GatewaySetup(
     NodeLevel level,
     PeerFilter filter,
     Witness witness,
+    Duplicates duplicates,
     Consumer<String> onDuplicate) {
   /** Returns this node's id. */
   public NodeId self() {

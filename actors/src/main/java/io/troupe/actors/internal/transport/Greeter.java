@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.internal.pekko.ActorUid;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.wire.DirectAccess;
+import io.troupe.actors.internal.wire.DuplicateRun;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Levels;
 import io.troupe.actors.internal.wire.RunHistory;
@@ -76,7 +77,13 @@ final class Greeter {
 
   /** Turns the sender of a hello away. It gets no access to this node's port. */
   void refuse(Hello other, String why, boolean wantsReply) {
-    deliver(other.address(), other.uid(), hello(wantsReply, why, /* refuses= */ true));
+    deliver(other.address(), other.uid(), hello(wantsReply, why, /* refuses= */ true, ownRun()));
+  }
+
+  /** Tells the sender of a hello to stop, as another node holds its id. */
+  void tellDuplicate(Hello other, String holderAddress) {
+    DuplicateRun run = new DuplicateRun(other.node(), other.incarnation(), holderAddress);
+    deliver(other.address(), other.uid(), hello(false, Optional.of(run)));
   }
 
   private void send(String address, int uid, boolean wantsReply) {
@@ -84,10 +91,15 @@ final class Greeter {
   }
 
   private Hello hello(boolean wantsReply) {
-    return hello(wantsReply, setup.filter().introduction(), /* refuses= */ false);
+    return hello(wantsReply, ownRun());
   }
 
-  private Hello hello(boolean wantsReply, String says, boolean refuses) {
+  private Hello hello(boolean wantsReply, Optional<DuplicateRun> duplicate) {
+    return hello(wantsReply, setup.filter().introduction(), /* refuses= */ false, duplicate);
+  }
+
+  private Hello hello(
+      boolean wantsReply, String says, boolean refuses, Optional<DuplicateRun> duplicate) {
     Identity self = setup.identity();
     return new Hello(
         self.cluster(),
@@ -103,7 +115,17 @@ final class Greeter {
         setup.settings().timing(),
         says,
         refuses,
-        refuses ? List.of() : histories());
+        refuses ? List.of() : histories(),
+        duplicate);
+  }
+
+  /** Returns this run, if it has stopped as a duplicate. */
+  private Optional<DuplicateRun> ownRun() {
+    long incarnation = setup.identity().incarnation();
+    return setup
+        .duplicates()
+        .own()
+        .map(own -> new DuplicateRun(own.node(), incarnation, own.holderAddress()));
   }
 
   /** Returns the histories that this node's hellos have. */

@@ -1,9 +1,11 @@
 package io.troupe.actors.internal.transport;
 
 import io.troupe.actors.internal.transport.history.Clones;
+import io.troupe.actors.internal.wire.DuplicateRun;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.OtherVersion;
 import io.troupe.actors.internal.wire.RunHistory;
+import io.troupe.actors.spi.Duplicate;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.protocols.NodeId;
 import java.util.HashSet;
@@ -29,6 +31,7 @@ final class Handshake {
   private final GatewaySetup setup;
   private final Peers peers;
   private final Greeter greeter;
+  private final Duplicates duplicates;
 
   /** The addresses that this node's configuration, its discovery or its Pekko Cluster names. */
   private final Set<String> named = new HashSet<>();
@@ -40,7 +43,7 @@ final class Handshake {
   private final Set<String> reported = new HashSet<>();
 
   /** The ids that were logged as used by two nodes. */
-  private final Set<NodeId> duplicates = new HashSet<>();
+  private final Set<NodeId> reportedIds = new HashSet<>();
 
   /** The time at which the peers first showed a node to be of a clone; the latest heard last. */
   private final Map<Run, Long> apartSinceNanos = new LinkedHashMap<>();
@@ -49,6 +52,7 @@ final class Handshake {
     this.setup = setup;
     this.peers = peers;
     this.greeter = greeter;
+    this.duplicates = setup.duplicates();
   }
 
   /** Greets an address, unless its node is known. */
@@ -70,12 +74,16 @@ final class Handshake {
   }
 
   /**
-   * Greets the addresses that have not answered yet, and drops peers that have become unwelcome.
+   * Greets the addresses that have not answered yet, and drops peers that have become unwelcome. A
+   * duplicate also greets the peers that still take it for the holder of its id.
    */
   void retry() {
     List.copyOf(peers.all())
         .forEach(peer -> turnAway(peer.hello(), visitor(peer.hello(), /* isClone= */ false)));
     unanswered.forEach(address -> greeter.greet(address, true));
+    if (duplicates.own().isPresent()) {
+      peers.all().stream().filter(Peer::answers).forEach(greeter::greetAgain);
+    }
   }
 
   /** Returns whether an address is greeted until it answers. */
@@ -101,17 +109,34 @@ final class Handshake {
       onOtherLevel(hello, mismatch.get());
       return;
     }
-    unanswered.remove(hello.address());
     reported.remove(hello.address());
-    if (hello.node().equals(setup.self())) {
-      onOwnId(hello);
+    if (hello.address().equals(setup.address()) && hello.node().equals(setup.self())) {
       return;
     }
-    setup.level().follow(hello.levels().inUse());
+    hello
+        .duplicate()
+        .filter(run -> run.is(setup.self(), setup.identity().incarnation()))
+        .ifPresent(run -> giveWayTo(run.holderAddress()));
+    Optional<DuplicateRun> stopped =
+        hello.duplicate().filter(run -> run.is(hello.node(), hello.incarnation()));
+    if (stopped.isPresent()) {
+      onStoppedDuplicate(hello, stopped.get());
+    } else if (duplicates.hasStopped(hello)) {
+      return; // a late hello from before its stop
+    } else if (hello.node().equals(setup.self())) {
+      onOwnId(hello);
+    } else {
+      unanswered.remove(hello.address());
+      setup.level().follow(hello.levels().inUse());
+      reply(hello);
+      accept(hello);
+    }
+  }
+
+  private void reply(Hello hello) {
     if (hello.wantsReply()) {
       greeter.reply(hello);
     }
-    accept(hello);
   }
 
   private Optional<Peer> peerOf(Hello hello) {
@@ -184,14 +209,7 @@ final class Handshake {
     if (refusal.isEmpty() && !hello.refuses()) {
       return false;
     }
-    peerOf(hello)
-        .ifPresent(
-            peer -> {
-              peers.remove(peer);
-              if (named.contains(peer.address())) {
-                unanswered.add(peer.address());
-              }
-            });
+    peerOf(hello).ifPresent(this::drop);
     if (hello.says().isEmpty()) {
       // It would take a greeting for a welcome.
       unanswered.remove(hello.address());
@@ -205,17 +223,31 @@ final class Handshake {
     return true;
   }
 
+  private void drop(Peer peer) {
+    peers.remove(peer);
+    if (named.contains(peer.address())) {
+      unanswered.add(peer.address());
+    }
+  }
+
   private void accept(Hello hello) {
     Peer known = peers.get(hello.node()).orElse(null);
+    boolean isDuplicate =
+        known != null
+            && !known.address().equals(hello.address())
+            && duplicates.runsBeside(hello, known);
     if (known != null && known.incarnation() >= hello.incarnation()) {
       if (known.address().equals(hello.address())) {
         known.onHello();
       }
+    } else if (known != null && isDuplicate) {
+      greeter.tellDuplicate(hello, known.address());
     } else if (known == null || mayReplace(known, hello)) {
-      duplicates.remove(hello.node());
+      reportedIds.remove(hello.node());
+      duplicates.forget(hello.address());
       peers.add(hello);
       LOG.info("node {} met node {} at {}", setup.self(), hello.node(), hello.address());
-    } else if (duplicates.add(hello.node())) {
+    } else if (reportedIds.add(hello.node())) {
       LOG.warn(
           "{} {} at {} is ignored as long as the node at {} answers, which has the same id. Give"
               + " each its own troupe.node-id",
@@ -239,16 +271,40 @@ final class Handshake {
     return known.isGuest() || isGone || (known.hasDirectoryOf(hello) && !known.answers());
   }
 
-  /** Of two nodes with one id, the one that started later stops its groups. */
+  /**
+   * Of two nodes with one id, a guest gives way to a regular node, and otherwise the one that
+   * started later. The address stays sought, so that the holder keeps hearing the duplicate.
+   */
   private void onOwnId(Hello hello) {
-    if (!hello.address().equals(setup.address())) {
-      if (hello.wantsReply()) {
-        greeter.reply(hello);
-      }
-      if (hello.incarnation() < setup.identity().incarnation()) {
-        setup.onDuplicate().accept(hello.address());
-      }
+    Identity own = setup.identity();
+    if (hello.isGuest() == own.isGuest()
+        ? hello.incarnation() < own.incarnation()
+        : own.isGuest()) {
+      giveWayTo(hello.address());
+    } else if (duplicates.own().isEmpty()) {
+      duplicates.onMet(hello, setup.address());
     }
+    reply(hello);
+  }
+
+  /** Stops this node's groups for good. All its hellos say so from now on. */
+  private void giveWayTo(String holderAddress) {
+    boolean isFirst = duplicates.own().isEmpty();
+    duplicates.setOwn(new Duplicate(setup.self(), setup.address(), holderAddress));
+    if (isFirst) {
+      setup.onDuplicate().accept(holderAddress);
+    }
+  }
+
+  /** A process that has stopped as a duplicate is no peer, and no node gives way to it. */
+  private void onStoppedDuplicate(Hello hello, DuplicateRun run) {
+    peerOf(hello).ifPresent(this::drop);
+    Optional<String> holder =
+        hello.node().equals(setup.self())
+            ? duplicates.own().map(Duplicate::holderAddress).or(() -> Optional.of(setup.address()))
+            : peers.get(hello.node()).map(Peer::address);
+    duplicates.onStopped(hello, holder.orElse(run.holderAddress()));
+    reply(hello);
   }
 
   /** Logs the node once, and answers it, so that it can log this one. */
@@ -264,9 +320,7 @@ final class Handshake {
           hello.address(),
           why);
     }
-    if (hello.wantsReply()) {
-      greeter.reply(hello);
-    }
+    reply(hello);
   }
 
   /** Logs the node once, and greets it, so that it can log this one. */

@@ -223,6 +223,16 @@ final class Peer {
     return heardNanos - nanos < 0;
   }
 
+  /** Returns the count of the latest beat that was sent to the node. */
+  long sentBeat() {
+    return sentBeat;
+  }
+
+  /** Returns the count of the latest beat that the node has answered. */
+  long answeredBeat() {
+    return answeredBeat;
+  }
+
   /** Records another hello of the same incarnation. */
   void onHello() {
     links.artery().setRefused(false);

@@ -27,6 +27,8 @@ import org.apache.pekko.actor.DeadLetterSuppression;
  * @param says the text of the sender's {@code PeerFilter}; may be empty
  * @param refuses whether the sender turns the receiver away
  * @param histories those that the sender holds, its own first; none below level 6, and of a guest
+ * @param duplicate the sender's run if that has stopped as a duplicate, or the receiver's if that
+ *     must stop
  */
 public record Hello(
     String system,
@@ -42,7 +44,8 @@ public record Hello(
     SupportTiming timing,
     String says,
     boolean refuses,
-    List<RunHistory> histories)
+    List<RunHistory> histories,
+    Optional<DuplicateRun> duplicate)
     implements DeadLetterSuppression {
   public Hello {
     histories = List.copyOf(histories);
@@ -78,6 +81,7 @@ public record Hello(
         timing,
         "",
         false,
-        List.of());
+        List.of(),
+        Optional.empty());
   }
 }

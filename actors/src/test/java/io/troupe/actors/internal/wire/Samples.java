@@ -117,7 +117,26 @@ public final class Samples {
             SupportTiming.DEFAULT,
             "1800000000000 true",
             true,
-            List.of()));
+            List.of(),
+            Optional.empty()));
+    all.put(
+        "Hello-of-duplicate",
+        new Hello(
+            "bank",
+            NODE,
+            new UUID(1, 2),
+            4,
+            "pekko://bank@10.0.0.2:2551",
+            true,
+            false,
+            7,
+            Optional.empty(),
+            new Levels(7, 7),
+            SupportTiming.DEFAULT,
+            "",
+            false,
+            List.of(),
+            Optional.of(new DuplicateRun(NODE, 4, "pekko://bank@10.0.0.3:2551"))));
     all.put(
         "Hello-with-histories",
         new Hello(
@@ -136,7 +155,8 @@ public final class Samples {
             false,
             List.of(
                 new RunHistory(
-                    NODE, new UUID(1, 2), 4, true, List.of(new RunHistory.Run(3, 9)), 2))));
+                    NODE, new UUID(1, 2), 4, true, List.of(new RunHistory.Run(3, 9)), 2)),
+            Optional.empty()));
     all.put(
         "Envelope-with-round",
         new Envelope(NODE, 5, PEER, List.of(), Optional.empty(), 3, new SharedRound(12, 34, 56)));

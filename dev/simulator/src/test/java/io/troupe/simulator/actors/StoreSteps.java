@@ -38,7 +38,7 @@ abstract class StoreSteps extends Steps {
   void prepare() {}
 
   @Override
-  final void run(int nodes, String settings, Runnable test) {
+  void run(int nodes, String settings, Runnable test) {
     newWorld(nodes, settings, Optional.empty(), test).run();
   }
 

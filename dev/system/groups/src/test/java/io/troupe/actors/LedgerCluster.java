@@ -92,10 +92,14 @@ final class LedgerCluster implements AutoCloseable {
 
   /** Starts a node that calls the group, and has no {@code troupe.node-id}. */
   Group<String, String, String> callAsGuest(String node, Path directory) {
+    startGuest(node, new NodeId(node), directory);
+    return Troupe.get(system(node)).call(Ledger.GROUP);
+  }
+
+  void startGuest(String node, NodeId id, Path directory) {
     // A guest comes back at any port.
     String guest = "troupe.node-id = \"\", pekko.remote.artery.canonical.port = 0";
-    ReplicaHost.get(cluster.start(node, guest)).runAsGuest(new NodeId(node), directory);
-    return Troupe.get(system(node)).call(Ledger.GROUP);
+    ReplicaHost.get(cluster.start(node, guest)).runAsGuest(id, directory);
   }
 
   void stop(String node) {

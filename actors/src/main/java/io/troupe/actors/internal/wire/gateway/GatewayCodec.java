@@ -11,6 +11,7 @@ import io.troupe.actors.internal.wire.CarriedOutcome.Unknown;
 import io.troupe.actors.internal.wire.ClientReply;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.internal.wire.DirectAccess;
+import io.troupe.actors.internal.wire.DuplicateRun;
 import io.troupe.actors.internal.wire.Envelope;
 import io.troupe.actors.internal.wire.Hello;
 import io.troupe.actors.internal.wire.Item;
@@ -45,6 +46,7 @@ final class GatewayCodec {
           .setBeatMillis(hello.timing().beatMillis())
           .setLeaseMillis(hello.timing().leaseMillis());
     }
+    hello.duplicate().ifPresent(run -> builder.setDuplicate(encode(run)));
     return builder
         .setFormat(FormatVersion.WIRE.newest())
         .setSystem(hello.system())
@@ -87,7 +89,23 @@ final class GatewayCodec {
         timing(hello),
         hello.getSays(),
         hello.getRefuses(),
-        hello.getHistoriesList().stream().map(HistoryCodec::decode).toList());
+        hello.getHistoriesList().stream().map(HistoryCodec::decode).toList(),
+        hello.hasDuplicate() ? Optional.of(decode(hello.getDuplicate())) : Optional.empty());
+  }
+
+  private static GatewayProto.DuplicateRun encode(DuplicateRun run) {
+    return GatewayProto.DuplicateRun.newBuilder()
+        .setNode(run.node().value())
+        .setIncarnation(run.incarnation())
+        .setHolderAddress(run.holderAddress())
+        .build();
+  }
+
+  private static DuplicateRun decode(GatewayProto.DuplicateRun run) {
+    return new DuplicateRun(
+        Fields.nodeId(run.getNode()),
+        natural("incarnation", run.getIncarnation()),
+        address(run.getHolderAddress()));
   }
 
   private static SupportTiming timing(GatewayProto.Hello hello) {

@@ -160,6 +160,8 @@ public final class HealthMonitor {
     ownProblems.add(
         "old copies",
         () -> host.oldCopies().problems().stream().map(HealthMonitor::finding).toList());
+    ownProblems.add(
+        "duplicate ids", () -> host.duplicates().stream().map(DuplicateCheck::finding).toList());
     surveyor.listen(system);
     // TLS goes by the system's clock, also where a test has a clock of its own.
     ownProblems.add(
@@ -533,7 +535,10 @@ public final class HealthMonitor {
 
   public HealthAnswer readiness() {
     Optional<Placement> placement = setup.placement().get().filter(Placement::isCurrent);
-    List<String> broken = whyBroken();
+    List<String> broken =
+        host.asDuplicate()
+            .map(it -> List.of(DuplicateCheck.finding(it).line()))
+            .orElseGet(this::whyBroken);
     if (isStopping()) {
       return HealthAnswer.unless(List.of("node " + self + " is stopping"));
     } else if (!broken.isEmpty()) {
@@ -576,6 +581,7 @@ public final class HealthMonitor {
           List.of("troupe.sharding.dispatcher is stuck: take a thread dump, and restart the node"));
     } else if (failed != null
         && !host.oldCopies().hasSetAsideReplicas() // a restart would not start them
+        && host.asDuplicate().isEmpty() // a restart might let it take the holder's place
         && known != null
         && known.now().report(self).filter(own -> own.replicas().isEmpty()).isPresent()) {
       return HealthAnswer.unless(
