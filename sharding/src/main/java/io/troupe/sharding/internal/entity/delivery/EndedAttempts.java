@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,10 @@ final class EndedAttempts {
   private final Runnable onFailure;
   private final List<DeliveryId> delivered = new ArrayList<>();
   private final Map<Long, FailedAttempt> failed = new LinkedHashMap<>();
+
+  /** The failures in the command that is being written, by their numbers. */
+  private final Map<Long, FailedAttempt> writing = new HashMap<>();
+
   private final Deque<CallOutcome> ofCalls = new ArrayDeque<>();
   private long nextWriteNanos;
   private boolean isWriting;
@@ -71,6 +76,12 @@ final class EndedAttempts {
             ? pause
             : pause.toBuilder().clearWithoutAttempt().clearNamedPauses().build();
     failed.computeIfPresent(call.getNumber(), (any, it) -> it.toBuilder().setPause(stored).build());
+  }
+
+  /** Returns the end of a pause that the shard may not have yet, or 0. */
+  long unwrittenPauseEnd(DeliveryId id) {
+    FailedAttempt last = failed.getOrDefault(id.getNumber(), writing.get(id.getNumber()));
+    return last == null ? 0 : last.getNextAttempt();
   }
 
   void outcome(Delivery call, Serialized command, long nowMillis) {
@@ -113,7 +124,8 @@ final class EndedAttempts {
     EndAttempts.Builder outcomes = EndAttempts.newBuilder().addAllDelivered(first);
     first.clear();
     failed.values().stream().limit(MAX_IN_COMMAND).forEach(outcomes::addFailed);
-    outcomes.getFailedList().forEach(attempt -> failed.remove(attempt.getId().getNumber()));
+    outcomes.getFailedList().forEach(attempt -> writing.put(attempt.getId().getNumber(), attempt));
+    writing.keySet().forEach(failed::remove);
     for (int bytes = 0; bytes < MAX_OUTCOME_BYTES && !ofCalls.isEmpty(); ) {
       bytes += ofCalls.element().getSerializedSize();
       outcomes.addOutcomes(ofCalls.remove());
@@ -127,10 +139,12 @@ final class EndedAttempts {
                 .thenApply(Results::done)),
         done -> {
           isWriting = false;
+          writing.clear();
           nextWriteNanos = clock.getAsLong() + GATHER_NANOS;
         },
         cause -> {
           isWriting = false;
+          writing.clear();
           onFailure.run();
         });
   }

@@ -243,6 +243,10 @@ final class ShardCalls implements CallTurns.Sender {
         conclude(known);
       }
       return;
+    } else if (ended.unwrittenPauseEnd(item.delivery.getId()) > run.currentMillis()) {
+      turn.end(); // the row is older than the last failure, whose write will replace it
+      queues.putBack(queue, item, ShardDeliveries.PAUSES.first().toMillis());
+      return;
     }
     OpenCall call = new OpenCall(queue, item);
     open.put(number, call);
@@ -284,6 +288,7 @@ final class ShardCalls implements CallTurns.Sender {
     }
   }
 
+  /** A failure is written with its pause also if the row has changed during the attempt. */
   private void onResult(OpenCall call, CallResult result) {
     if (call.stage() == Stage.CLOSED) {
       return;
@@ -300,13 +305,34 @@ final class ShardCalls implements CallTurns.Sender {
     Delivery row = call.row();
     forget(row);
     lead.wake();
-    if (!call.isQueued()) {
-      return;
-    } else if (result instanceof CallResult.Retry retry && !call.isGivenUpMeanwhile()) {
+    if (result instanceof CallResult.Retry retry && !call.isGivenUpMeanwhile()) {
       log.attemptFailed(row, retry.why());
       ended.failed(row.getId(), retry.nextAttempt(), retry.why(), pauseOf(row, retry));
-    } else {
+    } else if (call.isQueued()) {
       queues.putBack(call.queue(), call.item(), 0);
+    }
+  }
+
+  /**
+   * Takes a change of an open call. An earlier leader's failure may commit after a later failure,
+   * and cut its pause short. That pause is then written again.
+   */
+  void keepPause(Delivery before, Delivery after) {
+    CallPause pause = before.getCall().getPause();
+    long now = run.currentMillis();
+    long end = before.getNextAttempt();
+    boolean isEarlierFailure =
+        after.getFailures() > before.getFailures()
+            && after.getCall().getPause().getSince() < pause.getSince()
+            && pause.getSince() <= now; // otherwise a wrong clock is being corrected
+    if (isEarlierFailure
+        && end > Math.max(now, after.getNextAttempt())
+        && end >= ended.unwrittenPauseEnd(before.getId())) {
+      ended.failed(
+          before.getId(),
+          end,
+          before.getLastFailure(),
+          pause.toBuilder().setWithoutAttempt(pause.getWithoutAttempt() + 1).build());
     }
   }
 

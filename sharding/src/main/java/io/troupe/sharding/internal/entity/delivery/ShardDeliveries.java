@@ -249,6 +249,8 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
       queues.of(before).remove(before);
       if (CallRows.isOpen(before) && (after == null || !CallRows.isOpen(after))) {
         calls.closed(before);
+      } else if (after != null && CallRows.isOpen(before)) {
+        calls.keepPause(before, after);
       }
     }
     if (after != null) {
