@@ -104,6 +104,22 @@ public final class ShardingAdmin implements Extension {
     return Requester.ofApplication(Objects.requireNonNull(name)).run(calls);
   }
 
+  /**
+   * Begins a new, empty store in a cluster whose nodes have {@code troupe.sharding.bootstrap =
+   * command}. Call it once in the life of a cluster, on any node, because an operator has said so.
+   * An application that calls it at each start would begin an empty store after a loss of its
+   * volumes.
+   *
+   * <p>Refused if any node has a store, and if a founding node has other settings. Also refused if
+   * a founding node, a seed node or a contact point does not answer within 15 seconds. Of two calls
+   * at once, one is refused.
+   *
+   * @return the first placement
+   */
+  public CompletionStage<AdminResult<Placement>> init() {
+    return members.init();
+  }
+
   /** Returns this node's id. */
   public NodeId self() {
     return store.run().self();
@@ -221,11 +237,11 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
-   * Restores the newest backup of a target into this cluster, which must be empty, and whose nodes
-   * must all have {@code troupe.sharding.await-restore = on}. Its nodes and its number of shards
-   * may differ from those of the old cluster. The backup is verified before anything is written,
-   * and the application gets the store only when all is loaded. Events and states keep their
-   * offsets.
+   * Restores the newest backup of a target into this cluster, which must be empty. Its nodes must
+   * all have {@code troupe.sharding.bootstrap = command}, or else {@code await-restore = on}. Its
+   * nodes and its number of shards may differ from those of the old cluster. The backup is verified
+   * before anything is written, and the application gets the store only when all is loaded. Events
+   * and states keep their offsets.
    *
    * <p>If the result is unknown, or this node dies, call it again on any node: it goes on with the
    * backup that it began. Refused if the target has backups of several clusters, or if the newest

@@ -164,6 +164,8 @@ public enum Feature {
   BEGUN_SHARDS(7),
   /** The ring group knows from which data directory a node has removed erased data. */
   SCRUBBED_DIRECTORIES(7),
+  /** A command founds the store, after its node has asked the founding nodes. */
+  FOUNDING_BY_COMMAND(7),
   ;
 
   private final int level;

@@ -206,6 +206,14 @@ public interface ReplicaHost {
   CompletionStage<Done> addReplica(GroupId group, GroupOptions options, List<NodeId> members);
 
   /**
+   * Starts a {@linkplain #resume resumed} replica again, as if it had been {@linkplain #start
+   * started}: it may now help to begin its group. Its handle stays valid.
+   *
+   * @return completes when the replica is started
+   */
+  CompletionStage<Done> beginReplica(GroupId group, GroupOptions options, List<NodeId> firstVoters);
+
+  /**
    * Stops this node's replica of a group, keeps what it has stored, and {@linkplain #call calls}
    * {@code members} from now on. {@link #addReplica} starts it again. {@link #deleteReplica} now
    * deletes it even if this node is a member, which is like the loss of its disk.

@@ -18,6 +18,7 @@ import io.troupe.cli.data.ProjectionCommand;
 import io.troupe.cli.data.TopCommand;
 import io.troupe.cli.data.ViewsCommand;
 import io.troupe.cli.group.GroupCommand;
+import io.troupe.cli.store.InitCommand;
 import io.troupe.cli.store.NodesCommand;
 import io.troupe.cli.store.RecoverCommand;
 import io.troupe.cli.store.ReplicasCommand;
@@ -62,7 +63,11 @@ public final class OperatorCommand implements Program {
           HelpSection.of(
               "Monitor the cluster", StatusCommand.class, TopCommand.class, JobsCommand.class),
           HelpSection.of(
-              "Restart and scale", NodesCommand.class, ReplicasCommand.class, GroupCommand.class),
+              "Begin, restart and scale",
+              InitCommand.class,
+              NodesCommand.class,
+              ReplicasCommand.class,
+              GroupCommand.class),
           HelpSection.of(
               "Browse data", EntityCommand.class, EntitiesCommand.class, ViewsCommand.class),
           HelpSection.of(

@@ -1,5 +1,6 @@
 package io.troupe.sharding.spi;
 
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import java.util.Set;
 import org.apache.pekko.actor.ActorSystem;
@@ -32,12 +33,13 @@ public final class TroupeJoinDecider implements JoinDecider {
     Cluster cluster = Cluster.get(system);
     LocalStore store = LocalStore.get(system);
     Set<SeedNodesObservation> answers = found.getSeedNodesObservations();
-    store.setContactPoints(
-        answers.stream()
-            .map(SeedNodesObservation::sourceAddress)
-            .filter(address -> !address.equals(cluster.selfAddress()))
-            .toList(),
-        answers.size() == found.getContactPoints().size());
+    LocalBootstrap.get(system)
+        .setContactPoints(
+            answers.stream()
+                .map(SeedNodesObservation::sourceAddress)
+                .filter(address -> !address.equals(cluster.selfAddress()))
+                .toList(),
+            answers.size() == found.getContactPoints().size());
     // A node that was cut off while the others moved knows only their old addresses.
     boolean isDone =
         !cluster.selfMember().status().equals(MemberStatus.removed()) && !store.missesNodes();

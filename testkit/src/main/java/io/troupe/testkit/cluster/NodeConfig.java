@@ -59,7 +59,13 @@ final class NodeConfig {
       return config;
     }
     return ConfigFactory.parseMap(
-            Map.of("troupe.sharding.founding-nodes", founders, "troupe.sharding.shards", SHARDS))
+            Map.of(
+                "troupe.sharding.founding-nodes",
+                founders,
+                "troupe.sharding.shards",
+                SHARDS,
+                "troupe.sharding.bootstrap",
+                "automatic"))
         .withFallback(config);
   }
 

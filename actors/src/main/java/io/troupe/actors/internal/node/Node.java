@@ -378,6 +378,12 @@ public final class Node implements ReplicaHost, Extension {
   }
 
   @Override
+  public CompletionStage<Done> beginReplica(
+      GroupId group, GroupOptions options, List<NodeId> firstVoters) {
+    return groups.addReplica(host(), group, groupSettings.of(options, firstVoters));
+  }
+
+  @Override
   public CompletionStage<Done> stopReplica(
       GroupId group, GroupOptions options, List<NodeId> members) {
     return groups.stopReplica(running(), group, groupSettings.of(options, members));

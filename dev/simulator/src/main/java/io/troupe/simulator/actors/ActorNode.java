@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
@@ -167,8 +168,10 @@ final class ActorNode<P> implements FaultyNode {
             config,
             parts.turns(),
             parts.clock(),
-            disk,
-            new SurroundingsSetup(links::of));
+            Stream.concat(
+                    Stream.of(disk, new SurroundingsSetup(links::of)),
+                    world.setupOf(id(), lives).stream())
+                .toArray(Setup[]::new));
     world.orderOfTurns(id(), lives).ifPresent(order -> process.shuffle(order, world.time()));
     life = new Life<>(process, disk, world.start(id(), process.system()));
   }

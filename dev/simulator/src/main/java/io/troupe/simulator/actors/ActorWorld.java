@@ -171,6 +171,11 @@ abstract class ActorWorld<P> implements FaultyWorld {
   /** A process has started: starts what it is for. */
   abstract P start(NodeId node, ActorSystem<?> system);
 
+  /** Returns a further setup for the ActorSystem of a node's life. */
+  Optional<org.apache.pekko.actor.setup.Setup> setupOf(NodeId node, int life) {
+    return Optional.empty();
+  }
+
   /** All nodes have started: clients begin, and go on until the horizon. */
   void begin() {}
 

@@ -29,11 +29,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
@@ -56,6 +58,9 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private Predicate<Parcel> isLost = parcel -> false;
   private final Map<NodeId, NarrowLink> narrowLinks = new HashMap<>();
   private boolean startsCold;
+
+  /** Null unless the settings have {@link SimulatedPekko#ON}. */
+  private final SimulatedPekko pekko;
 
   /**
    * @param nodes how many there are; the first three are the founders, and a single node is a store
@@ -87,10 +92,26 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
         trace);
     this.entities = entities;
     this.test = test;
+    this.pekko =
+        settings.contains(SimulatedPekko.ON)
+            ? new SimulatedPekko(this, new SplittableRandom(settings.hashCode()))
+            : null;
+  }
+
+  SimulatedPekko pekko() {
+    return pekko;
+  }
+
+  @Override
+  Optional<org.apache.pekko.actor.setup.Setup> setupOf(NodeId node, int life) {
+    return Optional.ofNullable(pekko).map(it -> it.setupOf(node, life));
   }
 
   @Override
   ActorRef<ShardingEnvelope<String>> start(NodeId node, ActorSystem<?> system) {
+    if (pekko != null) {
+      pekko.start(node, system);
+    }
     return ReplicatedSharding.get(system).init(Entity.of(TYPE, entities::apply));
   }
 

@@ -9,7 +9,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.sharding.internal.cluster.downing.LocalStore;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.spi.NodeHealth;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -240,7 +240,7 @@ class ReturningMajorityTest {
 
   /** Does what the join decider does while the discovery also lists the nodes that are down. */
   private void tellContactPoints(ActorSystem<?> system) {
-    LocalStore.get(system.classicSystem())
+    LocalBootstrap.get(system.classicSystem())
         .setContactPoints(
             addresses().stream().filter(other -> !other.equals(system.address())).toList(),
             cluster.running().equals(cluster.nodes()));

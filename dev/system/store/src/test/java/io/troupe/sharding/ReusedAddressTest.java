@@ -7,7 +7,7 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.rig.NodeSettings;
 import io.troupe.rig.Rig;
 import io.troupe.rig.samples.Accounts;
-import io.troupe.sharding.internal.cluster.ring.Restores;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -128,7 +128,10 @@ class ReusedAddressTest {
     ActorSystem<?> moved = second.startUnready("node-3", at(first.address("node-3")));
     Waiting.untilAsserted(
         () ->
-            assertThat(Restores.strangers(front.classicSystem()).isAt(moved.address().toString()))
+            assertThat(
+                    LocalBootstrap.get(front.classicSystem())
+                        .strangers()
+                        .isAt(moved.address().toString()))
                 .isTrue());
     assertThat(Accounts.deposit(front, "anna", 1)).isEqualTo(101);
 

@@ -174,8 +174,12 @@ public final class Section {
    * even if it equals the default: it gets a heap in which nothing shrinks.
    */
   public Heap heapFor(String key) {
-    String source = read(key, "give a value", config::getValue).origin().resource();
-    return "reference.conf".equals(source) ? Heap.of(config) : Heap.USUAL;
+    return isDefault(key) ? Heap.of(config) : Heap.USUAL;
+  }
+
+  /** Returns whether the application has left a key alone. */
+  public boolean isDefault(String key) {
+    return "reference.conf".equals(read(key, "give a value", config::getValue).origin().resource());
   }
 
   /** Returns a duration of 1 ms or more, in nanoseconds. */

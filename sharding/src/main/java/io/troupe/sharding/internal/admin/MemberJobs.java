@@ -53,6 +53,17 @@ public final class MemberJobs {
         HealthAnswer::isYes);
   }
 
+  public CompletionStage<AdminResult<Placement>> init() {
+    return runner.run(
+        JobKind.MEMBERS,
+        Order.of("init", "begin an empty store"),
+        progress -> {},
+        job -> runner.beginStore(job, /* isForRestore= */ false),
+        (job, shards) ->
+            CompletableFuture.completedStage(
+                new AdminResult.Done<>(store.ring().placement().orElseThrow())));
+  }
+
   public CompletionStage<AdminResult<Placement>> drain(NodeId node) {
     return run(
         Order.of("drain", "drain node " + node).on(node.value()),

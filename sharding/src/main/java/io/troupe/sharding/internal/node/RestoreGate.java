@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the store from the application of a node that has {@value #KEY}, until a backup is
- * restored. It asks the shards in turn. A shard is opened only when all have their records, so one
- * that is open is enough. The gate then opens the others too, in case the restoring node has died
- * in between. Thread-safe.
+ * Keeps the store from the application until a backup is restored, if the node has {@value #KEY} or
+ * a restore has founded the store. It asks the shards in turn. A shard is opened only when all have
+ * their records, so one that is open is enough. The gate then opens the others too, in case the
+ * restoring node has died in between. Thread-safe.
  */
 public final class RestoreGate {
   public static final String KEY = "troupe.sharding.await-restore";
@@ -32,7 +32,9 @@ public final class RestoreGate {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreGate.class);
   private static final Duration INTERVAL = Duration.ofMillis(200);
 
-  private final boolean isEnabled;
+  private final boolean hasKey;
+  private volatile boolean isEnabled;
+  private volatile Runnable onAllOpen = () -> {};
   private final CompletableFuture<Boolean> opened = new CompletableFuture<>();
 
   /** The shards that are not known to be open, and are not being asked. */
@@ -45,7 +47,18 @@ public final class RestoreGate {
       new AtomicReference<>(LoadStatus.getDefaultInstance());
 
   RestoreGate(Config config) {
-    this.isEnabled = isEnabledIn(config);
+    this.hasKey = isEnabledIn(config);
+    this.isEnabled = hasKey;
+  }
+
+  /**
+   * Closes the gate of a store that a restore has founded. Call it before {@link #await}.
+   *
+   * @param onAllOpen runs when the restore has opened the last shard
+   */
+  void enable(Runnable onAllOpen) {
+    this.onAllOpen = onAllOpen;
+    isEnabled = true;
   }
 
   static boolean isEnabledIn(Config config) {
@@ -80,10 +93,13 @@ public final class RestoreGate {
       case EMPTY, UNRECOGNIZED ->
           List.of(
               FindingCode.RESTORE_AWAITED.of(
-                  "this node serves nothing until a backup is restored, because %s is on"
-                      .formatted(KEY),
+                  "this node serves nothing until a backup is restored, because " + cause(),
                   "run `troupe backup restore SOURCE`"));
     };
+  }
+
+  private String cause() {
+    return hasKey ? KEY + " is on" : "a restore has begun its store";
   }
 
   /** Begins to watch the shards. Completes when the application may use them. Call it once. */
@@ -91,7 +107,7 @@ public final class RestoreGate {
     if (!isEnabled) {
       return CompletableFuture.completedStage(true);
     }
-    LOG.info("{} is on: entities, plugins and queries wait until a backup is restored", KEY);
+    LOG.info("Entities, plugins and queries wait until a backup is restored, as {}", cause());
     toAsk.addAll(shards);
     notOpen.set(shards.size());
     askAtIntervals(shards.get(0));
@@ -120,7 +136,9 @@ public final class RestoreGate {
                 note(status);
               }
               if (failure == null && status.getStage() == LoadStatus.Stage.RESTORED) {
-                notOpen.decrementAndGet();
+                if (notOpen.decrementAndGet() == 0) {
+                  onAllOpen.run();
+                }
               } else {
                 toAsk.add(shard);
               }

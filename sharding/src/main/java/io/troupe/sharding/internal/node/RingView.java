@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.node;
 
 import io.troupe.sharding.internal.cluster.ring.RingClient;
+import io.troupe.sharding.internal.cluster.ring.RingEvent;
 import io.troupe.sharding.ring.Placement;
 import java.util.List;
 import java.util.Objects;
@@ -19,13 +20,14 @@ public final class RingView {
   RingView() {}
 
   /** Follows the ring group from now on. Call it once. */
-  void follow(RingClient ring) {
+  void follow(RingClient ring, Consumer<RingEvent> onEvent) {
     client = ring;
     ring.watch(
         now -> {
           newest = now;
           watchers.forEach(watcher -> watcher.accept(now));
-        });
+        },
+        onEvent);
   }
 
   /** Gives a watcher each later placement, in order, on the thread of the ring's coordinator. */

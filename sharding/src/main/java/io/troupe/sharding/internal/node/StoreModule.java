@@ -7,9 +7,8 @@ import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.persistence.plugin.WritePlugin;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
-import io.troupe.sharding.internal.cluster.ring.OtherStores;
-import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.cluster.ring.RingCheck;
 import io.troupe.sharding.internal.common.EntitySettings;
 import io.troupe.sharding.internal.common.LeaseTimes;
@@ -105,10 +104,9 @@ public final class StoreModule implements NodeModule {
 
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
-    OtherStores.markIfStored(system);
-    Restores.attach(system.classicSystem(), host);
+    LocalBootstrap.get(system.classicSystem()).attach(host, () -> StoreNode.get(system));
     StoreContract.check(system.classicSystem());
-    LocalStore.get(Adapter.toClassic(system)).setHost(host, () -> StoreNode.get(system));
+    LocalStore.get(Adapter.toClassic(system)).setHost(host);
   }
 
   /** Returns whether one of Pekko's default plugins is the store's, under whatever id. */

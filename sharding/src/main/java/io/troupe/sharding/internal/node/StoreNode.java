@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.node;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
+import io.troupe.sharding.internal.cluster.bootstrap.SecondStore;
 import io.troupe.sharding.internal.cluster.downing.LocalStore;
 import io.troupe.sharding.internal.cluster.downing.OutsideNodes;
 import io.troupe.sharding.internal.cluster.downing.ProviderRisk;
@@ -18,7 +20,6 @@ import io.troupe.sharding.internal.cluster.placement.LeaderSpreadActor;
 import io.troupe.sharding.internal.cluster.placement.PlacementActor;
 import io.troupe.sharding.internal.cluster.placement.TypeWatch;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
-import io.troupe.sharding.internal.cluster.ring.Restores;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.cluster.ring.RingFile;
 import io.troupe.sharding.internal.common.EntitySettings;
@@ -28,6 +29,7 @@ import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.pekko.AskNames;
+import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.shard.client.Activity;
 import io.troupe.sharding.internal.shard.client.ConcurrencyLimit;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -71,6 +73,7 @@ public final class StoreNode implements Extension {
   private final ActorSystem<?> system;
   private final ReplicaHost host;
   private final LocalNode.Joined self;
+  private final LocalBootstrap bootstrap;
   private final NodeRun run;
   private final Shard.Shared shared;
   private final ShardAccess shards;
@@ -89,6 +92,7 @@ public final class StoreNode implements Extension {
   private StoreNode(ActorSystem<?> system) {
     this.system = system;
     this.host = ReplicaHost.get(system);
+    this.bootstrap = LocalBootstrap.get(system.classicSystem());
     StoreSettings settings = StoreSettings.read(system.settings().config());
     this.restoreGate = new RestoreGate(system.settings().config());
     this.self = LocalNode.join(system);
@@ -140,6 +144,7 @@ public final class StoreNode implements Extension {
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,
                 engineChange::progress,
+                bootstrap::waitsFor,
                 () -> restoreGate.problems().stream().map(Finding::line).toList(),
                 new LeaderQuota(isCold())));
     LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
@@ -162,6 +167,7 @@ public final class StoreNode implements Extension {
     watchDisk();
     prepareDeparture();
     followPekkoCluster();
+    ring.watch(now -> bootstrap.strangers().onState(ring.client().newestState()));
     ring.watch(this::startOrMoveShards);
     CompletableFuture<Void> ringStarted =
         changeEngine()
@@ -194,6 +200,11 @@ public final class StoreNode implements Extension {
     return shards;
   }
 
+  /** Returns the part that finds or founds this node's store. */
+  public LocalBootstrap bootstrap() {
+    return bootstrap;
+  }
+
   /** Returns the ring group as this node knows it. */
   public RingView ring() {
     return ring;
@@ -223,7 +234,7 @@ public final class StoreNode implements Extension {
 
   private void listProblems() {
     health.problems().add("the restore", restoreGate::problems);
-    health.problems().add("other stores", Restores.strangers(system.classicSystem())::problems);
+    health.problems().add("the bootstrap", bootstrap::problems);
     health.problems().add("the database", database::problems);
     health.problems().add("the engine", engineChange::problems);
     health.problems().add("erasure", maintenance::problems);
@@ -294,17 +305,17 @@ public final class StoreNode implements Extension {
     if (database.isClosed()) {
       return; // the node has ended during an earlier step
     }
-    RingClient client =
-        new RingClient(
-            system,
-            joined,
-            health.notes(),
-            number -> shards.placedNow().map(placed -> placed.all().get(number).loadStatus()));
+    SecondStore.refuse(host);
+    RingClient client = new RingClient(system, joined, health.notes());
     health.problems().add("the founder", client::problems);
     health.watch(client.replica().group());
-    LocalStore local = LocalStore.get(Adapter.toClassic(system));
-    client.replica().group().watchLeader(now -> local.setLeadsRing(now.isOf(joined.node())));
-    ring.follow(client);
+    ring.follow(
+        client,
+        bootstrap.follow(
+            client,
+            run.id(),
+            health.notes(),
+            number -> shards.placedNow().map(placed -> placed.all().get(number).loadStatus())));
   }
 
   private void startOrMoveShards(Placement now) {
@@ -344,6 +355,10 @@ public final class StoreNode implements Extension {
         groups.shards(),
         groups.replicas(),
         health::confirmedStates);
+    if (ring.client().newestState().getAwaitsRestore()) {
+      restoreGate.enable(
+          () -> ring.client().submit(RingCommand.newBuilder().setRestored(true).build()));
+    }
     shards.onPlaced(new Shards(first.table().keys(), groups.shards()), groups.replicas());
     return SystemActors.start(
         system,

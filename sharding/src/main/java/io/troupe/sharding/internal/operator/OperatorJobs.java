@@ -18,6 +18,7 @@ import io.troupe.sharding.internal.admin.job.JobRunner;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.NodeBackups;
+import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.backup.restore.ClusterShards;
 import io.troupe.sharding.internal.backup.restore.Restore;
@@ -52,6 +53,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -301,7 +303,23 @@ public final class OperatorJobs {
         JobKind.RESTORE,
         noting(pausesCalls, Order.of("restore", "restore").on(source)),
         progress,
+        job -> beginStoreIfAwaited(source, choice, job),
         (job, shards) -> restore(source, choice, pausingCalls(pausesCalls, job, shards), shards));
+  }
+
+  /** A source that has no such backup begins no store. */
+  private CompletionStage<?> beginStoreIfAwaited(URI source, BackupChoice choice, Job job) {
+    if (!store.bootstrap().awaitsCommand()) {
+      return CompletableFuture.completedStage(true);
+    }
+    return steps
+        .blocking(
+            () -> {
+              try (BackupTarget target = BackupModule.open(source, system.settings().config())) {
+                return choice.choose(new Catalog(target), Optional.empty());
+              }
+            })
+        .thenCompose(found -> runner.beginStore(job, /* isForRestore= */ true));
   }
 
   private Backup restore(URI source, BackupChoice choice, Job job, Shards shards)

@@ -55,6 +55,8 @@ public final class NodeRoutes {
     router.get("/troupe/can-stop", Access.RESERVATION, call -> canStop(store.admin().self()));
     // As `/troupe/can-stop`, for the node that is named.
     router.get("/troupe/nodes/{node}/can-stop", Access.RESERVATION, call -> canStop(node(call)));
+    // Begins a new, empty store on nodes that wait for a command. Answers a status.
+    router.post("/troupe/init", call -> store.admin().init().thenCompose(this::decided));
     // Answers a status, once the drain is decided. The node is empty when its `holds` is 0 and it
     // has left `ringVoters`.
     router.post(

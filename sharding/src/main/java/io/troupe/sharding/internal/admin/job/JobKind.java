@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.admin.job;
 
 /** The kinds of job: which of them exclude each other, and what to do if a result is unknown. */
 public enum JobKind {
-  /** A drain, an admission, the replacement of a disk, or a recovery. */
+  /** The beginning of a store, a drain, an admission, the replacement of a disk, or a recovery. */
   MEMBERS("", "See `troupe status`, or ask for it again"),
 
   /** A lock in the ring group lets one backup run in the whole cluster. */

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.admin.job;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
@@ -34,6 +35,13 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class JobRunner {
   private static final Duration MAX_PLACEMENT_WAIT = Duration.ofSeconds(30);
 
+  private static final FirstStep NOTHING = job -> CompletableFuture.completedStage(true);
+
+  /** A step that never blocks, before the shards are placed. It may throw, or fail its stage. */
+  public interface FirstStep {
+    CompletionStage<?> start(Job job);
+  }
+
   /** Work that never blocks. It may throw, or fail its stage. */
   public interface Work<T> {
     CompletionStage<AdminResult<T>> start(Job job, Shards shards);
@@ -50,6 +58,7 @@ public final class JobRunner {
   private final Steps steps;
   private final AuditTrail audit;
   private final Executor usersCode;
+  private final LocalBootstrap bootstrap;
 
   /** The calls that have no result yet, in their order. Guarded by this, as {@link #isStopped}. */
   private final Set<Job> running = new LinkedHashSet<>();
@@ -65,6 +74,7 @@ public final class JobRunner {
     this.placed = placed.toCompletableFuture();
     this.audit = new AuditTrail(system.settings().config(), self::value, run::currentMillis);
     this.steps = Steps.of(system);
+    this.bootstrap = LocalBootstrap.get(system.classicSystem());
     this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     try {
       system.classicSystem().registerOnTermination((Runnable) this::stop);
@@ -86,6 +96,12 @@ public final class JobRunner {
    */
   public <T> CompletionStage<AdminResult<T>> run(
       JobKind kind, Order order, Consumer<Progress> progress, Work<T> work) {
+    return run(kind, order, progress, NOTHING, work);
+  }
+
+  /** Runs a job whose first step needs no shards, as it may begin the store. */
+  public <T> CompletionStage<AdminResult<T>> run(
+      JobKind kind, Order order, Consumer<Progress> progress, FirstStep first, Work<T> work) {
     JobList list = run.jobs();
     Requester requester = Requester.current();
     String id =
@@ -118,7 +134,9 @@ public final class JobRunner {
     }
     audit.write(requester.inJob(id), order, "begun");
     job.whenStopped().thenAccept(why -> end.accept(job.interrupted(why)));
-    whenPlaced()
+    CompletableFuture.completedStage(job)
+        .thenCompose(first::start)
+        .thenCompose(done -> whenPlaced())
         .thenCompose(shards -> work.start(job, shards))
         .exceptionally(job::resultOf)
         .thenAccept(end);
@@ -128,10 +146,21 @@ public final class JobRunner {
   /** Runs a job as {@link #run} does, on a thread of its own. */
   public <T> CompletionStage<AdminResult<T>> runBlocking(
       JobKind kind, Order order, Consumer<Progress> progress, BlockingWork<T> work) {
+    return runBlocking(kind, order, progress, NOTHING, work);
+  }
+
+  /** Runs a job with a first step as {@link #run} does, and the rest on a thread of its own. */
+  public <T> CompletionStage<AdminResult<T>> runBlocking(
+      JobKind kind,
+      Order order,
+      Consumer<Progress> progress,
+      FirstStep first,
+      BlockingWork<T> work) {
     return run(
         kind,
         order,
         progress,
+        first,
         (job, shards) -> {
           CompletableFuture<AdminResult<T>> result = new CompletableFuture<>();
           Thread thread =
@@ -140,6 +169,32 @@ public final class JobRunner {
           job.onStop(thread::interrupt);
           return result;
         });
+  }
+
+  /**
+   * Has a job begin the store. Fails unless the job may go on.
+   *
+   * @param isForRestore whether the store stays closed until a backup is restored
+   */
+  public CompletionStage<?> beginStore(Job job, boolean isForRestore) {
+    return bootstrap
+        .begin(isForRestore)
+        .thenCompose(
+            result -> {
+              if (result instanceof AdminResult.Refused<?> refused) {
+                throw new Refusal(refused.message());
+              }
+              job.beginChanges();
+              return result instanceof AdminResult.Unknown<?> unknown
+                  ? CompletableFuture.failedStage(new IllegalStateException(unknown.message()))
+                  : steps.atMost(MAX_PLACEMENT_WAIT, placed);
+            })
+        .thenRun(
+            () -> {
+              if (!placed.isDone()) {
+                throw new IllegalStateException("node " + self + " has not started its shards");
+              }
+            });
   }
 
   /**
@@ -167,9 +222,12 @@ public final class JobRunner {
   private Shards placedOrRefuse() {
     if (!placed.isDone()) {
       throw new Refusal(
-          ("node %s does not know where the shards are: start all founding nodes, see its log, or"
-                  + " ask another node")
-              .formatted(self));
+          "node %s does not know where the shards are: %s"
+              .formatted(
+                  self,
+                  bootstrap.waitsFor().stream()
+                      .findFirst()
+                      .orElse("start all founding nodes, see its log, or ask another node")));
     }
     return placed.join();
   }

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.cluster.downing;
 
 import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.cluster.ring.Restores;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.pekko.Singletons;
 import io.troupe.sharding.internal.pekko.UnreachableMembers;
@@ -19,6 +19,7 @@ import org.apache.pekko.actor.AbstractActorWithTimers;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.cluster.Cluster;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.ClusterEvent.MemberDowned;
@@ -206,7 +207,8 @@ public final class DowningActor extends AbstractActorWithTimers {
   }
 
   private void onReport(byte[] bytes) {
-    if (Restores.strangers(getContext().getSystem())
+    if (LocalBootstrap.get(getContext().getSystem())
+        .strangers()
         .ignores(getSender().path().address().toString())) {
       return;
     }

@@ -1,10 +1,9 @@
 package io.troupe.sharding.internal.cluster.downing;
 
 import com.typesafe.config.Config;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Address;
-import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.dispatch.Envelope;
 import org.apache.pekko.dispatch.MailboxType;
@@ -14,8 +13,8 @@ import scala.Option;
 
 /**
  * The mailbox of the actor with which Pekko first tries to join its seed nodes. Where joining is
- * for the {@link JoinActor}, that actor gets no message. So it neither forms a cluster nor joins
- * one, however late the {@link JoinActor} runs. {@code reference.conf} names this class.
+ * for the {@link LocalBootstrap}, that actor gets no message. So it neither forms a cluster nor
+ * joins one, however late the {@link LocalBootstrap} runs. {@code reference.conf} names this class.
  */
 public final class FirstJoinMailbox implements MailboxType {
   /** Called by Pekko. */
@@ -26,22 +25,15 @@ public final class FirstJoinMailbox implements MailboxType {
     if (system.isEmpty() || !isTakenOver((ExtendedActorSystem) system.get())) {
       return new UnboundedMailbox.MessageQueue();
     }
-    LocalStore.get(system.get()).holdSeedNodes();
+    LocalBootstrap.get(system.get()).holdSeedNodes();
     return new Deaf();
   }
 
-  /**
-   * Without seed nodes, it is the application or Cluster Bootstrap that has asked to join. A node
-   * that is its own only seed node is left to Pekko, however often the list names it.
-   */
+  /** Without seed nodes, it is the application or Cluster Bootstrap that has asked to join. */
   private static boolean isTakenOver(ExtendedActorSystem system) {
     Config config = system.settings().config();
-    Address self = system.provider().getDefaultAddress();
-    return EarlyJoin.startsTroupe(config)
-        && config.getStringList("pekko.cluster.seed-nodes").stream()
-            .map(AddressFromURIString::parse)
-            .anyMatch(seed -> !seed.equals(self))
-        && JoinActor.decidesFor(config, self);
+    return LocalBootstrap.startsEarly(config)
+        && LocalBootstrap.takesOverJoin(config, system.provider().getDefaultAddress());
   }
 
   private static final class Deaf extends UnboundedMailbox.MessageQueue {

@@ -5,24 +5,20 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
 import io.troupe.sharding.ring.Placement;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
- * Shows this node's store to the actors that start with Pekko Cluster, and so before Troupe. The
- * first use starts the {@link JoinActor}. Thread-safe.
+ * Shows this node's store to the actors that start with Pekko Cluster, and so before Troupe.
+ * Thread-safe.
  */
 public final class LocalStore implements Extension {
   /** The topic of the notes that carry reports, in Base64. */
@@ -32,11 +28,7 @@ public final class LocalStore implements Extension {
       new AbstractExtensionId<>() {
         @Override
         public LocalStore createExtension(ExtendedActorSystem system) {
-          LocalStore store = new LocalStore();
-          if (system.settings().HasCluster()) {
-            system.systemActorOf(JoinActor.props(store), "troupe-join");
-          }
-          return store;
+          return new LocalStore();
         }
       };
 
@@ -44,11 +36,7 @@ public final class LocalStore implements Extension {
   private volatile Supplier<Optional<Placement>> placement = Optional::empty;
   private volatile @Nullable HealthMonitor health;
   private volatile Consumer<byte[]> onReport = bytes -> {};
-  private volatile Runnable start = () -> {};
-  private volatile boolean leadsRing;
   private volatile boolean isDowned;
-  private volatile boolean holdsSeedNodes;
-  private volatile Forming.@Nullable Listed contactPoints;
 
   private LocalStore() {}
 
@@ -56,13 +44,8 @@ public final class LocalStore implements Extension {
     return ID.get(system);
   }
 
-  /**
-   * Called when Troupe starts.
-   *
-   * @param start starts the store, unless it runs; may block
-   */
-  public void setHost(ReplicaHost host, Runnable start) {
-    this.start = start;
+  /** Called when Troupe starts. */
+  public void setHost(ReplicaHost host) {
     this.host = host;
   }
 
@@ -109,47 +92,6 @@ public final class LocalStore implements Extension {
     return isDowned;
   }
 
-  /** Called when the ring group has another leader. */
-  public void setLeadsRing(boolean leadsRing) {
-    this.leadsRing = leadsRing;
-  }
-
-  boolean leadsRing() {
-    return leadsRing;
-  }
-
-  /**
-   * Called again and again while Cluster Bootstrap runs.
-   *
-   * @param others the addresses of the other contact points that answer
-   * @param isComplete whether all contact points answer
-   */
-  public void setContactPoints(Collection<Address> others, boolean isComplete) {
-    contactPoints =
-        new Forming.Listed(
-            others.stream().map(Address::toString).collect(Collectors.toSet()), isComplete);
-    others.forEach(this::lookFor);
-  }
-
-  /** Returns empty unless Cluster Bootstrap leaves joining to Troupe. */
-  Optional<Forming.Listed> contactPoints() {
-    return Optional.ofNullable(contactPoints);
-  }
-
-  /** Called if Pekko's own attempt to join the seed nodes does nothing. */
-  void holdSeedNodes() {
-    holdsSeedNodes = true;
-  }
-
-  boolean holdsSeedNodes() {
-    return holdsSeedNodes;
-  }
-
-  /** Returns whether Troupe has started, though its node may not run yet. */
-  boolean hasHost() {
-    return host != null;
-  }
-
   /** Returns whether the store has nodes that this node does not hear. */
   public boolean missesNodes() {
     return view().filter(store -> !store.nodes().stream().allMatch(store::hears)).isPresent();
@@ -162,22 +104,7 @@ public final class LocalStore implements Extension {
         .flatMap(self -> placement.get().map(known -> new StoreView(self, known, peers())));
   }
 
-  /** Starts the store, unless it runs. May block. */
-  void start() {
-    try {
-      start.run();
-    } catch (RuntimeException failed) {
-      LoggerFactory.getLogger(LocalStore.class)
-          .error(
-              "The store does not start, so this node cannot help to form a Pekko Cluster", failed);
-    }
-  }
-
-  void lookFor(Address address) {
-    running().ifPresent(node -> node.lookFor(address));
-  }
-
-  Map<NodeId, String> peers() {
+  private Map<NodeId, String> peers() {
     return running().map(ReplicaHost::reachablePeers).orElse(Map.of());
   }
 

@@ -79,6 +79,7 @@ public final class HealthMonitor {
    * @param isDamaged whether anything is wrong with the shards' database
    * @param isWhole whether the state of a shard is sound nevertheless
    * @param whyNotStarted the work that it does before it starts any replica
+   * @param bootstrapWaitsFor a store, a command, other founders or a Pekko Cluster
    * @param whyClosed why the application cannot use the store yet, as before a restore
    */
   public record Setup(
@@ -91,6 +92,7 @@ public final class HealthMonitor {
       BooleanSupplier isDamaged,
       IntPredicate isWhole,
       Supplier<List<String>> whyNotStarted,
+      Supplier<List<String>> bootstrapWaitsFor,
       Supplier<List<String>> whyClosed,
       LeaderQuota quota) {}
 
@@ -560,7 +562,10 @@ public final class HealthMonitor {
   }
 
   private String notPlaced() {
-    List<String> work = setup.whyNotStarted().get();
+    List<String> work =
+        Stream.concat(
+                setup.whyNotStarted().get().stream(), setup.bootstrapWaitsFor().get().stream())
+            .toList();
     if (!work.isEmpty()) {
       return String.join("; ", work);
     }

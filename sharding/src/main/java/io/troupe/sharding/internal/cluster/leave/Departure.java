@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.leave;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
 import io.troupe.sharding.internal.cluster.health.HealthMonitor;
 import io.troupe.sharding.internal.cluster.health.NodeReport;
 import io.troupe.sharding.internal.cluster.health.Survey;
@@ -124,7 +125,10 @@ public final class Departure {
   private Optional<Placement> placement() {
     return placements
         .get()
-        .filter(now -> Survey.nodesOf(now).size() > 1 && !ringClient.get().isSecondStore());
+        .filter(
+            now ->
+                Survey.nodesOf(now).size() > 1
+                    && !LocalBootstrap.get(system.classicSystem()).isSecondStore());
   }
 
   private CompletionStage<Done> leave() {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * @param listsFounder whether the founder is a member of that store, or would join it on its return
  * @param voters of that store's ring group
  */
-record KnownStore(long foundedMillis, boolean listsFounder, List<NodeId> voters) {
-  static KnownStore of(RingState state, NodeId founder) {
+public record KnownStore(long foundedMillis, boolean listsFounder, List<NodeId> voters) {
+  public static KnownStore of(RingState state, NodeId founder) {
     boolean wouldJoin =
         RingRecords.nodes(state.getFounding()).contains(founder)
             && !state.getDrainedList().contains(founder.value());
@@ -24,7 +24,7 @@ record KnownStore(long foundedMillis, boolean listsFounder, List<NodeId> voters)
         RingRecords.voters(state));
   }
 
-  String toText() {
+  public String toText() {
     return foundedMillis
         + " "
         + listsFounder
@@ -33,7 +33,7 @@ record KnownStore(long foundedMillis, boolean listsFounder, List<NodeId> voters)
   }
 
   /** Returns empty for a malformed text. Skips further words, which a later release may add. */
-  static Optional<KnownStore> parse(String text) {
+  public static Optional<KnownStore> parse(String text) {
     String[] words = text.split(" ", -1);
     try {
       return words.length < 3

@@ -5,7 +5,6 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.ScratchSpace;
-import io.troupe.sharding.internal.common.StoreSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -114,7 +113,7 @@ public final class LocalNode {
       boolean hasId = !config.getString("troupe.node-id").isEmpty();
       return (hasId || role(config, settings, self) != Role.GUEST)
           && (isStoreUsed
-              || namedFounders(config).contains(self)
+              || RingSettings.namedFounders(config).contains(self)
               || RingFile.in(directory(config, system.address())).exists());
     } catch (TroupeConfigurationException | IllegalArgumentException noFoundersOrNoName) {
       // A test or a tool. If it uses the store after all, that start says what is missing.
@@ -124,29 +123,17 @@ public final class LocalNode {
 
   /** Returns whether this node is a founding node that knows no store, and may found one. */
   public static boolean isAboutToFound(ActorSystem<?> system, Joined self) {
+    RingSettings settings = RingSettings.read(system.settings().config(), self, hasNetwork(system));
     return self.temporaryFounder().isPresent()
         || (!new RingFile(ReplicaHost.get(system)).exists()
-            && mayFound(system.settings().config(), Instant.now())
-            && RingSettings.read(system.settings().config(), self, hasNetwork(system))
-                .nodes()
-                .contains(self.node()));
+            && settings.rule().allowsAt(Instant.now())
+            && settings.nodes().contains(self.node()));
   }
 
   /** Returns what a node with a network is called. */
   public static NodeId name(Config config, Address address) {
     String configured = config.getString("troupe.node-id");
     return configured.isEmpty() ? RingSettings.nameOf(address) : new NodeId(configured);
-  }
-
-  /** Returns the founding nodes that a configuration lists. */
-  public static List<NodeId> namedFounders(Config config) {
-    return RingSettings.namedFounders(config);
-  }
-
-  /** Returns whether a configuration allows a node to found a store. */
-  public static boolean mayFound(Config config, Instant now) {
-    return now.isBefore(RingSettings.mayFoundUntil(StoreSettings.section(config)))
-        && config.getBoolean("troupe.raft.begin-groups");
   }
 
   /** Returns the data directory of a node with a network, if it holds shards. */

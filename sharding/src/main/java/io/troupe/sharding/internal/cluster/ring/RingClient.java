@@ -13,7 +13,6 @@ import io.troupe.sharding.internal.cluster.replica.LocalReplica;
 import io.troupe.sharding.internal.common.ProtobufCodec;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
-import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.ring.Begun;
 import io.troupe.sharding.internal.proto.ring.Erased;
 import io.troupe.sharding.internal.proto.ring.Move;
@@ -32,7 +31,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
@@ -48,11 +46,8 @@ public final class RingClient {
   private final LocalNode.Joined self;
   private final RingSettings settings;
   private final RingFile file;
-  private final boolean knewTable;
+  private final RingState stored;
   private final Notes notes;
-  private final SecondStore secondStore;
-  private final Strangers strangers;
-  private final Origin origin;
   private final LocalReplica<RingCommand, RingQuery, RingState> replica;
 
   /** The state machine may report a state before the coordinator, which needs the group, exists. */
@@ -64,21 +59,13 @@ public final class RingClient {
   /**
    * Starts this node's replica of the ring group, or calls the group. Call {@link #watch} next.
    *
-   * @param statusOfShard asks a shard whether it was restored; empty before the shards are placed
    * @throws TroupeConfigurationException if a setting is missing or wrong; the message names it
    */
-  public RingClient(
-      ActorSystem<?> system,
-      LocalNode.Joined self,
-      Notes notes,
-      IntFunction<Optional<CompletionStage<LoadStatus>>> statusOfShard) {
+  public RingClient(ActorSystem<?> system, LocalNode.Joined self, Notes notes) {
     this.system = system;
     this.host = ReplicaHost.get(system);
     this.self = self;
     this.notes = notes;
-    this.secondStore = new SecondStore(host);
-    this.strangers = Restores.strangers(system.classicSystem());
-    this.origin = new Origin(strangers, statusOfShard);
     this.settings =
         RingSettings.read(system.settings().config(), self, LocalNode.hasNetwork(system));
     if (self.holds()) {
@@ -91,22 +78,62 @@ public final class RingClient {
     }
     List<NodeId> founders =
         known.hasFounding() ? RingRecords.nodes(known.getFounding()) : settings.nodes();
-    this.knewTable = known.hasTable();
-    // A sole founder would elect itself, and its own log would then keep it out of its store.
-    boolean mustJoin =
-        !known.hasFounding() && founders.size() == 1 && !now().isBefore(settings.mayFoundUntil());
+    this.stored = known;
     this.replica =
         LocalReplica.open(
             host,
             description(this::onState, host.compatibility()::level),
             GroupOptions.DEFAULT,
             known.hasTable() ? RingRecords.voters(known) : founders,
-            knewTable || mustJoin ? LocalReplica.Past.MOVED : LocalReplica.Past.NONE,
+            pastOf(known),
             /* hasState= */ false);
     if (!known.hasFounding()) {
       // The others may be waiting for this node.
       replica.group().offerLeadership(self.node());
     }
+  }
+
+  /**
+   * An empty node that waits for a command does not help to begin the group: a store whose volumes
+   * return would then have two logs. A sole founder that may not found would elect itself.
+   */
+  private LocalReplica.Past pastOf(RingState known) {
+    FoundingRule rule = settings.rule();
+    if (known.hasFounding()) {
+      return known.hasTable() ? LocalReplica.Past.MOVED : LocalReplica.Past.NONE;
+    }
+    return rule.isByCommand() || (settings.nodes().size() == 1 && !rule.allowsAt(now()))
+        ? LocalReplica.Past.BEGUN
+        : LocalReplica.Past.NONE;
+  }
+
+  /** Lets this founding node help to begin the ring group from now on. */
+  public void beginGroup() {
+    host.beginReplica(replica.group().id(), GroupOptions.DEFAULT, settings.nodes())
+        .thenRun(() -> replica.group().offerLeadership(self.node()));
+  }
+
+  /** Returns the state that this node had stored when it started. */
+  public RingState storedState() {
+    return stored;
+  }
+
+  public LocalNode.Joined self() {
+    return self;
+  }
+
+  public RingSettings settings() {
+    return settings;
+  }
+
+  /** Writes a command once, without a result. Its answer becomes the {@link #newestState}. */
+  public void submit(RingCommand command) {
+    coordinator.accept(new RingCoordinatorActor.Write(command));
+  }
+
+  /** Asks a peer for its store. The answer is a {@link RingEvent.StoreOfPeer}. */
+  public void askForStore(NodeId peer) {
+    notes.send(peer, RingCoordinatorActor.QUESTION, "");
   }
 
   private Instant now() {
@@ -121,11 +148,11 @@ public final class RingClient {
    * Starts the coordinator. Call it once.
    *
    * @param onPlacement takes the first placement and each later one, in order, on internal threads
+   * @param onEvent is called on the same threads
    */
-  public void watch(Consumer<Placement> onPlacement) {
+  public void watch(Consumer<Placement> onPlacement, Consumer<RingEvent> onEvent) {
     BiConsumer<RingState, Boolean> onState =
         (state, isCurrent) -> {
-          strangers.onState(state);
           file.write(state);
           newest = state;
           onPlacement.accept(RingRecords.placement(state, isCurrent));
@@ -136,15 +163,12 @@ public final class RingClient {
             RingCoordinatorActor.create(
                 new RingCoordinatorActor.Setup(
                     self,
-                    replica.exists(),
-                    knewTable,
+                    stored.hasTable(),
                     replica.group(),
                     host,
                     settings,
                     notes,
-                    secondStore,
-                    strangers,
-                    origin,
+                    onEvent,
                     onState)),
             "troupe-ring",
             ShardingDispatcher.SELECTOR);
@@ -161,22 +185,12 @@ public final class RingClient {
   /** Returns the problems, for health, of a store that has a sole founder. */
   public List<Finding> problems() {
     return Stream.of(
-            Founder.problems(self.node(), settings, newest, now()).stream(),
+            LoneFounder.mayFoundAgain(self.node(), settings, newest, now()).stream(),
             LoneFounder.problem(self.node(), newest, hasLeader, host::isReachable).stream(),
             SecondNode.problem(newest, host::isReachable).stream()
                 .filter(line -> host.compatibility().supports(Feature.SECOND_NODE_LEAVES)))
         .flatMap(lines -> lines)
         .toList();
-  }
-
-  /** Records that the store is being filled from an export. It counts as restored. */
-  public void noteRestored() {
-    strangers.noteRestored();
-  }
-
-  /** Returns whether this node ends because it has founded a second store. */
-  public boolean isSecondStore() {
-    return secondStore.isFound();
   }
 
   /** Returns this node's replica of the ring group. */
@@ -187,8 +201,7 @@ public final class RingClient {
   /** Reports that the group of a shard has these members now. Harmless to repeat. */
   public void finished(int shard, List<NodeId> nodes) {
     Move move = Move.newBuilder().setShard(shard).setRow(RingRecords.row(nodes)).build();
-    coordinator.accept(
-        new RingCoordinatorActor.Write(RingCommand.newBuilder().setFinish(move).build()));
+    submit(RingCommand.newBuilder().setFinish(move).build());
   }
 
   /**
@@ -210,8 +223,7 @@ public final class RingClient {
   public void reportRefill(boolean isUnderWay) {
     Refill refill =
         Refill.newBuilder().setNode(self.node().value()).setIsUnderWay(isUnderWay).build();
-    coordinator.accept(
-        new RingCoordinatorActor.Write(RingCommand.newBuilder().setRefill(refill).build()));
+    submit(RingCommand.newBuilder().setRefill(refill).build());
   }
 
   /**

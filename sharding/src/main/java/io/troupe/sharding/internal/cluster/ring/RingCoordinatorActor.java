@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.cluster.ring;
 
 import io.troupe.actors.Leadership;
 import io.troupe.actors.Outcome;
-import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.ReplicaReport;
@@ -12,11 +11,12 @@ import io.troupe.sharding.internal.common.LastResult;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingQuery;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -30,10 +30,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows the state of the ring group on each node, and writes the commands that {@link Founder},
- * {@link OwnMembership}, {@link AbsentNodes} and {@link Planning} derive from it. Every node but
- * the leader polls for the state, even if it has a replica: that replica may have been removed from
- * the group without knowing it.
+ * Follows the state of the ring group on each node, and writes the commands that {@link
+ * OwnMembership}, {@link AbsentNodes} and {@link Planning} derive from it. Every node but the
+ * leader polls for the state, even if it has a replica: that replica may have been removed from the
+ * group without knowing it.
  */
 final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.Event> {
   private static final Logger LOG = LoggerFactory.getLogger(RingCoordinatorActor.class);
@@ -45,7 +45,10 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /** The pause between two polls of a node that knows no table yet. */
   private static final Duration FIRST_POLLS = Duration.ofMillis(200);
 
-  private static final String QUESTION = "troupe-which-store";
+  /** The number of ticks after which the log says that a sole founder is left alone. */
+  private static final int QUIET_TICKS = 10;
+
+  static final String QUESTION = "troupe-which-store";
   private static final String ANSWER = "troupe-known-store";
 
   /** The messages to a coordinator. */
@@ -62,14 +65,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
 
   private record Tick() implements Event {}
 
-  private record Propose(Optional<String> objection) implements Event {}
-
   private record AskedForStore(NodeId peer) implements Event {}
 
   private record ToldOfStore(NodeId peer, KnownStore store) implements Event {}
-
-  /** A store has turned this node away, and told what it knows of it. */
-  private record TurnedAway(NodeId by, KnownStore store) implements Event {}
 
   private record Poll() implements Event {}
 
@@ -83,22 +81,18 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   /**
    * The dependencies of a coordinator.
    *
-   * @param hasReplica whether this node started with a replica of the ring group
    * @param knewTable whether this node had stored a table before it started
    * @param onState takes each state that has a table, and whether the ring group has answered since
    *     this node started; must return soon
    */
   record Setup(
       LocalNode.Joined self,
-      boolean hasReplica,
       boolean knewTable,
       HostedGroup<RingCommand, RingQuery, RingState> ring,
       ReplicaHost host,
       RingSettings settings,
       Notes notes,
-      SecondStore secondStore,
-      Strangers strangers,
-      Origin origin,
+      Consumer<RingEvent> onEvent,
       BiConsumer<RingState, Boolean> onState) {}
 
   /** All that a plan depends on. */
@@ -108,10 +102,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private final LastResult<Situation, Optional<RingCommand>> plans =
       new LastResult<>(this::planFor);
   private final TimerScheduler<Event> timers;
-  private final Founder founder;
   private final OwnMembership membership;
   private final AbsentNodes absentNodes;
-  private final StoreIdentity identity = new StoreIdentity();
   private final RingSearch search = new RingSearch();
   private RingState state = RingState.getDefaultInstance();
   private Leadership leadership = new Leadership(0, Optional.empty());
@@ -126,6 +118,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private boolean mayBeRecovered;
 
   private int skippedPolls;
+  private int ticksAlone;
+  private boolean hasComparedSettings;
 
   private RingCoordinatorActor(
       ActorContext<Event> context, TimerScheduler<Event> timers, Setup setup) {
@@ -134,7 +128,6 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     RingSettings settings = setup.settings();
     this.setup = setup;
     this.timers = timers;
-    this.founder = new Founder(context.getSystem(), self, settings);
     this.membership =
         new OwnMembership(RingRecords.record(settings.self(self)), setup.self().role());
     this.absentNodes =
@@ -147,7 +140,6 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
             ANSWER,
             (peer, text) ->
                 KnownStore.parse(text).ifPresent(it -> actor.tell(new ToldOfStore(peer, it))));
-    setup.strangers().onEvidence((by, store) -> actor.tell(new TurnedAway(by, store)));
     timers.startTimerWithFixedDelay(new Tick(), Duration.ZERO, INTERVAL);
     poll();
   }
@@ -165,11 +157,9 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
         .onMessage(LeaderChanged.class, changed -> onLeader(changed.leadership()))
         .onMessage(Write.class, write -> write(write.command()))
         .onMessage(Tick.class, tick -> onTick())
-        .onMessage(Propose.class, propose -> propose(propose.objection()))
         .onMessage(Poll.class, poll -> poll())
         .onMessage(AskedForStore.class, asked -> tellStore(asked.peer()))
         .onMessage(ToldOfStore.class, this::onToldOfStore)
-        .onMessage(TurnedAway.class, turned -> endIfSecondStore(turned.by(), turned.store()))
         .onMessage(Reported.class, this::onReported)
         .onMessage(Polled.class, this::onPolled)
         .onMessage(Answered.class, answered -> answered.state().map(this::onAnswer).orElse(this))
@@ -177,7 +167,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onState(RingState next) {
-    if (StoreIdentity.differs(state, next)) {
+    if (RingRecords.areOfTwoStores(state, next)) {
       return onOtherStore(next);
     } else if (next.getVersion() <= state.getVersion()) {
       return this;
@@ -190,9 +180,6 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     state = next;
     membership.changed(before, next);
     ReplicaCountLog.changed(before, next);
-    if (next.hasFounding() && !before.hasFounding()) {
-      founder.founded();
-    }
     publish();
     if (next.hasTable() && !before.hasTable()) {
       join();
@@ -209,7 +196,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
       search.nextPeer(state, setup.host().reachablePeers().keySet()).ifPresent(this::askForStore);
       return this;
     } else if (!answer.hasTable()
-        || StoreIdentity.differs(state, answer)
+        || RingRecords.areOfTwoStores(state, answer)
         || !polled.known().equals(state)) {
       return onAnswer(answer);
     }
@@ -227,7 +214,7 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onAnswer(RingState answer) {
-    if (StoreIdentity.differs(state, answer)) {
+    if (RingRecords.areOfTwoStores(state, answer)) {
       return onOtherStore(answer);
     }
     boolean confirmsKnownState = !isCurrent && answer.getVersion() <= state.getVersion();
@@ -239,8 +226,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onOtherStore(RingState other) {
-    boolean isConfirmed = isCurrent || setup.strangers().isRestored();
-    return identity.mustStop(state, other, isConfirmed) ? endNode() : this;
+    setup.onEvent().accept(new RingEvent.OtherStore(other));
+    return this;
   }
 
   private Behavior<Event> tellStore(NodeId peer) {
@@ -254,37 +241,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
     if (RingSearch.namesOtherVoters(state, told.store())) {
       setup.ring().askForLeaderAt(told.peer());
     }
-    if (!StoreIdentity.checks(setup.self().node(), state, setup.strangers().isRestored())
-        .test(told.peer())) {
-      return this;
-    } else if (told.store().foundedMillis() != state.getFoundedMillis()) {
-      setup
-          .host()
-          .linkTo(told.peer())
-          .ifPresent(
-              link ->
-                  setup
-                      .strangers()
-                      .onAnswer(told.peer(), link.address(), link.incarnation(), told.store()));
-    }
-    return endIfSecondStore(told.peer(), told.store());
-  }
-
-  /** The evidence comes again and again, so it can wait for the store's origin to be known. */
-  private Behavior<Event> endIfSecondStore(NodeId witness, KnownStore other) {
-    if (!identity.isSecondStore(setup.self().node(), state, witness, other)) {
-      return this;
-    } else if (!setup.origin().hasBegunEmpty()) {
-      setup.origin().ask(state.getFounding().getShards());
-      return this;
-    }
-    setup.secondStore().found(state.getFoundedMillis(), other);
-    return endNode();
-  }
-
-  private Behavior<Event> endNode() {
-    getContext().getSystem().terminate();
-    return Behaviors.ignore();
+    setup.onEvent().accept(new RingEvent.StoreOfPeer(told.peer(), told.store()));
+    return this;
   }
 
   /**
@@ -299,10 +257,16 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
             .anyMatch(shard -> state.getTable().getRows(shard).getNodesList().contains(self));
   }
 
+  private void reportStatus() {
+    setup.onEvent().accept(new RingEvent.Status(state, isCurrent, leadership.leader()));
+  }
+
   private void publish() {
+    reportStatus();
     if (state.hasTable() && (isCurrent || !mustBeConfirmed())) {
-      if (isCurrent) {
-        founder.compareWith(state);
+      if (isCurrent && !hasComparedSettings) {
+        hasComparedSettings = true;
+        FoundingDifference.log(setup.self().node(), setup.settings(), state);
       }
       setup.onState().accept(state, isCurrent);
     }
@@ -315,17 +279,11 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   private Behavior<Event> onLeader(Leadership now) {
     leadership = now;
     mayBeRecovered = true;
+    reportStatus();
     if (!state.hasTable() && now.leader().isPresent()) {
-      found();
       plan();
     }
     return this;
-  }
-
-  private void found() {
-    if (!state.hasFounding() && setup.hasReplica()) {
-      getContext().pipeToSelf(founder.objection(), (objection, failure) -> new Propose(objection));
-    }
   }
 
   private boolean leads() {
@@ -333,50 +291,29 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   private Behavior<Event> onTick() {
-    found();
-    if (!state.hasFounding() && !setup.hasReplica()) {
-      founder.waitForOthers();
-    }
+    setup.onEvent().accept(new RingEvent.Tick());
     if (state.hasTable()) {
       join();
       absentNodes.tick(state, leadership).forEach(this::write);
-      founder.warnIfLeftAlone(state, leadership.leader().isPresent());
-      askForStores();
-      recordOrigin();
+      warnIfLeftAlone();
     }
     plan();
     return this;
   }
 
-  /** Strangers get no note, but their evidence counts as long as they run. */
-  private void askForStores() {
-    Set<NodeId> heard = new HashSet<>(setup.host().reachablePeers().keySet());
-    heard.addAll(setup.strangers().nodes());
-    identity
-        .toAsk(setup.self().node(), state, heard, setup.strangers().isRestored())
-        .forEach(this::askForStore);
+  /** A developer's node may have only its log. */
+  private void warnIfLeftAlone() {
+    Optional<Finding> problem =
+        LoneFounder.problem(
+            setup.self().node(), state, leadership.leader().isPresent(), setup.host()::isReachable);
+    ticksAlone = problem.isPresent() ? Math.min(ticksAlone, QUIET_TICKS) + 1 : 0;
+    if (ticksAlone == QUIET_TICKS) {
+      LOG.warn("This node cannot serve: {}", problem.orElseThrow().line());
+    }
   }
 
   private void askForStore(NodeId peer) {
     setup.notes().send(peer, QUESTION, "");
-  }
-
-  /** With the record in the ring file, a node knows of the restore before it meets a peer. */
-  private void recordOrigin() {
-    if (!isCurrent || state.getIsRestored()) {
-      return;
-    } else if (setup.strangers().wasRestored()) {
-      if (setup.host().compatibility().supports(Feature.RESTORED_MARK)) {
-        write(RingCommand.newBuilder().setRestored(true).build());
-      }
-    } else if (LocalNode.hasNetwork(getContext().getSystem())) {
-      setup.origin().ask(state.getFounding().getShards());
-    }
-  }
-
-  private Behavior<Event> propose(Optional<String> objection) {
-    founder.propose(objection, state).ifPresent(this::write);
-    return this;
   }
 
   /** A node that shuts down may have given its shards away, and must not ask for them again. */

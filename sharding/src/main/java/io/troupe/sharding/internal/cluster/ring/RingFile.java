@@ -52,7 +52,7 @@ public final class RingFile {
     return Files.exists(file);
   }
 
-  RingState read() {
+  public RingState read() {
     try {
       return exists()
           ? RingState.parseFrom(DurableFile.readAll(file))

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.ring;
 import io.troupe.actors.SnapshotWriter;
 import io.troupe.actors.StateMachine;
 import io.troupe.sharding.internal.proto.ring.Begun;
+import io.troupe.sharding.internal.proto.ring.FoundByCommand;
 import io.troupe.sharding.internal.proto.ring.Founding;
 import io.troupe.sharding.internal.proto.ring.Member;
 import io.troupe.sharding.internal.proto.ring.Move;
@@ -48,6 +49,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
     RingState next =
         switch (command.getBodyCase()) {
           case PROPOSE -> propose(command.getPropose());
+          case FOUND_BY_COMMAND -> found(command.getFoundByCommand());
           case PUBLISH -> publish(command.getPublish(), command.getMillis());
           case JOIN -> join(command.getJoin());
           case DRAIN -> drain(command.getDrain());
@@ -65,7 +67,7 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
           case REFILL -> refill(command.getRefill());
           case REPLACEMENT -> replacement(command.getReplacement());
           case SET_REPLICAS -> setReplicas(command.getSetReplicas());
-          case RESTORED -> state.toBuilder().setIsRestored(true).build();
+          case RESTORED -> state.toBuilder().setIsRestored(true).clearAwaitsRestore().build();
           case ERASED -> ErasureRecords.erased(state, command.getErased());
           case SCRUBBED -> ErasureRecords.scrubbed(state, command.getScrubbed());
           case BEGIN_BACKUP -> BackupTurns.begin(state, command.getBeginBackup());
@@ -98,6 +100,19 @@ final class RingMachine implements StateMachine<RingCommand, RingQuery, RingStat
     return equal > founding.getMembersCount() / 2
         ? next.clearProposals().setFounding(founding).build()
         : next.build();
+  }
+
+  /** The first command wins. Its node has seen that all founding nodes have the same settings. */
+  private RingState found(FoundByCommand command) {
+    return state.hasFounding()
+        ? state
+        : RingState.newBuilder()
+            .setVersion(state.getVersion())
+            .setFounding(command.getFounding())
+            .setFoundedBy(command.getCommand())
+            .setAwaitsRestore(command.getIsForRestore())
+            .setIsRestored(command.getIsForRestore())
+            .build();
   }
 
   /** The founding nodes hold the shards, and keep this state. */

@@ -17,6 +17,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,7 +56,7 @@ public final class RingRecords {
   }
 
   /** Returns the founding nodes. */
-  static List<NodeId> nodes(Founding founding) {
+  public static List<NodeId> nodes(Founding founding) {
     return nodes(founding.getMembersList());
   }
 
@@ -63,8 +65,23 @@ public final class RingRecords {
   }
 
   /** Returns the voters of the ring group, which the stored records call keepers. */
-  static List<NodeId> voters(RingState state) {
+  public static List<NodeId> voters(RingState state) {
     return state.getKeepersList().stream().map(NodeId::new).toList();
+  }
+
+  /** Returns the nodes that have replicas or are to get some, sorted. */
+  public static Set<NodeId> holders(RingState state) {
+    Set<NodeId> nodes = new TreeSet<>(voters(state));
+    nodes.addAll(placement(state, false).nodes());
+    moves(state).values().forEach(nodes::addAll);
+    return nodes;
+  }
+
+  /** Returns whether two states belong to different stores, by the times of their founding. */
+  static boolean areOfTwoStores(RingState one, RingState other) {
+    return one.getFoundedMillis() != 0
+        && other.getFoundedMillis() != 0
+        && one.getFoundedMillis() != other.getFoundedMillis();
   }
 
   static List<NodeId> nodes(Row row) {

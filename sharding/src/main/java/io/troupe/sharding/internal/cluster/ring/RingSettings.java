@@ -13,9 +13,8 @@ import io.troupe.protocols.ring.KeySpace;
 import io.troupe.protocols.ring.Rack;
 import io.troupe.protocols.ring.RingMember;
 import io.troupe.sharding.internal.common.StoreSettings;
+import io.troupe.sharding.internal.proto.ring.Founding;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,24 +26,22 @@ import scala.jdk.javaapi.OptionConverters;
  * The cluster that a node wants to found, from {@code troupe.sharding}.
  *
  * @param members the founding nodes
- * @param mayFoundUntil from when this node must not found the cluster; {@link Instant#MIN} if
- *     {@code may-found} is off
  * @param weight of this node, if it is none of them
  * @param rack of this node, unless the list of founding nodes gives it one
  * @param movesAtOnce how many shards may be moving
  * @param replaceAfter how long a node may be away before others take over its shards
  */
-record RingSettings(
+public record RingSettings(
     List<RingMember> members,
-    Instant mayFoundUntil,
+    FoundingRule rule,
     KeySpace keys,
     int replicas,
     int weight,
     Rack rack,
     int movesAtOnce,
     Duration replaceAfter) {
-  static final String KEY = "troupe.sharding.founding-nodes";
-  static final String SEED_NODES = "pekko.cluster.seed-nodes";
+  public static final String KEY = "troupe.sharding.founding-nodes";
+  public static final String SEED_NODES = "pekko.cluster.seed-nodes";
 
   /** Offsets of tagged events have room for so many shards. */
   private static final int MAX_SHARDS = 4093;
@@ -66,8 +63,13 @@ record RingSettings(
   }
 
   /** Returns the founding nodes. */
-  List<NodeId> nodes() {
+  public List<NodeId> nodes() {
     return members.stream().map(RingMember::node).toList();
+  }
+
+  /** Returns the store that a node with these settings founds. */
+  public Founding founding() {
+    return RingRecords.founding(members, keys, replicas);
   }
 
   /**
@@ -106,7 +108,7 @@ record RingSettings(
       KeySpace keys = isTemporary ? KeySpace.of(SHARDS_OF_TEMPORARY_NODE) : keys(store);
       return new RingSettings(
           members,
-          mayFoundUntil(store),
+          isTemporary ? FoundingRule.read(config).withoutCommand() : FoundingRule.read(config),
           keys,
           isTemporary ? 1 : store.number("replicas", 1, RingRecords.MAX_REPLICAS),
           store.number("weight", 1),
@@ -128,15 +130,14 @@ record RingSettings(
         : List.of();
   }
 
-  static Instant mayFoundUntil(Section store) {
-    String text = store.text("may-found-until");
-    try {
-      Instant until = text.equals("unlimited") ? Instant.MAX : Instant.parse(text);
-      return store.flag("may-found") ? until : Instant.MIN;
-    } catch (DateTimeParseException wrong) {
-      throw store.invalid(
-          "may-found-until", "use a time such as \"2030-01-31T12:00:00Z\", or unlimited");
-    }
+  /**
+   * Returns the founding nodes of a node with a network: those that it lists, or its seed nodes.
+   */
+  public static List<NodeId> founders(Config config) {
+    List<NodeId> named = namedFounders(config);
+    return named.isEmpty() && config.hasPath(SEED_NODES)
+        ? config.getStringList(SEED_NODES).stream().map(RingSettings::namedAfterSeed).toList()
+        : named;
   }
 
   private static KeySpace keys(Section store) {

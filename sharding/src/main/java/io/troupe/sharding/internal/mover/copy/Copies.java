@@ -118,7 +118,7 @@ public final class Copies {
       rows.requireLevel();
       copy.check();
       job.beginChanges();
-      store.ring().client().noteRestored();
+      store.bootstrap().strangers().noteRestored();
       projections.hold();
       Copied copied = rows.run(() -> copy.write(projections), job::report);
       return withWarnings(copied, projections.release(copied.events() + copied.states() > 0));

@@ -116,11 +116,9 @@ class DowningTest {
   }
 
   @Test
-  void the_lowest_member_and_an_introduction_keep_their_bytes() {
+  void the_lowest_member_keeps_its_bytes() {
     assertThat(HexFormat.of().formatHex(DowningActor.encode(A, new Report(Set.of(), Set.of(), -2))))
         .isEqualTo("0a016129feffffffffffffff");
-    assertThat(HexFormat.of().formatHex(JoinActor.introduction(List.of("a", "b"))))
-        .isEqualTo("0a01610a0162");
   }
 
   @Test

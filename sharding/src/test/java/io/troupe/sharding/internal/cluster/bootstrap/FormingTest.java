@@ -1,10 +1,10 @@
-package io.troupe.sharding.internal.cluster.downing;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
-import static io.troupe.sharding.internal.cluster.downing.Stores.nodes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.sharding.internal.cluster.downing.Forming.Standing;
+import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Membership;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -86,7 +86,7 @@ class FormingTest {
     Forming.Nodes known = known("abc", "bc", "b");
     assertThat(formsWithin(WAIT, known, "b", "both")).isFalse();
 
-    forming.onAnswer("member", WAIT, Standing.MEMBER);
+    forming.onAnswer("member", WAIT, Membership.MEMBER);
 
     assertThat(forming.members()).containsExactly("member");
     assertThat(formsWithin(WAIT, known, "b", "both")).isFalse();
@@ -120,9 +120,9 @@ class FormingTest {
             }
             boolean isMember = formed.getOrDefault(other, now) < now;
             own.onAnswer(
-                address(other), round, isMember ? Standing.MEMBER : standing(nodes.get(other)));
+                address(other), round, isMember ? Membership.MEMBER : standing(nodes.get(other)));
             if (!isFirst || now >= start) {
-              own.onAnswer(address("c"), round, Standing.OUTSIDE);
+              own.onAnswer(address("c"), round, Membership.OUTSIDE);
             }
           }
         }
@@ -133,8 +133,8 @@ class FormingTest {
 
   @Test
   void a_late_answer_to_an_earlier_question_does_not_hide_a_member() {
-    forming.onAnswer("member", 2, Standing.MEMBER);
-    forming.onAnswer("member", 1, Standing.OUTSIDE);
+    forming.onAnswer("member", 2, Membership.MEMBER);
+    forming.onAnswer("member", 1, Membership.OUTSIDE);
 
     assertThat(forming.members()).containsExactly("member");
   }
@@ -162,18 +162,22 @@ class FormingTest {
       assertThat(other.decide(knownTo("b", "abc", "ac", "ac"), areFirst, !areFirst)).isFalse();
       forming.onAnswer(address("b"), round, standing(other));
       other.onAnswer(address("a"), round, standing(forming));
-      forming.onAnswer(address("c"), round, Standing.OUTSIDE);
-      other.onAnswer(address("c"), round, Standing.OUTSIDE);
+      forming.onAnswer(address("c"), round, Membership.OUTSIDE);
+      other.onAnswer(address("c"), round, Membership.OUTSIDE);
     }
     assertThat(forms).isTrue();
   }
 
-  private static Standing standing(Forming node) {
-    return node.isCandidate() ? Standing.CANDIDATE : Standing.OUTSIDE;
+  private static Membership standing(Forming node) {
+    return node.isCandidate() ? Membership.CANDIDATE : Membership.OUTSIDE;
   }
 
   private static String address(String name) {
-    return Stores.address(new NodeId(name));
+    return "pekko://bank@" + name + ":1";
+  }
+
+  private static List<NodeId> nodes(String letters) {
+    return letters.chars().mapToObj(letter -> new NodeId(Character.toString(letter))).toList();
   }
 
   private boolean formsWithin(int rounds, Forming.Nodes known, String outside, String role) {
@@ -182,7 +186,7 @@ class FormingTest {
       if (forming.decide(known, role.matches("first|both"), role.matches("leader|both"))) {
         return true;
       }
-      addresses(outside).forEach(address -> forming.onAnswer(address, round, Standing.OUTSIDE));
+      addresses(outside).forEach(address -> forming.onAnswer(address, round, Membership.OUTSIDE));
     }
     return false;
   }
@@ -192,16 +196,15 @@ class FormingTest {
   }
 
   private static Forming.Nodes knownTo(String self, String voters, String listed, String heard) {
-    StoreView view = Stores.view(new NodeId(self), Stores.THREE, nodes(heard));
     return new Forming.Nodes(
-        view.self(),
-        view.nodes(),
+        new NodeId(self),
+        nodes("abc"),
         nodes(voters),
-        view.peers(),
+        nodes(heard).stream().collect(Collectors.toMap(it -> it, it -> address(it.value()))),
         new Forming.Listed(addresses(listed.replace("?", "")), !listed.contains("?")));
   }
 
   private static Set<String> addresses(String letters) {
-    return nodes(letters).stream().map(Stores::address).collect(Collectors.toSet());
+    return nodes(letters).stream().map(it -> address(it.value())).collect(Collectors.toSet());
   }
 }

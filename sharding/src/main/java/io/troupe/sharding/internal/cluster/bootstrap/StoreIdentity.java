@@ -1,10 +1,16 @@
-package io.troupe.sharding.internal.cluster.ring;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
+import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.ring.KnownStore;
+import io.troupe.sharding.internal.cluster.ring.RingRecords;
 import io.troupe.sharding.internal.common.Majority;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Notices when other nodes answer for another store than the one in this node's data directory. A
- * store is identified by the time at which it was founded. Belongs to the coordinator.
+ * store is identified by the time at which it was founded. Belongs to {@link Bootstrap}.
  *
  * <p>Founders that have lost their disks may found a second store, whose ring group answers them
  * and does not hear the first. So a founder also asks the peers outside its store for theirs.
@@ -26,7 +32,90 @@ final class StoreIdentity {
   /** The answers of reachable peers. */
   private final Map<NodeId, KnownStore> ofPeers = new HashMap<>();
 
+  private final boolean hasNetwork;
+  private final Strangers strangers;
+  private final Actions actions;
+  private int nextShard;
+
+  /** Whether a shard has said that its data has not come from a backup. */
+  private boolean hasNoBackup;
+
   private boolean hasLogged;
+  private boolean isWrong;
+
+  StoreIdentity(boolean hasNetwork, Strangers strangers, Actions actions) {
+    this.hasNetwork = hasNetwork;
+    this.strangers = strangers;
+    this.actions = actions;
+  }
+
+  /** Returns whether this node must end because of its store. */
+  boolean isWrong() {
+    return isWrong;
+  }
+
+  /** Strangers get no question, but their evidence counts as long as they run. */
+  void onTick(Facts facts) {
+    RingState own = facts.store();
+    if (!own.hasTable()) {
+      return;
+    }
+    Set<NodeId> heard = new HashSet<>(facts.peers().keySet());
+    heard.addAll(strangers.nodes());
+    toAsk(facts.self(), own, heard, strangers.isRestored()).forEach(actions::askForStore);
+    if (!facts.started().isCurrent() || own.getIsRestored()) {
+      return;
+    } else if (strangers.wasRestored() && facts.supports(Feature.RESTORED_MARK)) {
+      // With the record in the ring file, a node knows of the restore before it meets a peer.
+      actions.write(RingCommand.newBuilder().setRestored(true).build());
+    } else if (hasNetwork) {
+      askForOrigin(own);
+    }
+  }
+
+  /** Shards know of a restore also if an earlier release has made it. One answer is enough. */
+  private void askForOrigin(RingState own) {
+    if (!hasNoBackup && !strangers.wasRestored()) {
+      actions.askShard(nextShard);
+      nextShard = (nextShard + 1) % own.getFounding().getShards();
+    }
+  }
+
+  void onShard(LoadStatus status) {
+    switch (status.getStage()) {
+      case RESTORED -> strangers.noteRestored();
+      case IN_USE -> hasNoBackup = true;
+      case EMPTY -> hasNoBackup = !strangers.awaitsRestore();
+      case LOADING, UNRECOGNIZED -> {}
+    }
+  }
+
+  /** Returns whether the store is known to have begun empty, as a second store has. */
+  boolean hasBegunEmpty() {
+    return hasNoBackup && !strangers.isRestored();
+  }
+
+  /** Takes the answer of a peer that was asked for its store. */
+  void onAnswer(Facts facts, NodeId peer, KnownStore other) {
+    if (checks(facts.self(), facts.store(), strangers.isRestored()).test(peer)) {
+      if (other.foundedMillis() != facts.store().getFoundedMillis()) {
+        actions.turnAway(peer, other);
+      }
+      onEvidence(facts, peer, other);
+    }
+  }
+
+  /** The evidence comes again and again, so it can wait for the store's origin to be known. */
+  void onEvidence(Facts facts, NodeId witness, KnownStore other) {
+    if (isWrong || !isSecondStore(facts.self(), facts.store(), witness, other)) {
+      return;
+    } else if (hasBegunEmpty()) {
+      isWrong = true;
+      actions.noteSecondStore(facts.store(), other);
+    } else {
+      askForOrigin(facts.store());
+    }
+  }
 
   /**
    * Returns the peers to ask now. A peer in the same store is asked once while it stays reachable,
@@ -44,7 +133,7 @@ final class StoreIdentity {
   }
 
   /** Returns a test for the peers whose store this node checks; see {@link #toAsk}. */
-  static Predicate<NodeId> checks(NodeId self, RingState own, boolean asksAll) {
+  private static Predicate<NodeId> checks(NodeId self, RingState own, boolean asksAll) {
     if (asksAll || !RingRecords.nodes(own.getFounding()).contains(self)) {
       return peer -> asksAll;
     }
@@ -91,24 +180,18 @@ final class StoreIdentity {
             .noneMatch(member -> !member.equals(self) && other.voters().contains(member));
   }
 
-  /** Returns whether two states belong to different stores. */
-  static boolean differs(RingState own, RingState other) {
-    return own.getFoundedMillis() != 0
-        && other.getFoundedMillis() != 0
-        && own.getFoundedMillis() != other.getFoundedMillis();
-  }
-
   /**
-   * Logs the conflict, and returns whether this node must stop: most of the ring group's voters
-   * that it knows belong to the other store. Otherwise the node that answered may have the wrong
-   * directory.
-   *
-   * @param isConfirmed whether {@code own} is beyond doubt: the ring group has confirmed it since
-   *     this node started, or the store was restored
+   * Takes the state of another store. This node must end if most of the ring group's voters that it
+   * knows belong to that store. Otherwise the node that answered may have the wrong directory. A
+   * store is beyond doubt if its ring group has answered in this run, or if it was restored.
    */
-  boolean mustStop(RingState own, RingState other, boolean isConfirmed) {
+  void onOtherStore(Facts facts, RingState other) {
+    RingState own = facts.store();
     boolean stops =
-        !isConfirmed && Majority.of(RingRecords.voters(own), RingRecords.voters(other)::contains);
+        !isWrong
+            && !facts.started().isCurrent()
+            && !strangers.isRestored()
+            && Majority.of(RingRecords.voters(own), RingRecords.voters(other)::contains);
     if (stops || !hasLogged) {
       LOG.error(
           "The troupe.data-dir of this node belongs to a store that was founded at {}, but {}"
@@ -121,6 +204,6 @@ final class StoreIdentity {
               : "They are ignored: check the data directories of this node and of those");
     }
     hasLogged = true;
-    return stops;
+    isWrong |= stops;
   }
 }

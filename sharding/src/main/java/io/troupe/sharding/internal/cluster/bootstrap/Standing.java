@@ -1,5 +1,6 @@
-package io.troupe.sharding.internal.cluster.ring;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
+import io.troupe.sharding.internal.cluster.ring.KnownStore;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,5 @@
-package io.troupe.sharding.internal.cluster.ring;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
-import com.typesafe.config.Config;
-import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.PeerFilter.Visitor;
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
@@ -11,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import org.apache.pekko.actor.Address;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,28 +46,17 @@ final class Newcomer {
       boolean isGuest,
       boolean willJoin,
       boolean mustBeFound) {
-    /** Those of a node that accepts all others. */
-    static final Settings OPEN = new Settings(Set.of(), List.of(), false, false, true);
-
-    static Settings read(Config config, Address self, boolean hasCluster) {
-      List<String> seeds = ConfigLists.strings(config, RingSettings.SEED_NODES);
-      Set<String> listed = new HashSet<>(seeds);
-      listed.addAll(ConfigLists.strings(config, "troupe.gateway.contact-points"));
-      listed.remove(self.toString());
-      List<NodeId> fellows = Restores.fellowFounders(config, self);
-      boolean isGuest = config.getString("troupe.node-id").isEmpty() && fellows.isEmpty();
-      boolean findsOthers = !listed.isEmpty() || (hasCluster && seeds.isEmpty());
-      boolean usesStore =
-          isGuest
-              || config
-                  .getString("pekko.persistence.journal.plugin")
-                  .startsWith("troupe.sharding.");
+    static Settings of(BootstrapSettings node, Instant now) {
+      List<NodeId> fellows = node.isFounder() ? node.founders() : List.of();
+      boolean isGuest = !node.hasNodeId() && !node.isFounder();
+      boolean findsOthers =
+          !node.listed().isEmpty() || (node.hasCluster() && node.seeds().isEmpty());
       return new Settings(
-          listed,
+          Set.copyOf(node.listed()),
           fellows,
           isGuest,
-          hasCluster && findsOthers && usesStore,
-          !findsOthers && (fellows.isEmpty() || !LocalNode.mayFound(config, Instant.now())));
+          node.hasCluster() && findsOthers && (isGuest || node.usesStore()),
+          !findsOthers && !(node.isFounder() && node.rule().allowsAt(now)));
     }
   }
 

@@ -1,13 +1,14 @@
-package io.troupe.sharding.internal.cluster.downing;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
-import io.troupe.sharding.internal.cluster.downing.Forming.Standing;
+import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Membership;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.AbstractActor;
 import org.apache.pekko.actor.Props;
+import org.apache.pekko.actor.typed.javadsl.Receive;
 
 /**
- * Tells other nodes the {@link Standing} of this node, also while its {@link JoinActor} is busy.
- * The answer is the text of the question, a space, and the name of the standing.
+ * Tells other nodes the {@link Membership} of this node, also while its bootstrap is busy. The
+ * answer is the text of the question, a space, and the name of the standing.
  *
  * <p>An actor that comes and goes could not show this. In untrusted mode, Artery keeps a path bound
  * to the first actor that it has found there.
@@ -15,16 +16,16 @@ import org.apache.pekko.actor.Props;
 final class StandingActor extends AbstractActor {
   static final String NAME = "standing";
 
-  private final Supplier<Standing> standing;
+  private final Supplier<Membership> standing;
 
-  private StandingActor(Supplier<Standing> standing) {
+  private StandingActor(Supplier<Membership> standing) {
     this.standing = standing;
   }
 
   /**
    * @param standing must be thread-safe, and must not block
    */
-  static Props props(Supplier<Standing> standing) {
+  static Props props(Supplier<Membership> standing) {
     return Props.create(StandingActor.class, () -> new StandingActor(standing))
         .withDispatcher("pekko.actor.internal-dispatcher");
   }

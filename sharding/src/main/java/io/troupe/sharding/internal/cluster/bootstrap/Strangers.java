@@ -1,7 +1,9 @@
-package io.troupe.sharding.internal.cluster.ring;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.ring.KnownStore;
+import io.troupe.sharding.internal.cluster.ring.RingRecords;
 import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.ring.Finding;
@@ -78,6 +80,14 @@ public final class Strangers implements PeerFilter {
     this.onRestored = onRestored;
   }
 
+  static Strangers of(BootstrapSettings node, Instant now, Runnable onRestored) {
+    return new Strangers(
+        node.rule().awaitsRestore(),
+        node.foundsForRestore(now) ? node.founders() : List.of(),
+        Newcomer.Settings.of(node, now),
+        onRestored);
+  }
+
   /** Call it before the node meets others. */
   synchronized void connect(
       Predicate<NodeId> isReachable, LongSupplier nanoTime, LongSupplier timeOfDay) {
@@ -91,7 +101,7 @@ public final class Strangers implements PeerFilter {
     onEvidence = listener;
   }
 
-  synchronized void onState(RingState known) {
+  public synchronized void onState(RingState known) {
     state = known;
     members = Set.copyOf(RingRecords.nodes(known.getMembersList()));
     reachedMillis.keySet().retainAll(members);
@@ -101,7 +111,7 @@ public final class Strangers implements PeerFilter {
   }
 
   /** Notes that the data of this node's store has come from a backup or an export. */
-  synchronized void noteRestored() {
+  public synchronized void noteRestored() {
     if (!wasRestored) {
       wasRestored = true;
       onRestored.run();

@@ -1,10 +1,11 @@
-package io.troupe.sharding.internal.cluster.ring;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.ring.KeySpace;
-import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.internal.cluster.ring.KnownStore;
+import io.troupe.sharding.internal.proto.ring.Founding;
+import io.troupe.sharding.internal.proto.ring.Member;
 import io.troupe.sharding.internal.proto.ring.RingState;
 import io.troupe.sharding.internal.proto.ring.Table;
 import java.io.IOException;
@@ -20,10 +21,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoreIdentityTest {
   private static final NodeId A = new NodeId("a");
 
-  private final StoreIdentity identity = new StoreIdentity();
+  private final StoreIdentity identity = new StoreIdentity(true, null, null);
 
   private static List<NodeId> ids(String letters) {
     return letters.chars().mapToObj(letter -> new NodeId(Character.toString(letter))).toList();
+  }
+
+  private static List<Member> members(String letters) {
+    return ids(letters).stream()
+        .map(it -> Member.newBuilder().setNode(it.value()).build())
+        .toList();
   }
 
   private static RingState store(long founded, String founders, String voters) {
@@ -31,12 +38,9 @@ class StoreIdentityTest {
         RingState.newBuilder()
             .setFoundedMillis(founded)
             .setTable(Table.getDefaultInstance())
-            .setFounding(
-                RingRecords.founding(
-                    ids(founders).stream().map(RingMember::of).toList(), KeySpace.of(2), 3));
-    ids(voters)
-        .forEach(
-            it -> state.addKeepers(it.value()).addMembers(RingRecords.record(RingMember.of(it))));
+            .setFounding(Founding.newBuilder().addAllMembers(members(founders)));
+    ids(voters).forEach(it -> state.addKeepers(it.value()));
+    state.addAllMembers(members(voters));
     return state.build();
   }
 

@@ -1,9 +1,11 @@
-package io.troupe.sharding.internal.cluster.ring;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.actors.spi.PeerFilter.Visitor;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.ring.KnownStore;
+import io.troupe.sharding.internal.cluster.ring.RingStates;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.ring.Member;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
@@ -15,9 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,16 +27,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StrangersTest {
   private static final List<NodeId> FOUNDERS = Stream.of("a", "b", "c").map(NodeId::new).toList();
 
+  private static final Newcomer.Settings OPEN =
+      new Newcomer.Settings(Set.of(), List.of(), false, false, true);
+
   private List<String> reachable = List.of("a", "c");
   private long nowNanos;
 
   private Strangers node(long founded, boolean isRestored) {
-    return in(
-        new Strangers(false, List.of(), Newcomer.Settings.OPEN, () -> {}), founded, isRestored);
+    return in(new Strangers(false, List.of(), OPEN, () -> {}), founded, isRestored);
   }
 
   private Strangers founderOfRestore() {
-    return new Strangers(true, FOUNDERS, Newcomer.Settings.OPEN, () -> {});
+    return new Strangers(true, FOUNDERS, OPEN, () -> {});
   }
 
   private Strangers in(Strangers node, long founded, boolean isRestored) {
@@ -188,25 +190,16 @@ class StrangersTest {
   void only_a_shard_without_a_backup_shows_that_a_store_may_be_a_second_one(
       LoadStatus.Stage stage, boolean mayBeSecond) {
     LoadStatus status = LoadStatus.newBuilder().setStage(stage).build();
-    Origin origin =
-        new Origin(
-            node(20, false),
-            shard ->
-                Optional.of(
-                    shard == 0
-                        ? new CompletableFuture<>()
-                        : CompletableFuture.completedFuture(status)));
-
-    origin.ask(2);
-    assertThat(origin.hasBegunEmpty()).as("a silent shard").isFalse();
-    origin.ask(2);
-    assertThat(origin.hasBegunEmpty()).isEqualTo(mayBeSecond);
+    StoreIdentity identity = new StoreIdentity(true, node(20, false), null);
+    assertThat(identity.hasBegunEmpty()).as("a silent shard").isFalse();
+    identity.onShard(status);
+    assertThat(identity.hasBegunEmpty()).isEqualTo(mayBeSecond);
   }
 
   @Test
   void a_restore_has_the_bytes_of_level_5() {
     RingCommand command = RingCommand.newBuilder().setRestored(true).build();
-    RingState state = new RingMachine(changed -> {}).apply(command, 1);
+    RingState state = RingStates.after(command);
     Strangers node = node(1_800_000_000_000L, true);
 
     assertThat(Path.of("src/test/resources/golden/restored-level-5.txt"))

@@ -1,6 +1,7 @@
-package io.troupe.sharding.internal.cluster.downing;
+package io.troupe.sharding.internal.cluster.bootstrap;
 
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.internal.cluster.bootstrap.PekkoAccess.Membership;
 import io.troupe.sharding.internal.cluster.ring.LocalNode;
 import io.troupe.sharding.internal.common.Majority;
 import java.util.Collection;
@@ -50,17 +51,7 @@ final class Forming {
    */
   record Listed(Set<String> addresses, boolean isComplete) {}
 
-  /**
-   * The place of a node. The names are sent to other nodes. A node of an earlier release is never a
-   * candidate.
-   */
-  enum Standing {
-    OUTSIDE,
-    CANDIDATE,
-    MEMBER
-  }
-
-  private record Answer(Standing standing, long asked, long received) {}
+  private record Answer(Membership membership, long asked, long received) {}
 
   private final String ownAddress;
   private final long roundsToWait;
@@ -89,25 +80,25 @@ final class Forming {
   /**
    * @param asked the round of the question
    */
-  void onAnswer(String address, long asked, Standing standing) {
+  void onAnswer(String address, long asked, Membership membership) {
     Answer earlier = answers.get(address);
     if (earlier == null) {
       lastNewcomer = round;
     }
     // Answers take different numbers of messages, and so can overtake each other.
     if (earlier == null || asked >= earlier.asked()) {
-      answers.put(address, new Answer(standing, asked, round));
+      answers.put(address, new Answer(membership, asked, round));
     }
   }
 
   /** Returns the addresses that have just answered as members, sorted. */
   List<String> members() {
-    return addressesOf(Standing.MEMBER);
+    return addressesOf(Membership.MEMBER);
   }
 
-  private List<String> addressesOf(Standing standing) {
+  private List<String> addressesOf(Membership membership) {
     return answers.entrySet().stream()
-        .filter(answer -> answer.getValue().standing() == standing)
+        .filter(answer -> answer.getValue().membership() == membership)
         .map(Map.Entry::getKey)
         .sorted()
         .toList();
@@ -121,7 +112,7 @@ final class Forming {
    */
   boolean decide(Nodes known, boolean isFirst, boolean leads) {
     boolean hasMembers = !members().isEmpty();
-    List<String> rivals = addressesOf(Standing.CANDIDATE);
+    List<String> rivals = addressesOf(Membership.CANDIDATE);
     boolean givesWay = rivals.stream().anyMatch(rival -> rival.compareTo(ownAddress) < 0);
     if (hasMembers || givesWay || !isFirst || !areAllOutside(known)) {
       lastNotFirstOfAll = round;
@@ -166,7 +157,7 @@ final class Forming {
     return answers.entrySet().stream()
         .filter(
             answer ->
-                answer.getValue().standing() != Standing.MEMBER
+                answer.getValue().membership() != Membership.MEMBER
                     && answer.getValue().asked() > earlierRound)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());

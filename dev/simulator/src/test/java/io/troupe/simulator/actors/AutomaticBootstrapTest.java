@@ -1,0 +1,143 @@
+package io.troupe.simulator.actors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Without a command, a node founds no store if there may be one already. */
+@Tag("ci")
+class AutomaticBootstrapTest extends BootstrapSteps {
+  private static final String FAR = "troupe.sharding.may-found-until = \"3000-01-01T00:00:00Z\"\n";
+  private static final String NO_CONTACTS = "troupe.gateway.contact-points = []\n";
+
+  @ParameterizedTest
+  @ValueSource(strings = {SEEDS, DISCOVERY})
+  @OwnWorld
+  void a_first_start_and_a_restart_without_one_node_each_form_one_cluster(String finding) {
+    run(
+        3,
+        finding,
+        () -> {
+          awaitHolders(3);
+          awaitOneCluster();
+          requireRefused(world.admin(0).init(), "has a store already");
+          all().forEach(world::kill);
+          world.node(2).restart();
+          world.pass(Duration.ofSeconds(50));
+          assertThat(world.pekko().clusters()).containsValue(0);
+          assertThat(world.problemsAt(2).toString()).contains("is in no Pekko Cluster yet");
+          assertThat(world.admin(2).readiness().reasons().toString()).contains("Start a majority");
+
+          world.node(1).restart();
+          awaitOneCluster();
+          requireWrites();
+          assertThat(world.problemsAt(2).toString()).doesNotContain("Pekko Cluster");
+        });
+  }
+
+  @ParameterizedTest(name = "{1}")
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "troupe.sharding.may-found = off | may-found is off",
+        "troupe.sharding.may-found-until = \"2000-01-01T00:00:00Z\" | has passed",
+        "troupe.raft.begin-groups = off | begin-groups is off",
+        SEEDS_IN_A_LINE + " | is the only founder, and has not heard from",
+        "pekko.cluster.seed-nodes = [" + N2 + "] | has not joined",
+        "pekko.cluster.seed-nodes = [] | set troupe.sharding.may-found-until",
+        "troupe.gateway.contact-points = [] | list all nodes in troupe.gateway.contact-points",
+        "troupe.sharding.may-found-until = \"3000-01-01T00:00:00Z\" | start Troupe on"
+            + " [pekko://simulated@n2",
+        "troupe.sharding.founding-nodes = [n2] | is none of the founding nodes [n2]"
+      })
+  @OwnWorld
+  void a_lone_node_says_what_it_waits_for(String setting, String reason) {
+    run(
+        3,
+        SOLE_FOUNDER,
+        () -> {
+          loseAll();
+          startEmpty(0, setting);
+          world.pass(Duration.ofSeconds(12));
+          requireWaits(0, reason);
+          requireRefused(world.admin(0).init(), "does not wait for a command");
+        });
+  }
+
+  private static final String SEEDS_IN_A_LINE =
+      "pekko.cluster.seed-nodes = [" + N1 + ", " + N2 + "]";
+
+  @Test
+  @Given(settings = SOLE_FOUNDER + SEEDS)
+  void a_sole_founder_founds_when_its_seed_nodes_have_answered_or_it_has_a_time() {
+    loseAll();
+    world.node(0).restart();
+    world.pass(A_WHILE);
+    requireWaits(0, "has not heard from");
+    world.all().forEach(ActorNode::restart);
+    requireWritesOnceFounded();
+
+    loseAll();
+    startEmpty(0, FAR);
+    requireWritesOnceFounded();
+  }
+
+  @Test
+  @Given(settings = "troupe.sharding.founding-nodes = [n1, n2]")
+  void founders_that_have_not_joined_need_each_contact_point_to_have_no_store() {
+    loseAll();
+    world.node(0).restart();
+    world.pass(Duration.ofSeconds(10));
+    requireWaits(0, "start Troupe on [n2, ");
+    world.node(1).restart();
+    world.pass(Duration.ofSeconds(10));
+    requireWaits(0, "start Troupe on [pekko://simulated@n3:1]");
+    world.node(2).restart();
+    requireWritesOnceFounded();
+    assertThat(world.pekko().clusters().values()).containsOnly(0);
+  }
+
+  @Test
+  @Given(settings = SOLE_FOUNDER + SEEDS)
+  void a_sole_founder_that_has_lost_its_disk_founds_nothing_beside_its_store() {
+    awaitGrowth();
+    all().forEach(world::kill);
+    world.node(2).restart();
+    startEmpty(0, FAR);
+    world.pass(A_WHILE);
+    requireWaits(0, "n3:1 has a store already");
+  }
+
+  @Test
+  @Given(settings = SOLE_FOUNDER + SEEDS)
+  void a_sole_founder_that_knows_no_other_node_ends_its_second_store_when_they_find_it() {
+    awaitGrowth();
+    all().forEach(world::kill);
+    world.pass(Duration.ofSeconds(1));
+    world.forgetTerms();
+    startEmpty(0, NO_CONTACTS + "pekko.cluster.seed-nodes = [" + N1 + "]");
+    world.get(write(0, "of the second store"));
+
+    world.all().forEach(ActorNode::restart);
+    world.await("the second store goes on", world.store(0).bootstrap()::isSecondStore);
+    world.kill(0);
+  }
+
+  /** Health then has one finding, which names the key that would keep the store safe. */
+  private void awaitGrowth() {
+    world.await("the store has not grown", () -> world.problemsAt(0).toString().contains("bootstrap = command"));
+    world.pass(A_WHILE);
+    assertThat(placement().nodes()).hasSize(3);
+    assertThat(placement().moves()).isEmpty();
+  }
+
+  private void requireWritesOnceFounded() {
+    world.get(world.store(0).shards().placed());
+    requireWrites();
+  }
+}

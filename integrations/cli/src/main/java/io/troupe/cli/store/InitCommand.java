@@ -1,0 +1,41 @@
+package io.troupe.cli.store;
+
+import io.troupe.cli.client.ConnectionOptions;
+import io.troupe.cli.client.NodeClient;
+import io.troupe.cli.client.Request;
+import io.troupe.cli.console.CommandFailure;
+import io.troupe.cli.console.ExitCode;
+import io.troupe.cli.console.Printer;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+
+/** {@code troupe init}. */
+@Command(
+    name = "init",
+    mixinStandardHelpOptions = true,
+    description = {
+      "Begin a new, empty store.",
+      "",
+      "Nodes with troupe.sharding.bootstrap = command wait for this. Start all founding nodes, and"
+          + " run it once, at any node. It is refused if a node has a store.",
+      "",
+      "Do not run it in each deployment: it would begin an empty store when the volumes are not"
+          + " mounted. After a loss of all disks, use `troupe backup restore` in its place."
+    })
+public class InitCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec = CommandSpec.create();
+  @Mixin private ConnectionOptions connection = new ConnectionOptions();
+
+  @Override
+  public Integer call() throws CommandFailure {
+    NodeClient client = connection.client();
+    try (Printer out = new Printer(spec)) {
+      client.send(Request.post("/init"));
+      out.done("the store has begun. Now follow `troupe status`");
+    }
+    return ExitCode.OK;
+  }
+}
