@@ -88,9 +88,6 @@ spec:
             - { name: MANAGEMENT_BIND, value: 0.0.0.0 }
             - { name: DATA_DIR, value: /data/troupe }
             - { name: TOKEN_FILE, value: /secrets/token }
-            # Pods with empty volumes found a store only until this time.
-            - name: MAY_FOUND_UNTIL
-              valueFrom: { configMapKeyRef: { name: bank-first-start, key: until, optional: true } }
             # After SIGTERM, a pod serves for up to this time while its stop would cost a shard its majority.
             - { name: LEAVE_TIMEOUT, value: 1h }
             # For the operator's command.

@@ -35,7 +35,6 @@ class KubernetesTest extends Stories {
     stopClients();
     api.kubectl("scale statefulset/bank --replicas=0");
     await("the end of all pods", () -> api.get(ControlPlane.PODS).path("items").isEmpty());
-    api.kubectl("delete configmap bank-first-start");
     api.kubectl("scale statefulset/bank --replicas=3");
     awaitSettled(3);
   }
@@ -53,6 +52,7 @@ class KubernetesTest extends Stories {
     assertTrue(api.get(ControlPlane.PODS).toString().contains("match pod anti-affinity rules"));
 
     machines.add(1);
+    beginStore();
     awaitSettled(3);
     assertOrderly(3);
   }
@@ -252,6 +252,7 @@ class KubernetesTest extends Stories {
     createTlsSecrets();
     machines.add(3);
     api.kubectl("apply -k kubernetes");
+    beginStore();
     awaitSettled(3);
     assertEquals(List.of("HTTPS", "HTTPS", "HTTPS"), pod("bank-0").findValuesAsText("scheme"));
     assertTlsBetweenNodes();

@@ -40,8 +40,6 @@ abstract class Stories {
     machines = new Machines(programs, api);
     machines.addVolumes(5);
     api.kubectl("create secret generic bank-management --from-literal=token=" + UUID.randomUUID());
-    Instant until = Instant.now().plus(Duration.ofHours(1));
-    api.kubectl("create configmap bank-first-start --from-literal=until=" + until);
   }
 
   @AfterEach
@@ -60,7 +58,23 @@ abstract class Stories {
   void applyOn(int machineCount) throws Exception {
     machines.add(machineCount);
     api.kubectl("apply -f kubernetes/bank.yaml");
+    beginStore();
     awaitSettled(3);
+  }
+
+  /** Runs the command of the manual, once all three pods wait for it. */
+  void beginStore() throws Exception {
+    awaitWaitingPods();
+    worker("bank-0").exec("troupe init");
+  }
+
+  void awaitWaitingPods() throws Exception {
+    await("three pods", () -> running().size() == 3);
+    for (PodWorker pod : running()) {
+      await(pod.name() + " to wait", () -> Files.readString(log(pod)).contains("run `troupe init`"));
+      assertTrue(pod.get("/alive").isPresent());
+      assertTrue(pod.get("/ready").isEmpty());
+    }
   }
 
   /** Waits until so many pods are up to date and ready, share all shards, and serve. */

@@ -130,7 +130,9 @@ class AutomaticBootstrapTest extends BootstrapSteps {
 
   /** Health then has one finding, which names the key that would keep the store safe. */
   private void awaitGrowth() {
-    world.await("the store has not grown", () -> world.problemsAt(0).toString().contains("bootstrap = command"));
+    world.await(
+        "the store has not grown",
+        () -> world.problemsAt(0).toString().contains("bootstrap = command"));
     world.pass(A_WHILE);
     assertThat(placement().nodes()).hasSize(3);
     assertThat(placement().moves()).isEmpty();

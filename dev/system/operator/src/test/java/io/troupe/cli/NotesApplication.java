@@ -72,6 +72,12 @@ final class NotesApplication implements AutoCloseable {
             .startUnready());
   }
 
+  /** Starts it with a configuration by which only a command begins a store. */
+  static NotesApplication awaitingCommand(Path data, Path locations) {
+    return new NotesApplication(
+        describe(data, locations).settings("troupe.sharding.bootstrap = command").startUnready());
+  }
+
   private static Rig.Builder describe(Path data, Path locations) {
     return Rig.of(1, data)
         .settings(

@@ -1,5 +1,6 @@
 package io.troupe.sharding.history;
 
+import io.troupe.persistence.Directories;
 import io.troupe.testkit.multijvm.JvmGroup;
 import io.troupe.testkit.multijvm.JvmProcess;
 import io.troupe.testkit.multijvm.JvmSpec;
@@ -247,6 +248,22 @@ final class HistoryNodes implements AutoCloseable {
         }
       }
     }
+  }
+
+  /** Replaces a node's machine and disk, and waits as a platform does: until the node is ready. */
+  void replaceMachine(String node) throws IOException {
+    stop(node);
+    Directories.deleteAll(directory.resolve(node));
+    Path ready = directory.resolve(node + NodeMain.READY);
+    Files.deleteIfExists(ready);
+    start(List.of(node));
+    Waiting.until(
+        node + " is ready",
+        PATIENCE,
+        () -> {
+          jvms.member(node).requireAlive();
+          return Optional.of(ready).filter(Files::exists);
+        });
   }
 
   /** Waits until the health of each node that runs has these words. */

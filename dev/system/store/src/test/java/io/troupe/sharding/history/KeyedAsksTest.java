@@ -109,6 +109,32 @@ class KeyedAsksTest {
     }
   }
 
+  @Test
+  @Tag("soak")
+  void all_machines_are_replaced_in_turn_without_a_command_or_a_failed_ask() throws IOException {
+    System.out.println("seed " + seed + "; the logs are in " + directory);
+    String settings = SETTINGS + "history.clients = 2, troupe.sharding.bootstrap = command";
+    try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, settings)) {
+      Notebooks notebooks = new Notebooks(directory);
+      nodes.say(NodeMain.INIT + "node-2");
+      nodes.start(HistoryNodes.FOUNDERS);
+      notebooks.awaitWrites(nodes.jvms());
+      nodes.awaitHealthy();
+
+      for (String node : HistoryNodes.FOUNDERS) {
+        nodes.replaceMachine(node);
+      }
+      notebooks.awaitWrites(nodes.jvms());
+      nodes.awaitHealthy();
+      nodes.end();
+
+      assertThat(new FailedAsks(directory).all()).filteredOn(Failure::hasKey).isEmpty();
+      Findings findings = new Findings(notebooks.all(), List.of());
+      findings.assertLinearizable(directory);
+      assertThat(findings.entitiesWithTooManyVersions()).isEmpty();
+    }
+  }
+
   /**
    * Every other fault is a kill. The next one waits until the clients of all nodes have written.
    */

@@ -50,6 +50,12 @@ final class NodeMain {
    */
   static final String PROBLEMS = ".problems";
 
+  /** A file that a node writes when it is ready, and the file is missing. */
+  static final String READY = ".ready";
+
+  /** Before a node's name: that node is to begin the store. It deletes the file when it has. */
+  static final String INIT = "init-";
+
   /** Before a node's name: that node is to be drained. */
   static final String DRAIN = "drain-";
 
@@ -87,6 +93,10 @@ final class NodeMain {
         new Questions(sharding, new Notebook(directory, life), life, hasKeys ? failed : null);
     List<Thread> threads = new ArrayList<>();
     threads.add(new Thread(() -> follow(system, node, directory, isOver), "placement"));
+    if (Files.exists(directory.resolve(INIT + node))) {
+      beginStore(system);
+      Files.delete(directory.resolve(INIT + node));
+    }
     if (hasKeys) {
       PlainReads plain = new PlainReads(sharding, failed);
       plain.awaitAllEntities();
@@ -127,6 +137,14 @@ final class NodeMain {
     Files.createFile(directory.resolve(node + DONE));
   }
 
+  /** The command is refused until all founders run. */
+  private static void beginStore(ActorSystem<?> system) {
+    Waiting.until(
+        "the store begins",
+        () -> ShardingAdmin.get(system).init().toCompletableFuture().join(),
+        AdminResult.Done.class::isInstance);
+  }
+
   /** Writes down who holds shards, and has this node drained if it is asked for. */
   private static void follow(
       ActorSystem<?> system, String node, Path directory, BooleanSupplier isOver) {
@@ -147,6 +165,10 @@ final class NodeMain {
             .health()
             .now()
             .ifPresent(health -> write(problems, String.join("\n", health.problems())));
+      }
+      Path ready = directory.resolve(node + READY);
+      if (!Files.exists(ready) && ShardingAdmin.get(system).readiness().isYes()) {
+        write(ready, "");
       }
       if (!isDraining && Files.exists(directory.resolve(DRAIN + node))) {
         isDraining =

@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.cluster.ring.FoundingRule;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.node.RestoreGate;
 import io.troupe.sharding.internal.proto.backup.Manifest;
@@ -41,9 +42,8 @@ public final class Restore {
   private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
 
   private static final String START_AGAIN =
-      "start a new cluster, with empty data directories and "
-          + RestoreGate.KEY
-          + " = on on all nodes";
+      "start a new cluster, with empty data directories and %s on all nodes (or else %s = on), and restore in the place of `troupe init`"
+          .formatted(FoundingRule.BY_COMMAND, RestoreGate.KEY);
 
   private final Destination destination;
   private final Catalog catalog;
