@@ -64,7 +64,7 @@ class FoundingTest {
       cluster.startUnready("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
-          LoggingTestKit.warn("has a store already")
+          LoggingTestKit.warn(cluster.address("node-1") + " has a store already")
               .withCheckExcess(false)
               .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-2")));
 
@@ -86,7 +86,7 @@ class FoundingTest {
       cluster.startUnready("node-2", "troupe.sharding.founding-nodes = [node-2]");
 
       StoreNode second =
-          LoggingTestKit.warn("has a store already")
+          LoggingTestKit.warn(cluster.address("node-1") + " has a store already")
               .withCheckExcess(false)
               .expect(cluster.system("node-1"), () -> StoreNode.get(cluster.system("node-2")));
 

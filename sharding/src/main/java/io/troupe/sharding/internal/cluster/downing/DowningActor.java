@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.downing;
 import io.troupe.actors.spi.Feature;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.bootstrap.LocalBootstrap;
+import io.troupe.sharding.internal.cluster.bootstrap.Strangers;
 import io.troupe.sharding.internal.common.RemoteActors;
 import io.troupe.sharding.internal.pekko.Singletons;
 import io.troupe.sharding.internal.pekko.UnreachableMembers;
@@ -207,9 +208,8 @@ public final class DowningActor extends AbstractActorWithTimers {
   }
 
   private void onReport(byte[] bytes) {
-    if (LocalBootstrap.get(getContext().getSystem())
-        .strangers()
-        .ignores(getSender().path().address().toString())) {
+    Strangers strangers = LocalBootstrap.get(getContext().getSystem()).strangers();
+    if (strangers.ignores(getSender().path().address().toString())) {
       return;
     }
     try {
