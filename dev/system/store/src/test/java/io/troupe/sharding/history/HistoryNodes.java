@@ -250,9 +250,12 @@ final class HistoryNodes implements AutoCloseable {
     }
   }
 
-  /** Replaces a node's machine and disk, and waits as a platform does: until the node is ready. */
+  /**
+   * Kills a node with its clients, starts it empty, and waits as a platform does: until the node is
+   * ready.
+   */
   void replaceMachine(String node) throws IOException {
-    stop(node);
+    lose(node);
     Directories.deleteAll(directory.resolve(node));
     Path ready = directory.resolve(node + NodeMain.READY);
     Files.deleteIfExists(ready);

@@ -113,7 +113,10 @@ class KeyedAsksTest {
   @Tag("soak")
   void all_machines_are_replaced_in_turn_without_a_command_or_a_failed_ask() throws IOException {
     System.out.println("seed " + seed + "; the logs are in " + directory);
-    String settings = SETTINGS + "history.clients = 2, troupe.sharding.bootstrap = command";
+    String settings =
+        SETTINGS
+            + "history.clients = 1, troupe.sharding { bootstrap = command, replace-lost-disk-after"
+            + " = 10s }";
     try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, settings)) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.say(NodeMain.INIT + "node-2");
