@@ -55,7 +55,7 @@ public final class DeliveryRoutes {
     // Answers `{deliveries[], more, next, silentShards[]}`: the stuck [sends and
     // timers](#sends-and-timers) of the whole store.
     router.get("/troupe/deliveries", Access.DATA, call -> list(call, false));
-    // Takes and answers the same, also for those that are young or not yet due.
+    // As `GET /troupe/deliveries`, also for those that are young or not yet due.
     router.get("/troupe/deliveries/all", Access.DATA, call -> list(call, true));
     // Takes `{type, id, number}`. Answers `{persistenceId, number}`, once the send or timer is
     // dropped; 409 if it does not wait.
@@ -65,15 +65,15 @@ public final class DeliveryRoutes {
     // was.
     router.post("/troupe/deliveries/drop-many", this::dropMany);
     // Takes `{kind}` or `{all: true}`. Answers `{kind, paused}`, once all shards have the pause;
-    // 409
-    // for an unknown kind.
+    // 409 for an unknown kind.
     router.post("/troupe/calls/pause", call -> pause(call, true));
-    // Takes and answers the same, and ends the pause.
+    // Ends a pause. Takes and answers the same as `/troupe/calls/pause`.
     router.post("/troupe/calls/resume", call -> pause(call, false));
     // Takes `{deliveries[]}`, up to 250 of `{persistenceId, number}`. Answers `{calls[]}`, with
     // those that are due now; 409 if none is.
     router.post("/troupe/calls/retry", call -> steer(call, ShardingAdmin::retryCalls));
-    // Takes the same. Answers `{calls[]}`, with those that are given up now; 409 if none is.
+    // Takes `{deliveries[]}`, as `/troupe/calls/retry` does. Answers `{calls[]}`, with those that
+    // are given up now; 409 if none is.
     router.post("/troupe/calls/fail", call -> steer(call, ShardingAdmin::failCalls));
   }
 
