@@ -1,5 +1,6 @@
 package io.troupe.actors.internal.common;
 
+import io.troupe.persistence.JournalException;
 import io.troupe.protocols.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -232,8 +233,10 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
         LOG.error(what);
       } else {
         what += " (" + cause + ")";
-        boolean isBroken = cause instanceof BrokenReplicaException;
-        String advice = isBroken ? "" : ". Nothing is lost; fix the cause and restart the node.";
+        boolean mayHaveLostData =
+            cause instanceof BrokenReplicaException || cause instanceof JournalException.Damaged;
+        String advice =
+            mayHaveLostData ? "" : ". Nothing is lost; fix the cause and restart the node.";
         LOG.error("{}{}", what, advice, cause);
       }
       supervised.child.failed(what, cause);

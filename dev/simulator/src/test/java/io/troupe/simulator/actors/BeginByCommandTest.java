@@ -25,6 +25,11 @@ class BeginByCommandTest extends BootstrapSteps {
   void the_nodes_wait_for_the_command_and_refuse_a_second_one() {
     all().forEach(node -> requireWaits(node, "run `troupe init`"));
     CompletionStage<?> early = write(2, "anna");
+    CompletableFuture<AdminResult<Placement>> drain =
+        world.admin(0).drain(world.nodes().get(2)).toCompletableFuture();
+    world.pass(Duration.ofSeconds(1));
+    assertThat(drain).as("a job that needs a store").isDone();
+    requireRefused(drain, "run `troupe init`");
 
     assertThat(requireDone(world.admin(1).init()).nodes()).hasSize(3);
 
@@ -109,9 +114,37 @@ class BeginByCommandTest extends BootstrapSteps {
     world.pass(Duration.ofSeconds(5));
     requireWaits(0, "waits for that of the node at pekko://simulated@n3:1");
     requireRefused(world.admin(0).init(), "n3:1 has a store already");
-
+    world.pass(A_WHILE);
+    assertThat(world.problemsAt(2).toString())
+        .contains("the volumes of the empty nodes are mounted");
     mount(1);
     assertThat(world.get(read(1, "anna"))).isTrue();
+  }
+
+  @Test
+  @Tag("ci")
+  @Given(nodes = 4)
+  void founders_that_a_node_of_their_store_looks_for_do_not_advise_the_command() {
+    requireDone(world.admin(0).init());
+    awaitHolders(4);
+    Stream.of(0, 1, 2).forEach(world::kill);
+    Stream.of(0, 1, 2)
+        .forEach(
+            node ->
+                startEmpty(
+                    node,
+                    "troupe.gateway.contact-points = [], pekko.cluster.seed-nodes = ["
+                        + N1
+                        + ", "
+                        + N2
+                        + "]"));
+
+    world.pass(Duration.ofSeconds(10));
+
+    assertThat(world.admin(0).readiness().reasons().toString())
+        .contains("n4:1")
+        .doesNotContain("troupe init");
+    requireRefused(world.admin(0).init(), "n4:1 has a store already");
   }
 
   @Test

@@ -214,8 +214,8 @@ public final class JobRunner {
   }
 
   private CompletionStage<Shards> whenPlaced() {
-    return placed.isDone()
-        ? placed
+    return placed.isDone() || bootstrap.isIdle()
+        ? CompletableFuture.completedStage(placedOrRefuse())
         : steps.atMost(MAX_PLACEMENT_WAIT, placed).thenApply(waited -> placedOrRefuse());
   }
 

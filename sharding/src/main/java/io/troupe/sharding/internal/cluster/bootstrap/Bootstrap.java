@@ -279,8 +279,16 @@ final class Bootstrap {
         : Optional.empty();
   }
 
+  boolean hasCommand() {
+    return command != null;
+  }
+
   /** Returns what the node waits for, and what an operator can do; empty if it does not wait. */
   Optional<String> waitsFor() {
+    if (command != null) {
+      // Most objections pass within a moment. One that lasts is the command's result.
+      return Optional.of("a command is beginning a store: wait for its result");
+    }
     return switch (state) {
       case STARTING, RUNNING, ENDED -> Optional.empty();
       case SEEKING_STORE, AWAITING_COMMAND -> Optional.of(check.whyNoStore(facts));

@@ -77,7 +77,7 @@ final class BootstrapActor extends AbstractActorWithTimers {
     }
     log(
         now.now(),
-        machine.waitsFor().filter(any -> !now.store().hasFounding()),
+        machine.waitsFor().filter(any -> !now.store().hasFounding() && !machine.hasCommand()),
         machine.join().waitsFor(now));
   }
 

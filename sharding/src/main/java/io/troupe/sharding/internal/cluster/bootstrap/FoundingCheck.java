@@ -193,16 +193,19 @@ final class FoundingCheck {
 
   /** A founder cannot tell its own lost disk from an address that it has inherited. */
   private Optional<String> soughtByStore() {
+    String fix =
+        settings.rule().isByCommand()
+            ? "Check that this node's volume is mounted. If its disk is lost, add that address to %s, unless that node is a front end. To give that store up, stop that node. If it is of another deployment, start this node at another address"
+                .formatted(BootstrapSettings.CONTACT_POINTS)
+            : "If it is of another deployment, start this node at another address. If this node has"
+                + " lost its disk, "
+                + SecondStore.REMEDY;
     return strangers.deferred().stream()
         .findFirst()
         .map(
             address ->
-                "the node at %s has a store already, and looks for a node at this address. If it is of another deployment, start this node at another address. If this node has lost its disk, %s"
-                    .formatted(
-                        address,
-                        settings.rule().isByCommand()
-                            ? "add that address to " + BootstrapSettings.CONTACT_POINTS
-                            : SecondStore.REMEDY));
+                "the node at %s has a store already, and looks for a node at this address. %s"
+                    .formatted(address, fix));
   }
 
   /** A restore follows a loss, so it does not wait for silent nodes other than the founders. */
@@ -328,6 +331,7 @@ final class FoundingCheck {
             address ->
                 "this node has no store yet, and waits for that of the node at %s, which takes it in once most of its nodes run with their data. Check troupe.data-dir, and follow `troupe status` at that node"
                     .formatted(address))
+        .or(() -> soughtByStore().filter(any -> ring.rule().isByCommand()))
         .orElseGet(
             () ->
                 facts.started().isFounder() || ring.rule().isByCommand()

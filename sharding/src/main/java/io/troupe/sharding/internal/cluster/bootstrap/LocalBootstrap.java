@@ -282,6 +282,11 @@ public final class LocalBootstrap implements Extension {
         && !facts().store().hasFounding();
   }
 
+  /** Returns whether this node has looked for a store, and now only waits for a command. */
+  public boolean isIdle() {
+    return state == Bootstrap.State.AWAITING_COMMAND;
+  }
+
   /**
    * Begins a store, if no node has one and all founders wait for this. Call it once the store has
    * started on this node. The result is done when the ring group has placed the shards.

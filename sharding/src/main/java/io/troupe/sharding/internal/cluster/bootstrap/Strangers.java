@@ -48,6 +48,7 @@ public final class Strangers implements PeerFilter {
   private final List<NodeId> foundersOfRestore;
   private final Runnable onRestored;
   private final Newcomer newcomer;
+  private final boolean isGuest;
 
   /** The time of day at which each member of the store was last reachable. */
   private final Map<NodeId, Long> reachedMillis = new HashMap<>();
@@ -75,6 +76,7 @@ public final class Strangers implements PeerFilter {
       Newcomer.Settings ofNewcomer,
       Runnable onRestored) {
     this.newcomer = new Newcomer(ofNewcomer);
+    this.isGuest = ofNewcomer.isGuest();
     this.awaitsRestore = awaitsRestore;
     this.foundersOfRestore = foundersOfRestore;
     this.onRestored = onRestored;
@@ -282,6 +284,12 @@ public final class Strangers implements PeerFilter {
               + " is turned away: its cluster and this one run on copies of the same disks, so one"
               + " is a clone",
           "stop the clone, or give it a network of its own. Change no disk of the original");
+    } else if (isReplacedBy(theirs) && isGuest) {
+      return FindingCode.FOREIGN_NODE.of(
+          "this node cannot join %s, which %s. It has worked for the store that was founded at %s"
+              .formatted(node, tell(theirs), Instant.ofEpochMilli(state.getFoundedMillis())),
+          "if that node was started by mistake, stop it. If its store replaces the earlier one,"
+              + " restart this node");
     } else if (isReplacedBy(theirs)) {
       return FindingCode.FOREIGN_NODE.of(
           "this node cannot join %s, which %s. Its own data is of the store that was founded at %s, and is kept"

@@ -33,7 +33,8 @@ enum Remedy {
           + " directories, and restore a backup"),
   RECOVER(
       "the shards %s have lost the disks of a majority",
-      "run `troupe recover`, which gives up the writes that only those disks had"),
+      "check that the volumes of the empty nodes are mounted. Only if those disks are lost for"
+          + " good, run `troupe recover`, which gives up the writes that only they had"),
   MOUNT_OR_RESTORE(
       "all nodes of the shards %s run without the data that they had",
       "mount their volumes, check troupe.data-dir, and restart them. If all those disks are lost"

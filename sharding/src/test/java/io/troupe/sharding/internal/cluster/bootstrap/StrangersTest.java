@@ -176,6 +176,16 @@ class StrangersTest {
   }
 
   @Test
+  void a_front_end_of_a_replaced_store_is_told_to_restart_and_nothing_of_a_directory() {
+    Newcomer.Settings guest = new Newcomer.Settings(Set.of(), List.of(), true, true, false);
+    Strangers node = in(new Strangers(false, List.of(), guest, () -> {}), 10, false);
+
+    node.refusal(hello("a", "20 true"));
+
+    assertThat(node.problems().toString()).contains("restart this node").doesNotContain("data-dir");
+  }
+
+  @Test
   void a_stranger_that_has_stopped_is_no_problem_any_more() {
     Strangers node = node(20, true);
     node.refusal(hello("d", "10 false"));
