@@ -94,6 +94,13 @@
     </dependency>
 
     <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <!-- Only the JSON of users' objects needs it, and only where the application has it. -->
+      <optional>true</optional>
+    </dependency>
+
+    <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-management-cluster-bootstrap_${scala.binary.version}</artifactId>
       <version>${pekko-management.version}</version>

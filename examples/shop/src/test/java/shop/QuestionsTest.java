@@ -1,9 +1,14 @@
 package shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.fail;
 
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Mend;
+import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.testkit.cluster.TestCluster;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -18,6 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.StringJoiner;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import shop.local.Provider;
@@ -61,10 +77,114 @@ class QuestionsTest {
 
     assertEquals(
         List.of(
+            List.of(),
             List.of("anna, 2, 9600", "ben, 1, 5900"),
             List.of("Your card is declined., 2", "Not enough in stock: Unicycle., 1"),
             List.of("cleo, unicycle")),
         answers(tables, Files.readString(Path.of("questions.sql"))));
+    assertEquals(
+        List.of(List.of("15500")),
+        answers(
+            tables,
+            """
+            SELECT sum((state->>'cents')::BIGINT)
+            FROM read_json('Cart.states.jsonl', columns = {state: 'JSON'})
+            WHERE (state->>'$.progress.status') = 'ORDERED'
+            """));
+  }
+
+  record Took(BigDecimal amount, String note) implements CborSerializable {}
+
+  record Take(Took took, ActorRef<Done> replyTo) implements CborSerializable {}
+
+  /** Sums amounts. The till "forgetful" deletes the events before its snapshots. */
+  private static final class Till extends EventSourcedBehavior<Take, Took, Took> {
+    static final EntityTypeKey<Take> TYPE = EntityTypeKey.create(Take.class, "Till");
+
+    private Till(String id) {
+      super(PersistenceId.of(TYPE.name(), id));
+    }
+
+    @Override
+    public Took emptyState() {
+      return new Took(BigDecimal.ZERO, "");
+    }
+
+    @Override
+    public CommandHandler<Take, Took, Took> commandHandler() {
+      return (sum, take) ->
+          Effect().persist(take.took()).thenReply(take.replyTo(), now -> Done.done());
+    }
+
+    @Override
+    public EventHandler<Took, Took> eventHandler() {
+      return (sum, took) -> new Took(sum.amount().add(took.amount()), "");
+    }
+
+    @Override
+    public RetentionCriteria retentionCriteria() {
+      return persistenceId().id().endsWith("forgetful")
+          ? RetentionCriteria.snapshotEvery(1, 1).withDeleteEventsOnSnapshot()
+          : RetentionCriteria.disabled();
+    }
+  }
+
+  @Test
+  void sums_are_exact_without_events_that_were_taken_back_and_warn_of_deleted_events(
+      @TempDir Path directory) throws Exception {
+    Path tables = directory.resolve("tables");
+    try (TestCluster cluster =
+        TestCluster.in(directory.resolve("data"))
+            .size(1)
+            .at(Instant.parse("2030-01-01T09:00:00Z"))
+            .settings("pekko.management.http.port = 0")
+            .start()) {
+      ActorSystem<?> system = cluster.system("node-1");
+      ReplicatedSharding.get(system).init(Entity.of(Till.TYPE, it -> new Till(it.getEntityId())));
+      ShardingAdmin admin = ShardingAdmin.get(system);
+      take(cluster, "exact", "12345678901234567.891", "0.002");
+      take(cluster, "forgetful", "55", "90", "8");
+      take(cluster, "mended", "1", "10", "100");
+      Mend mend = Mend.toEvent("Till", 2);
+      Mend.Plan plan = valueOf(admin.planMend(mend, List.of("mended"), progress -> {}));
+      valueOf(admin.mend(mend, plan.versions(), progress -> {}));
+      take(cluster, "mended", "1000");
+
+      assertEquals(1, valueOf(admin.exportTables(tables, progress -> {})).warnings().size());
+    }
+    String recipe = Files.readString(Path.of("questions.sql")).split("-- Which customers")[0];
+
+    assertEquals(
+        List.of(
+            List.of("Till, deletedEvents, 1"),
+            List.of("exact, 12345678901234567.893, \"1\" \\", "mended, 1011.000, \"1\" \\")),
+        answers(
+            tables,
+            recipe
+                + """
+                SELECT id, sum((event->>'amount')::DECIMAL(38, 3)), max(event->>'note')
+                FROM events('Till') WHERE id <> 'forgetful' GROUP BY id ORDER BY id
+                """));
+  }
+
+  private static void take(TestCluster cluster, String till, String... amounts) {
+    for (String amount : amounts) {
+      ReplicatedSharding.get(cluster.system("node-1"))
+          .entityRefFor(Till.TYPE, till)
+          .<Done>ask(
+              it -> new Take(new Took(new BigDecimal(amount), "\"1\" \\"), it),
+              Duration.ofMinutes(1))
+          .toCompletableFuture()
+          .join();
+      cluster.timePasses(Duration.ZERO);
+    }
+  }
+
+  private static <T> T valueOf(CompletionStage<AdminResult<T>> result) {
+    return result
+        .toCompletableFuture()
+        .join()
+        .match(done -> done.value(), no -> fail(no.message()), unknown -> fail(unknown.message()));
   }
 
   private static void buy(
@@ -87,8 +207,10 @@ class QuestionsTest {
         Statement sql = duckDb.createStatement()) {
       sql.execute("SET file_search_path = '" + tables + "'");
       for (String question : questions.strip().split(";")) {
-        try (ResultSet rows = sql.executeQuery(question)) {
-          answers.add(linesOf(rows));
+        if (sql.execute(question)) {
+          try (ResultSet rows = sql.getResultSet()) {
+            answers.add(linesOf(rows));
+          }
         }
       }
     }

@@ -8,7 +8,7 @@ import java.util.List;
  * @param events the lines in all tables of events
  * @param states the lines in all tables of states
  * @param gaps the lines that lack their event or state. Their field {@code gap} says why
- * @param warnings name the first ten gaps
+ * @param warnings name the first ten gaps, and count the histories that lack their first events
  */
 public record ExportedTables(long events, long states, long gaps, List<String> warnings) {
   /** Copies the list. */

@@ -370,6 +370,15 @@ public final class ShardingAdmin implements Extension {
   }
 
   /**
+   * {@linkplain #export(Path, Consumer) Exports} the persistence ids that begin with a text, such
+   * as {@code Account-} for classic actors. Otherwise as {@link #export(Path, String, Consumer)}.
+   */
+  public CompletionStage<AdminResult<Copied>> exportByPrefix(
+      Path file, String prefix, Consumer<Progress> progress) {
+    return data.export(file, Scope.ofPrefix(Objects.requireNonNull(prefix)), progress);
+  }
+
+  /**
    * Writes tables for tools such as DuckDB into a new directory on this node: for each type, its
    * events and the present state of each entity as plain JSON Lines, all of one moment. This node
    * must have started the types, as it recovers a copy of each entity. A value that cannot be read
@@ -397,6 +406,15 @@ public final class ShardingAdmin implements Extension {
   public CompletionStage<AdminResult<ExportedTables>> exportTables(
       Path directory, String type, String entityId, Consumer<Progress> progress) {
     return data.exportTables(directory, Scope.ofEntity(type, entityId), progress);
+  }
+
+  /**
+   * {@linkplain #exportTables(Path, Consumer) Exports the tables} of the persistence ids that begin
+   * with a text. Refused if there are none.
+   */
+  public CompletionStage<AdminResult<ExportedTables>> exportTablesByPrefix(
+      Path directory, String prefix, Consumer<Progress> progress) {
+    return data.exportTables(directory, Scope.ofPrefix(Objects.requireNonNull(prefix)), progress);
   }
 
   /**

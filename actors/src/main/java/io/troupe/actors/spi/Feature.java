@@ -166,6 +166,8 @@ public enum Feature {
   SCRUBBED_DIRECTORIES(7),
   /** A command founds the store, after its node has asked the founding nodes. */
   FOUNDING_BY_COMMAND(7),
+  /** Shards list persistence ids of any form, and the types among them. */
+  LISTED_PERSISTENCE_IDS(7),
   ;
 
   private final int level;

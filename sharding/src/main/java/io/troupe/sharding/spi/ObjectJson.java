@@ -23,6 +23,15 @@ public final class ObjectJson {
   }
 
   /**
+   * Returns the fields of an object as JSON, for a class without a {@code toString}. Needs Jackson.
+   *
+   * @throws IOException if the fields cannot be written
+   */
+  public static String ofFields(Object value) throws IOException {
+    return JsonForms.ofFields(value);
+  }
+
+  /**
    * Returns one line of JSON; empty for an object that has only its text.
    *
    * @throws IOException if the JSON is longer, or cannot be written, as that of a cyclic object

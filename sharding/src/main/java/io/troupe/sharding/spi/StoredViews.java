@@ -187,7 +187,31 @@ public final class StoredViews {
   }
 
   /**
-   * Does the same for the entities that were mended.
+   * Does the same for whole persistence ids, also those that are not {@code TYPE|id}.
+   *
+   * @throws IllegalStateException if the store is below compatibility level 7
+   */
+  public CompletionStage<EntityPage> persistenceIds(
+      String prefix, int limit, Optional<String> after) {
+    if (!Feature.LISTED_PERSISTENCE_IDS.isIn(level)) {
+      throw new IllegalStateException(
+          Feature.LISTED_PERSISTENCE_IDS.refusal("a list of persistence ids without a type needs"));
+    }
+    return reads.persistenceIds(prefix, limit, after);
+  }
+
+  /**
+   * Returns types that have stored entities, at a cost that does not grow with their entities. The
+   * list may lack a type among hundreds, and is empty below compatibility level 7.
+   */
+  public CompletionStage<List<String>> types() {
+    return Feature.LISTED_PERSISTENCE_IDS.isIn(level)
+        ? reads.types()
+        : CompletableFuture.completedStage(List.of());
+  }
+
+  /**
+   * Does the same as {@link #entities(String, int, Optional)} for the entities that were mended.
    *
    * @throws IllegalStateException if the store is below compatibility level 5
    */

@@ -31,10 +31,16 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.NoSerializationVerificationNeeded;
+import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.pattern.Patterns;
+import org.apache.pekko.persistence.AbstractPersistentActor;
+import org.apache.pekko.persistence.DeleteMessagesSuccess;
+import org.apache.pekko.persistence.SaveSnapshotSuccess;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.apache.pekko.persistence.typed.PersistenceId;
@@ -174,7 +180,7 @@ class BrowsingTest {
   private static String change(String id, int event) throws Exception {
     JsonNode both = get("read", "entity/recovered?type=Box&id=" + id + "&event=" + event);
     return (both.at("/before/json").asText() + ">" + both.at("/state/json").asText())
-        .replaceAll("items|[^\\w>]", "");
+        .replaceAll("items|@class[^}]*|[^\\w>]", "");
   }
 
   private static String[] export(String name, String... more) {
@@ -197,7 +203,7 @@ class BrowsingTest {
 
     assertThat(List.of(change("past", 1), change("past", 3))).containsExactly(">a", "ab>abc");
     assertThat(get("read", "entity/recovered?type=Box&id=past").at("/state/json").asText())
-        .isEqualTo("{\"items\":[\"a\",\"b\",\"c\"]}");
+        .isEqualTo("{\"items\":[\"a\",\"b\",\"c\"],\"@class\":\"BrowsingTest.Content\"}");
     assertThat(SIGNALS).hasValue(1);
     assertThat(get("read", "entity/recovered?type=Box&id=past&event=4").toString())
         .contains("its last event is 3");
@@ -291,7 +297,9 @@ class BrowsingTest {
                     .addOptions(Option.newBuilder().setName("\n"))
                     .build(),
                 99))
-        .hasValue("{\"kind\":\"TYPE_BOOL\",\"oneofIndex\":2,\"options\":[{\"name\":\"\\n\"}]}");
+        .hasValue(
+            "{\"kind\":\"TYPE_BOOL\",\"oneofIndex\":2,\"options\":[{\"name\":\"\\n"
+                + "\"}],\"@class\":\"Field\"}");
     assertThat(json.of(Struct.newBuilder().putFields("a", list).build(), 99))
         .hasValue("{\"a\":[false,null]}");
     assertThat(json.of(UInt64Value.of(-1), 99)).hasValue("\"18446744073709551615\"");
@@ -299,7 +307,7 @@ class BrowsingTest {
     assertThat(json.of(Timestamp.newBuilder().setSeconds(60).build(), 99))
         .hasValue("\"1970-01-01T00:01:00Z\"");
     assertThat(json.of(new Unbound(Instant.EPOCH), 99))
-        .hasValue("{\"at\":\"1970-01-01T00:00:00Z\"}");
+        .hasValue("{\"at\":\"1970-01-01T00:00:00Z\",\"@class\":\"BrowsingTest.1Unbound\"}");
     assertThat(json.of("text", 99)).isEmpty();
   }
 
@@ -402,7 +410,8 @@ class BrowsingTest {
                   turns.put(now.step(), pace.begun(BackgroundWork.BACKUPS));
                 }));
 
-    String put = "{\"text\":\"early\",\"big\":9223372036854775807}";
+    String put =
+        "{'text':'early','big':9223372036854775807,'@class':'BrowsingTest.Put'}".replace('\'', '"');
     assertThat(
             Files.readString(directory.resolve("moment/Moment.events.jsonl"))
                 .replaceFirst("20[-\\d]+T[:\\d]+\\.\\d{3}Z", "T"))
@@ -412,7 +421,7 @@ class BrowsingTest {
             put);
     assertThat(Files.readString(directory.resolve("moment/Moment.states.jsonl")))
         .isEqualTo(
-            "{'type':'Moment','id':'one','sequenceNr':1,'class':'Content','state':{'items':[%s]},'gap':null}\n"
+            "{'type':'Moment','id':'one','sequenceNr':1,'class':'Content','state':{'items':[%s],'@class':'BrowsingTest.Content'},'gap':null}\n"
                 .replace('\'', '"'),
             put);
     assertThat(turns.get("writing tables")).isGreaterThan(turns.get("reading shards"));
@@ -469,6 +478,114 @@ class BrowsingTest {
         .contains("more than 1048576");
     assertThat(get("change", route + "unreadable").at("/state/problem").asText())
         .contains("event 1", "cannot be read");
+  }
+
+  @Test
+  void persistence_ids_without_a_type_are_listed_and_exported() throws Exception {
+    for (String id : List.of("Account-1", "Account-2", "Accounting|1")) {
+      Waiting.get(durableStates().upsertObject(id, 1, new Put(id, 1), ""));
+    }
+    Path file = directory.resolve("accounts.jsonl");
+
+    assertThat(node.run("entities", "--prefix", "Account").done().lines())
+        .containsExactly("Account-1", "Account-2", "Accounting|1");
+    assertThat(node.run("entities", "--prefix", "").done())
+        .contains("Account-1")
+        .doesNotContain("troupe-");
+    node.run("export", file.toString(), "--prefix", "Account-").done();
+    assertThat(file).content().contains("Account-1", "Account-2").doesNotContain("Accounting");
+    node.run(export("account", "--persistence-id", "Account-2")).done();
+    try (Stream<Path> files = Files.list(directory.resolve("account"))) {
+      assertThat(files.filter(it -> it.toString().endsWith("states.jsonl")).findAny().orElseThrow())
+          .content()
+          .contains("Account-2")
+          .hasLineCount(1);
+    }
+    assertThat(node.run(export("none", "--type", "Account")).failed(1)).contains("--prefix");
+    assertThat(node.run(export("none", "--prefix", "Acx")).failed(1)).contains("begins with");
+  }
+
+  /** Stores three events. Deletes them all, or the first one after a snapshot. */
+  private static final class Forgetful extends AbstractPersistentActor {
+    private final String id;
+    private org.apache.pekko.actor.ActorRef asker;
+
+    Forgetful(String id) {
+      this.id = id;
+    }
+
+    @Override
+    public String persistenceId() {
+      return id;
+    }
+
+    @Override
+    public Receive createReceiveRecover() {
+      return receiveBuilder().matchAny(event -> {}).build();
+    }
+
+    @Override
+    public Receive createReceive() {
+      return receiveBuilder()
+          .match(
+              Long.class,
+              to -> {
+                asker = getSender();
+                persistAll(List.of(55, 90, 8), event -> {});
+                defer(
+                    to,
+                    it -> {
+                      if (to < 3) {
+                        saveSnapshot(new Content(new ArrayList<>()));
+                      } else {
+                        deleteMessages(to);
+                      }
+                    });
+              })
+          .match(SaveSnapshotSuccess.class, saved -> deleteMessages(1))
+          .match(DeleteMessagesSuccess.class, done -> asker.tell(done, getSelf()))
+          .build();
+    }
+  }
+
+  @Test
+  void an_export_names_the_histories_that_lack_their_beginning() throws Exception {
+    store("Till", "whole", "a");
+    for (long to : List.of(1L, 3L)) {
+      Props props = Props.create(Forgetful.class, () -> new Forgetful("Till|" + to));
+      Waiting.get(
+          Patterns.ask(
+              ((ExtendedActorSystem) node.system().classicSystem())
+                  .systemActorOf(props, "till-" + to),
+              to,
+              Waiting.PATIENCE));
+    }
+
+    assertThat(node.run(export("tills", "--type", "Till")).done())
+        .contains("histories that lack their first events: 2");
+    assertThat(lines("tills/caveats.ndjson"))
+        .filteredOn(it -> it.get("caveat").asText().equals("deletedEvents"))
+        .map(it -> it.get("id").asText() + " to " + it.get("sequenceNr"))
+        .containsExactlyInAnyOrder("1 to 1", "3 to 3");
+  }
+
+  sealed interface Step extends Cbor {}
+
+  static final class Paid implements Step {
+    public int cents = 500;
+  }
+
+  static final class Refunded implements Step {
+    public int cents = 500;
+  }
+
+  @Test
+  void objects_without_a_text_of_their_own_name_their_classes_for_the_role_read() throws Exception {
+    store("Box", "plain", new Paid(), new Refunded());
+
+    assertThat(get("read", "entity/events?type=Box&id=plain").findValuesAsText("json"))
+        .map(it -> JSON.readTree(it).get("@class").asText())
+        .containsExactly("BrowsingTest.Paid", "BrowsingTest.Refunded");
   }
 
   @SuppressWarnings("unchecked")

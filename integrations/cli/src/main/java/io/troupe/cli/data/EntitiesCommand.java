@@ -28,7 +28,8 @@ import picocli.CommandLine.Spec;
     preprocessor = EntitiesCommand.AllTypes.class,
     mixinStandardHelpOptions = true,
     description = {
-      "List the ids of the entities of a type that have events or a durable state, in order.",
+      "List the ids of the entities of a type that have events or a durable state, in order. With"
+          + " --prefix and no TYPE, list persistence ids of any form.",
       "",
       "With --failing, list the entities that cannot recover. Exits with 1 if a node that may lead"
           + " shards does not answer, the file of ids is incomplete, or --try-all cannot"
@@ -41,7 +42,7 @@ public final class EntitiesCommand implements Callable<Integer> {
 
   @Parameters(
       paramLabel = "TYPE",
-      description = "The name of the entity type. Optional with --failing.")
+      description = "The name of the entity type. Optional with --failing or --prefix.")
   private String type = "";
 
   @Option(
@@ -50,6 +51,12 @@ public final class EntitiesCommand implements Callable<Integer> {
       defaultValue = "100",
       description = "Show at most so many. Default: ${DEFAULT-VALUE}.")
   private int limit;
+
+  @Option(
+      names = "--prefix",
+      paramLabel = "TEXT",
+      description = "Only ids that begin with this text, such as Account- without a TYPE.")
+  private @Nullable String prefix;
 
   @Option(names = "--after", paramLabel = "CURSOR", description = "Go on after an earlier page.")
   private String after = "";
@@ -78,7 +85,7 @@ public final class EntitiesCommand implements Callable<Integer> {
       description = "With TYPE and --failing: write the ids to a new file, for a mend.")
   private @Nullable Path idFile;
 
-  /** Gives {@code --failing} the empty TYPE, which stands for all types, if it has none. */
+  /** Gives {@code --failing} and {@code --prefix} the empty TYPE, which stands for all types. */
   static final class AllTypes implements IParameterPreprocessor {
     @Override
     @SuppressWarnings("JdkObsolete") // the stack is picocli's
@@ -89,7 +96,7 @@ public final class EntitiesCommand implements Callable<Integer> {
         OptionSpec option = command.optionsMap().get(words.get(next));
         next -= option == null ? 1 : 1 + option.arity().min();
       }
-      if (next < 0 && words.contains("--failing")) {
+      if (next < 0 && words.stream().anyMatch(it -> it.matches("(?s)--failing|--prefix(=.*)?"))) {
         words.push("");
       }
       return false;
@@ -105,6 +112,8 @@ public final class EntitiesCommand implements Callable<Integer> {
           "--try-all needs a TYPE and --failing, no --after, and a --limit from 1");
     } else if (isMended && isFailing) {
       throw CommandFailure.usage("give only one of --mended and --failing");
+    } else if (prefix != null && (isMended || isFailing)) {
+      throw CommandFailure.usage("--prefix goes with neither --mended nor --failing");
     } else if (triesAll) {
       try (Printer out = new Printer(spec)) {
         new FailingSearch(Arguments.decoded(type), out)
@@ -147,11 +156,12 @@ public final class EntitiesCommand implements Callable<Integer> {
 
   private void listAll() throws CommandFailure {
     String route =
-        "/entities%s?type=%s&limit=%s%s"
+        "/entities%s?limit=%s%s%s%s"
             .formatted(
                 isMended ? "/mended" : "",
-                Request.encoded(type),
                 limit,
+                type.isEmpty() && prefix != null ? "" : "&type=" + Request.encoded(type),
+                prefix == null ? "" : "&prefix=" + Request.encoded(Arguments.decoded(prefix)),
                 after.isEmpty() ? "" : "&after=" + Request.encoded(after));
     JsonNode page = connection.client().send(Request.get(route));
     try (Printer out = new Printer(spec)) {
@@ -166,8 +176,10 @@ public final class EntitiesCommand implements Callable<Integer> {
           out.warning("there are more: add --after " + page.path("next").asText());
         } else if (!isMended && after.isEmpty() && page.path("ids").isEmpty()) {
           out.note(
-              "nothing is stored under %s|ID. Entities with another persistence id or plugin are not listed"
-                  .formatted(type));
+              prefix != null
+                  ? "no id begins with this prefix"
+                  : "nothing is stored under %s|ID. For persistence ids of another form, give --prefix in place of TYPE. Entities of another plugin are not listed"
+                      .formatted(type));
         }
       }
     }

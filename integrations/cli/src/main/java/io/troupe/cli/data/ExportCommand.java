@@ -4,6 +4,8 @@ import io.troupe.cli.client.Request;
 import io.troupe.cli.console.CommandFailure;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -14,7 +16,7 @@ import picocli.CommandLine.Parameters;
     name = "export",
     mixinStandardHelpOptions = true,
     description = {
-      "Write all data, or that of a type or an entity, as JSON Lines.",
+      "Write all data, or that of a type, an entity or a prefix of persistence ids, as JSON Lines.",
       "",
       "With --tables, exits with 1 if the tables have gaps."
     })
@@ -33,6 +35,18 @@ public final class ExportCommand extends JobCommand {
   private @Nullable String id;
 
   @Option(
+      names = "--persistence-id",
+      paramLabel = "ID",
+      description = "Only this persistence id, which need not be TYPE|ID.")
+  private @Nullable String persistenceId;
+
+  @Option(
+      names = "--prefix",
+      paramLabel = "TEXT",
+      description = "Only the persistence ids that begin with this text, such as Account-.")
+  private @Nullable String prefix;
+
+  @Option(
       names = "--tables",
       description =
           "Write the events and the present states of each type as plain JSON, for SQL tools."
@@ -45,7 +59,13 @@ public final class ExportCommand extends JobCommand {
     if (isTables) {
       body.put("tables", true);
     }
-    if (type != null) {
+    if (Stream.of(type, persistenceId, prefix).filter(Objects::nonNull).count() > 1) {
+      throw CommandFailure.usage("give only one of --type, --persistence-id and --prefix");
+    } else if (persistenceId != null) {
+      body.put("persistenceId", Arguments.decoded(persistenceId));
+    } else if (prefix != null) {
+      body.put("prefix", Arguments.decoded(prefix));
+    } else if (type != null) {
       body.put("type", Arguments.decoded(type));
     }
     if (id != null && type == null) {

@@ -371,6 +371,9 @@ public final class OperatorJobs {
 
   private static Order exportOrder(Path target, Scope scope) {
     Order all = Order.of("export", "export to " + target).on(target);
+    if (!scope.prefix().isEmpty()) {
+      return all.withPrivate("prefix", scope.prefix());
+    }
     Order order = scope.type().map(type -> all.withName("type", type)).orElse(all);
     return scope.entityId().map(id -> order.entity(scope.type().orElse(""), id)).orElse(order);
   }

@@ -120,14 +120,14 @@ final class RequestDetails {
   private static List<String> entitiesIn(ObjectNode fields) {
     String type = fields.path("type").asText("");
     return Stream.concat(
-            texts(fields, "id", "ids").map(id -> type.isEmpty() ? id : type + "|" + id),
-            texts(fields, "persistence-id", "persistenceIds"))
+            texts(fields, "ids", "id").map(id -> type.isEmpty() ? id : type + "|" + id),
+            texts(fields, "persistenceIds", "persistence-id", "persistenceId"))
         .toList();
   }
 
-  private static Stream<String> texts(ObjectNode fields, String single, String list) {
+  private static Stream<String> texts(ObjectNode fields, String list, String... singles) {
     return Stream.concat(
-            Stream.of(fields.path(single)),
+            Stream.of(singles).map(fields::path),
             StreamSupport.stream(fields.path(list).spliterator(), false))
         .map(value -> value.asText(""))
         .filter(text -> !text.isEmpty());

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /** Starts the jobs that move users' data between the store and files, or erase it. */
@@ -62,7 +63,8 @@ public final class DataRoutes {
     // as
     // `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
     router.post("/troupe/restore", this::restore);
-    // Takes `{target, type?, id?, tables?}`. Starts a job with the result `{ids, events, snapshots,
+    // Takes `{target, type?, id?, persistenceId?, prefix?, tables?}`. Starts a job with the result
+    // `{ids, events, snapshots,
     // states, refused{id: why}, sends, timers, keys, warnings[]}`, or for tables `{events, states,
     // gaps, warnings[]}`.
     router.post("/troupe/export", this::export);
@@ -125,13 +127,21 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> export(Call call) {
-    Body body = Body.of(call, "target", "type", "id", "tables");
+    Body body = Body.of(call, "target", "type", "id", "persistenceId", "prefix", "tables");
     Path file = file(body.text("target"));
-    Optional<String> type = body.optionalText("type");
-    Optional<String> id = body.optionalText("id");
-    if (id.isPresent() && type.isEmpty()) {
+    Optional<String> prefix = body.optionalText("prefix");
+    Optional<String> whole = body.optionalText("persistenceId");
+    if (body.optionalText("id").isPresent() && body.optionalText("type").isEmpty()) {
       return Problem.badRequest("An \"id\" needs its \"type\".").toStage();
+    } else if (Stream.of(body.optionalText("type"), whole, prefix)
+            .filter(Optional::isPresent)
+            .count()
+        > 1) {
+      return Problem.badRequest("Give only one of \"type\", \"persistenceId\" and \"prefix\".")
+          .toStage();
     }
+    Optional<String> type = whole.isPresent() ? Optional.of("") : body.optionalText("type");
+    Optional<String> id = whole.or(() -> body.optionalText("id"));
     ShardingAdmin admin = store.admin();
     if (body.flag("tables")) {
       return startCopy(
@@ -140,7 +150,7 @@ public final class DataRoutes {
           file.toString(),
           progress -> {
             if (type.isEmpty()) {
-              return admin.exportTables(file, progress);
+              return admin.exportTablesByPrefix(file, prefix.orElse(""), progress);
             }
             return id.isEmpty()
                 ? admin.exportTables(file, type.get(), progress)
@@ -153,7 +163,7 @@ public final class DataRoutes {
         file.toString(),
         progress -> {
           if (type.isEmpty()) {
-            return admin.export(file, progress);
+            return admin.exportByPrefix(file, prefix.orElse(""), progress);
           }
           return id.isEmpty()
               ? admin.export(file, type.get(), progress)

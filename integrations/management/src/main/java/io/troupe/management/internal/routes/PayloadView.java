@@ -1,16 +1,8 @@
 package io.troupe.management.internal.routes;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.module.SimpleModule;
-import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
-import java.time.temporal.TemporalAccessor;
-import java.time.temporal.TemporalAmount;
-import java.util.Optional;
+import io.troupe.sharding.spi.ObjectJson;
+import java.io.IOException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -35,17 +27,6 @@ record PayloadView(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String json,
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String jsonProblem) {
   static final int MAX_CHARACTERS = 16 << 10;
-
-  private static final ObjectMapper FIELDS =
-      new ObjectMapper()
-          .setVisibility(PropertyAccessor.ALL, Visibility.NONE)
-          .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
-          .disable(SerializationFeature.FAIL_ON_EMPTY_BEANS)
-          .registerModule(
-              new SimpleModule()
-                  .addSerializer(TemporalAccessor.class, ToStringSerializer.instance)
-                  .addSerializer(TemporalAmount.class, ToStringSerializer.instance)
-                  .addSerializer(Optional.class, ToStringSerializer.instance));
 
   /** Runs the application's code. Whatever that throws is shown, and spoils no other value. */
   static PayloadView of(int serializerId, String manifest, int bytes, Supplier<Object> source) {
@@ -84,8 +65,8 @@ record PayloadView(
     return value.getClass().getMethod("toString").getDeclaringClass() == Object.class;
   }
 
-  private static String textOf(Object value) throws JsonProcessingException, NoSuchMethodException {
-    return lacksToString(value) ? FIELDS.writeValueAsString(value) : value.toString();
+  private static String textOf(Object value) throws IOException, NoSuchMethodException {
+    return lacksToString(value) ? ObjectJson.ofFields(value) : value.toString();
   }
 
   private static String shortened(String text) {

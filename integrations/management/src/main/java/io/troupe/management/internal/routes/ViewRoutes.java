@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -84,7 +85,8 @@ public final class ViewRoutes {
     // that entity; 409 if it did not wait for it.
     router.post("/troupe/views/leave-out", this::leaveOut);
     // Takes `?type=T&prefix=P&limit=100&after=C`. Answers `{ids[], next}`: the entities of a type
-    // whose ids begin with the prefix, in order.
+    // whose ids begin with the prefix, in order. With `prefix` and without `type`, it lists whole
+    // persistence ids of any form.
     router.get("/troupe/entities", Access.DATA, this::entities);
     // Takes `?type=T&limit=100&after=C`. Answers `{entities[{id, mend}], next}`: the entities of a
     // type that were mended, in order, each with the `mend` of its [place](#entities).
@@ -195,13 +197,18 @@ public final class ViewRoutes {
   }
 
   private CompletionStage<HttpResponse> entities(Call call) {
-    String type = required(call, "type");
+    Optional<String> prefix = call.parameter("prefix");
+    Optional<String> type =
+        prefix.isPresent() && call.parameter("type").isEmpty()
+            ? Optional.empty()
+            : Optional.of(required(call, "type"));
     int limit = (int) call.number("limit", 1, MAX_IDS, 100);
     return read(
         "The entities",
         views ->
-            views.entities(
-                type, call.parameter("prefix").orElse(""), limit, call.parameter("after")),
+            type.isPresent()
+                ? views.entities(type.get(), prefix.orElse(""), limit, call.parameter("after"))
+                : views.persistenceIds(prefix.orElse(""), limit, call.parameter("after")),
         page -> Json.ok(new Ids(page.ids(), page.next().orElse(null))));
   }
 

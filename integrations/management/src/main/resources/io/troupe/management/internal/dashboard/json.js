@@ -5,6 +5,18 @@ const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s{}[\]:,"]+/g;
 
 export const isLeaf = value => typeof value !== 'object';
 
+/** The field in which an object names its class. */
+const CLASS = '@class';
+
+/** Returns the class that an object names; undefined if it names none. */
+export function namedClass(value) {
+  const token = isLeaf(value) ? undefined : value.fields.get(CLASS);
+  return typeof token === 'string' && token.startsWith('"') ? JSON.parse(token) : undefined;
+}
+
+/** Returns the fields of an object or a list, without the name of its class. */
+export const entriesOf = value => [...value.fields].filter(([key]) => key !== CLASS || namedClass(value) === undefined);
+
 export function parse(json) {
   const tokens = json.match(TOKEN);
   let at = 0;
@@ -25,7 +37,7 @@ export function parse(json) {
 export function brief(value, room) {
   if (isLeaf(value)) return value.length > room && value.startsWith('"') ? `${value.slice(0, Math.max(1, room))}…` : value;
   let text = '';
-  for (const [key, field] of value.fields) {
+  for (const [key, field] of entriesOf(value)) {
     if (text !== '') text += ', ';
     if (text.length >= room) {
       text += '…';
@@ -33,12 +45,21 @@ export function brief(value, room) {
     }
     text += `${value.isList ? '' : `${key.slice(0, room)}: `}${brief(field, room - text.length - 2)}`;
   }
-  return value.isList ? `[${text}]` : `{${text}}`;
+  const name = namedClass(value);
+  return value.isList ? `[${text}]` : name === undefined ? `{${text}}` : text === '' ? name : `${name} {${text}}`;
+}
+
+/** Returns two long texts from shortly before their first difference, so that their brief forms differ too. */
+export function fromDifference(before, after, room) {
+  if (typeof before !== 'string' || typeof after !== 'string') return [before, after];
+  let at = 0;
+  while (at < before.length && before[at] === after[at]) at++;
+  return at < room / 2 ? [before, after] : [before, after].map(it => `"…${it.slice(at - room / 4)}`);
 }
 
 /** Yields each {path, before, after} that differs. A side is undefined if it lacks the field. */
 export function* changes(before, after, path = []) {
-  if (isLeaf(before) || isLeaf(after) || before.isList !== after.isList) {
+  if (isLeaf(before) || isLeaf(after) || before.isList !== after.isList || namedClass(before) !== namedClass(after)) {
     if (before !== after) yield {path, before, after};
     return;
   }

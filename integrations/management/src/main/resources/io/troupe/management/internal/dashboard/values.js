@@ -1,7 +1,7 @@
 // Shows users' ids and values: as a tree, as a text, or as a marked gap.
 
 import {count, el, plural, words} from './dom.js';
-import {brief, changes, isLeaf, parse} from './json.js';
+import {brief, changes, entriesOf, fromDifference, isLeaf, namedClass, parse} from './json.js';
 import {link} from './pages.js';
 
 const PAGE_FIELDS = 50;
@@ -43,11 +43,12 @@ function leaf(token) {
  */
 function field(key, value, changed, room) {
   const item = el('li', changed.some(path => path.length === 0) ? 'changed' : '');
-  if (isLeaf(value) || value.fields.size === 0) {
+  if (isLeaf(value) || entriesOf(value).length === 0) {
     item.append(userText(key, 'name'), ' ', leaf(isLeaf(value) ? value : brief(value, 0)));
     return item;
   }
-  const details = el('details', '', el('summary', '', userText(key, 'name'), ' ', el('span', 'note', plural(value.fields.size, value.isList ? 'item' : 'field'))));
+  const details = el('details', '', el('summary', '', userText(key, 'name'), ' ',
+    namedClass(value) === undefined ? el('span', 'note', plural(value.fields.size, value.isList ? 'item' : 'field')) : userText(namedClass(value), 'literal')));
   details.open = changed.length > 0 || value.fields.size <= room.left;
   if (details.open) details.append(fields(value, changed, room));
   else details.addEventListener('toggle', () => details.append(fields(value, changed, {left: 0})), {once: true});
@@ -57,7 +58,7 @@ function field(key, value, changed, room) {
 
 function fields(value, changed, room) {
   const list = el('ul', 'tree');
-  const rest = [...value.fields];
+  const rest = entriesOf(value);
   room.left -= rest.length;
   function addPage() {
     const page = rest.splice(0, PAGE_FIELDS).map(([key, it]) =>
@@ -81,7 +82,7 @@ function fields(value, changed, room) {
 export function value(payload, changed = []) {
   if (payload.json) {
     const root = parse(payload.json);
-    return [isLeaf(root) ? el('pre', '', leaf(root)) : fields(root, changed, {left: OPEN_FIELDS})];
+    return [isLeaf(root) || entriesOf(root).length === 0 ? el('pre', '', leaf(brief(root, Infinity))) : fields(root, changed, {left: OPEN_FIELDS})];
   }
   return payload.text === null ? [gap(`Not shown: ${payload.problem}`)] : [
     el('pre', '', payload.text.split('\n').map(visible).join('\n')),
@@ -89,24 +90,34 @@ export function value(payload, changed = []) {
     payload.jsonProblem ? gap(`No tree: ${payload.jsonProblem}`) : ''];
 }
 
+/** The text of an array, or of an object without a toString, differs in each copy of a state. */
+const withoutHashes = text => text?.replace(/@[0-9a-f]{1,8}\b/g, '');
+
 /** Returns the elements of a state, below what has changed since an earlier one. */
 export function changedValue(before, after) {
   const section = (changed, ...summary) => [el('h3', '', 'What changed'), ...summary, el('h3', '', 'The state'), ...value(after, changed)];
   if (!after.json && after.text === null) return value(after);
   if (!before.json || !after.json) {
     return before.text === null ? section([], gap(`The state before is not known: ${before.problem}`))
-      : before.text === after.text && !after.truncated ? section([], el('p', 'note', 'Nothing in its text.'))
-      : section([], el('p', 'note', 'Before, the state was:'), ...value(before));
+      : before.text === after.text && before.type === after.type && !after.truncated ? section([], el('p', 'note', 'Nothing in its text.'))
+      : section([], el('p', 'note', 'Before, the state was this ', classOf(before), ':'), ...value(before));
   }
   const found = [];
   for (const change of changes(parse(before.json), parse(after.json))) {
     if (found.push(change) > MAX_CHANGES) break;
   }
+  if (found.length === 0 && before.type !== after.type) found.push({path: [], before: before.type ?? 'null', after: after.type ?? 'null'});
+  if (found.length === 0 && withoutHashes(before.text) !== withoutHashes(after.text)) {
+    const texts = fromDifference(before.text ?? '', after.text ?? '', BRIEF).map(it => el('pre', '', userText(it.slice(0, BRIEF))));
+    return section([], gap('Its JSON is the same, but its text differs. Before and after:'), ...texts);
+  }
   const side = (tag, it) => it === undefined ? el('span', 'note', 'none') : el(tag, '', userText(brief(it, BRIEF)));
   return section(found.map(it => it.path),
-    el('ul', 'diff', ...found.slice(0, MAX_CHANGES).map(it =>
-      el('li', '', userText(it.path.join('.'), 'name'), ' ', side('del', it.before), ' → ', side('ins', it.after)))),
-    found.length === 0 ? el('p', 'note', 'Nothing.') : found.length > MAX_CHANGES ? gap(`These are the first ${MAX_CHANGES} changes.`) : '');
+    el('ul', 'diff', ...found.slice(0, MAX_CHANGES).map(it => {
+      const [from, to] = fromDifference(it.before, it.after, BRIEF);
+      return el('li', '', userText(it.path.join('.'), 'name'), ' ', side('del', from), ' → ', side('ins', to));
+    })),
+    found.length === 0 ? el('p', 'note', after.truncated || after.text === null ? 'Nothing in its JSON.' : 'Nothing.') : found.length > MAX_CHANGES ? gap(`These are the first ${MAX_CHANGES} changes.`) : '');
 }
 
 /** Returns an item of a list: a head, a time, and what follows. */

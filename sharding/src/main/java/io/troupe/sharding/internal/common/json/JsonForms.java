@@ -2,6 +2,9 @@ package io.troupe.sharding.internal.common.json;
 
 import io.troupe.sharding.internal.common.Serializers;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,15 +27,16 @@ public final class JsonForms {
 
   private final ActorSystem<?> system;
   private final Map<Class<?>, Form> forms = new ConcurrentHashMap<>();
+  private final Map<String, Optional<JacksonJson>> writers = new ConcurrentHashMap<>();
 
   public JsonForms(ActorSystem<?> system) {
     this.system = system;
   }
 
   /**
-   * Returns one line of JSON: protobuf's form of a message, or the form that the application's
-   * Jackson gives a class that is bound to it, or to no serializer. Empty for anything else, which
-   * has only its text.
+   * Returns one line of JSON: protobuf's form of a message; the form that the application's Jackson
+   * gives a class that is bound to it, or to no serializer; or the JSON that another serializer
+   * stores. An object names its class. Empty for anything else, which has only its text.
    *
    * @throws IOException if the JSON is longer, or cannot be written, as that of a cyclic object
    */
@@ -49,29 +53,72 @@ public final class JsonForms {
     try {
       if (ProtobufJson.isMessage(value.getClass())) {
         new ProtobufJson(out).write(value);
+        String json = out.toString();
+        return Optional.of(
+            ProtobufJson.isStruct(value.getClass()) ? json : ClassNames.addTo(json, value));
       } else if (form.jackson().isPresent()) {
         form.jackson().get().write(value, out);
-      } else {
-        return Optional.empty();
+        return Optional.of(out.toString());
       }
-      return Optional.of(out.toString());
-    } catch (ReflectiveOperationException | StackOverflowError e) {
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
+      Optional<String> stored = form.isBound() ? storedJson(value) : Optional.empty();
+      if (stored.isPresent()) {
+        out.write(ClassNames.addTo(stored.get(), value));
+      }
+      return stored.map(written -> out.toString());
+    } catch (IOException e) {
       // A query would silently pass over a text among the objects of its class.
-      if (!form.isBound() && JacksonJson.isUnfitClass(cause)) {
+      if (!form.isBound() && JacksonJson.isUnfitClass(e)) {
         return Optional.empty();
       }
-      throw cause instanceof IOException own ? own : new IOException(cause);
+      throw e;
+    } catch (ReflectiveOperationException | StackOverflowError e) {
+      throw new IOException(Objects.requireNonNullElse(e.getCause(), e));
+    }
+  }
+
+  /** Returns the object or array that a value's serializer writes. A text is not taken apart. */
+  private Optional<String> storedJson(Object value) {
+    if (value instanceof String || value instanceof byte[]) {
+      return Optional.empty();
+    }
+    // The serializer of an old event may only read.
+    return OptionConverters.toJava(SerializationExtension.get(system).serialize(value).toOption())
+        .flatMap(JsonForms::textOf)
+        .map(String::strip)
+        .filter(JsonScanner::isStructure);
+  }
+
+  private static Optional<String> textOf(byte[] bytes) {
+    try {
+      return Optional.of(
+          StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString());
+    } catch (CharacterCodingException binary) {
+      return Optional.empty();
     }
   }
 
   private Form formOf(Object value) {
-    return new Serializers(system).hasOneFor(value.getClass())
-        ? new Form(
-            JacksonJson.of(
-                system.classicSystem(),
-                SerializationExtension.get(system).findSerializerFor(value)),
-            true)
-        : new Form(JacksonJson.named(system.classicSystem(), "jackson-json"), false);
+    boolean isBound = new Serializers(system).hasOneFor(value.getClass());
+    Optional<String> binding =
+        isBound
+            ? JacksonJson.bindingOf(
+                system.classicSystem(), SerializationExtension.get(system).findSerializerFor(value))
+            : Optional.of("jackson-json");
+    return new Form(binding.flatMap(this::writerOf), isBound);
+  }
+
+  private Optional<JacksonJson> writerOf(String binding) {
+    return writers.computeIfAbsent(binding, it -> JacksonJson.named(system.classicSystem(), it));
+  }
+
+  /** Returns the fields of an object as JSON, without calling its getters. Needs Jackson. */
+  public static String ofFields(Object value) throws IOException {
+    JsonText out = new JsonText(Integer.MAX_VALUE);
+    Fields.WRITER.write(value, out);
+    return out.toString();
+  }
+
+  private static final class Fields {
+    private static final JacksonWriter WRITER = JacksonWriter.ofFields();
   }
 }

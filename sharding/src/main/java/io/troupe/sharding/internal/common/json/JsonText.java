@@ -58,9 +58,22 @@ public final class JsonText extends Writer {
   @Override
   public void close() {}
 
-  /** Returns one line. JSON has line breaks only between its tokens. */
+  /**
+   * Returns one line. JSON has line breaks only between its tokens. Half a surrogate pair has no
+   * UTF-8, and DuckDB refuses a file with its escape, so it is spelled out.
+   */
   @Override
   public String toString() {
-    return text.toString().replace('\n', ' ').replace('\r', ' ');
+    StringBuilder line = new StringBuilder(text.length());
+    for (int at = 0; at < text.length(); ) {
+      int point = text.codePointAt(at);
+      at += Character.charCount(point);
+      if (Character.getType(point) == Character.SURROGATE) {
+        line.append("\\\\u").append(Integer.toHexString(point));
+      } else {
+        line.appendCodePoint(point == '\n' || point == '\r' ? ' ' : point);
+      }
+    }
+    return line.toString();
   }
 }

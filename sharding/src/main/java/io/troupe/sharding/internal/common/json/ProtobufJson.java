@@ -39,6 +39,11 @@ final class ProtobufJson {
     return GETTERS.get(type).keySet().containsAll(List.of("getAllFields", "getDescriptorForType"));
   }
 
+  /** Returns whether the keys in a message's JSON are users' data. */
+  static boolean isStruct(Class<?> type) {
+    return type.getName().matches(".*\\.protobuf(v3\\.internal)?\\.(Struct|Value)");
+  }
+
   private static Object get(Object owner, String getter) throws ReflectiveOperationException {
     return Objects.requireNonNull(GETTERS.get(owner.getClass()).get(getter), getter).invoke(owner);
   }
@@ -87,17 +92,22 @@ final class ProtobufJson {
           field(only.getKey(), only.getValue());
         }
       }
-      default -> object(fields);
+      default -> object(fields, (byte[]) get(get(message, "getUnknownFields"), "toByteArray"));
     }
   }
 
-  private void object(Map<?, ?> fields) throws IOException, ReflectiveOperationException {
+  private void object(Map<?, ?> fields, byte[] unknown)
+      throws IOException, ReflectiveOperationException {
     out.write("{");
     String comma = "";
     for (Map.Entry<?, ?> field : fields.entrySet()) {
       out.write(comma + JsonText.quoted((String) get(field.getKey(), "getJsonName")) + ":");
       field(field.getKey(), field.getValue());
       comma = ",";
+    }
+    if (unknown.length > 0) {
+      out.write(comma + "\"@unknownFields\":");
+      text(Base64.getEncoder().encodeToString(unknown));
     }
     out.write("}");
   }
@@ -127,6 +137,10 @@ final class ProtobufJson {
   private void single(Object field, Object value) throws IOException, ReflectiveOperationException {
     if (isMessage(value.getClass())) {
       write(value);
+    } else if (get(field, "getType").toString().equals("ENUM")
+        && (Integer) get(value, "getIndex") < 0) {
+      // The schema has no name for this number.
+      out.write(get(value, "getNumber").toString());
     } else if (value instanceof Boolean
         || (value instanceof Number number
             && !(number instanceof Long)

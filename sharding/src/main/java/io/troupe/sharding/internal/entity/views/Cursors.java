@@ -31,6 +31,10 @@ public record Cursors(String subject) {
     return new Cursors("the entities of type " + type);
   }
 
+  public static Cursors ofPersistenceIds() {
+    return new Cursors("the persistence ids");
+  }
+
   public String encode(ByteString key) {
     ByteBuffer bytes = ByteBuffer.allocate(1 + key.size() + Integer.BYTES).put(VERSION);
     key.copyTo(bytes);

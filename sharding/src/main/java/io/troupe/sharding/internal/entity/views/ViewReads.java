@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.common.ViewLimits;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.plugins.journal.Names;
+import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.views.KeptView;
@@ -140,7 +141,48 @@ public final class ViewReads {
    */
   public CompletionStage<EntityPage> entities(
       String type, String prefix, boolean onlyMended, int limit, Optional<String> after) {
-    Cursors cursors = Cursors.ofEntities(Names.require("entity type", type));
+    return list(
+        ReadEntities.newBuilder()
+            .setType(Names.require("entity type", type))
+            .setOnlyMended(onlyMended)
+            .build(),
+        Cursors.ofEntities(type),
+        prefix,
+        limit,
+        after);
+  }
+
+  /** Does the same for whole persistence ids, without Troupe's own. Needs level 7. */
+  public CompletionStage<EntityPage> persistenceIds(
+      String prefix, int limit, Optional<String> after) {
+    return list(
+        ReadEntities.newBuilder().setOfAnyType(true).build(),
+        Cursors.ofPersistenceIds(),
+        prefix,
+        limit,
+        after);
+  }
+
+  /** Returns the types that the shards find among their persistence ids. Needs level 7. */
+  public CompletionStage<List<String>> types() {
+    ReadEntities which = ReadEntities.newBuilder().setOnlyTypes(true).build();
+    return shards()
+        .thenCompose(
+            shards ->
+                Stages.all(
+                    shards.stream().map(it -> it.readRows(Query.newBuilder().setEntities(which)))))
+        .thenApply(
+            replies ->
+                replies.stream()
+                    .flatMap(it -> it.getListing().getRowsList().stream())
+                    .map(it -> it.getKey().toStringUtf8())
+                    .filter(type -> !OwnStates.includeType(type))
+                    .distinct()
+                    .toList());
+  }
+
+  private CompletionStage<EntityPage> list(
+      ReadEntities which, Cursors cursors, String prefix, int limit, Optional<String> after) {
     ByteString start = ByteString.copyFromUtf8(Names.require("prefix", prefix));
     PageRequest request =
         new PageRequest(
@@ -149,9 +191,7 @@ public final class ViewReads {
         .thenCompose(
             shards ->
                 MergedPage.read(
-                    shards.stream()
-                        .map(shard -> entitiesOf(shard, type, start, onlyMended))
-                        .toList(),
+                    shards.stream().map(shard -> entitiesOf(shard, which, start)).toList(),
                     request,
                     steps))
         .thenApply(
@@ -161,26 +201,21 @@ public final class ViewReads {
                     page.next().map(cursors::encode)));
   }
 
-  private static MergedPage.Part entitiesOf(
-      Shard shard, String type, ByteString prefix, boolean onlyMended) {
+  private static MergedPage.Part entitiesOf(Shard shard, ReadEntities which, ByteString prefix) {
     return (range, limit) ->
         shard
             .readRows(
                 Query.newBuilder()
-                    .setEntities(
-                        ReadEntities.newBuilder()
-                            .setOnlyMended(onlyMended)
-                            .setType(type)
-                            .setFrom(range.from())
-                            .setLimit(limit)))
-            .thenApply(reply -> within(prefix, reply.getListing()));
+                    .setEntities(which.toBuilder().setFrom(range.from()).setLimit(limit)))
+            .thenApply(reply -> within(prefix, which.getOfAnyType(), reply.getListing()));
   }
 
   /** A shard lists from an id on, and knows no end. */
-  private static Listing within(ByteString prefix, Listing all) {
+  private static Listing within(ByteString prefix, boolean areIdsWhole, Listing all) {
     Listing.Builder part = all.toBuilder().clearRows();
     all.getRowsList().stream()
         .filter(row -> row.getKey().startsWith(prefix))
+        .filter(row -> !(areIdsWhole && OwnStates.include(row.getKey().toStringUtf8())))
         .forEach(part::addRows);
     return (all.getCompleteTo().startsWith(prefix) ? part : part.clearCompleteTo()).build();
   }

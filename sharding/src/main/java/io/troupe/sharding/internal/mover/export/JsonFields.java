@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.export;
 
+import io.troupe.sharding.internal.common.json.JsonScanner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.mover.export;
 
+import io.troupe.sharding.internal.common.json.JsonScanner;
 import io.troupe.sharding.internal.common.json.JsonText;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.util.Base64;

@@ -5,16 +5,23 @@ import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import java.io.IOException;
 import java.util.Optional;
 
-/** The part of the store that is exported: all of it, an entity type, or one entity of a type. */
-public record Scope(Optional<String> type, Optional<String> entityId) {
-  public static final Scope ALL = new Scope(Optional.empty(), Optional.empty());
+/**
+ * The part of the store that is exported: all of it, an entity type, one entity of a type, or the
+ * persistence ids that begin with a prefix.
+ */
+public record Scope(Optional<String> type, Optional<String> entityId, String prefix) {
+  public static final Scope ALL = ofPrefix("");
 
   public static Scope ofType(String type) {
-    return new Scope(Optional.of(type), Optional.empty());
+    return new Scope(Optional.of(type), Optional.empty(), "");
   }
 
   public static Scope ofEntity(String type, String entityId) {
-    return new Scope(Optional.of(type), Optional.of(entityId));
+    return new Scope(Optional.of(type), Optional.of(entityId), "");
+  }
+
+  public static Scope ofPrefix(String prefix) {
+    return new Scope(Optional.empty(), Optional.empty(), prefix);
   }
 
   /** Returns the persistence id, if this is one entity. */
@@ -28,13 +35,18 @@ public record Scope(Optional<String> type, Optional<String> entityId) {
       throw new IOException(
           "nothing is stored for "
               + JsonLine.shown(persistenceId().orElse(type.get()))
-              + ": check the spelling");
+              + ": check the spelling. Persistence ids other than TYPE|ID are chosen by --prefix"
+              + " or --persistence-id");
+    } else if (!prefix.isEmpty()) {
+      throw new IOException(
+          "no persistence id begins with " + JsonLine.shown(prefix) + ": check the spelling");
     }
   }
 
   boolean contains(BackupRecord record) {
     if (record.hasRemembered()) {
-      return type.map(record.getRemembered().getType()::equals).orElse(true)
+      return idOf(record).startsWith(prefix)
+          && type.map(record.getRemembered().getType()::equals).orElse(true)
           && entityId.map(record.getRemembered().getEntityId()::equals).orElse(true);
     }
     return contains(idOf(record));
@@ -43,7 +55,7 @@ public record Scope(Optional<String> type, Optional<String> entityId) {
   boolean contains(String id) {
     return persistenceId()
         .map(id::equals)
-        .orElseGet(() -> type.map(EntityTypes.of(id)::equals).orElse(true));
+        .orElseGet(() -> type.map(EntityTypes.of(id)::equals).orElse(id.startsWith(prefix)));
   }
 
   /** Returns the persistence id of a record, or the usual one of a remembered entity. */

@@ -117,6 +117,9 @@ public final class TableExport {
           Stages.all(recoveries.stream().flatMap(Optional::stream))
               .handle((states, failure) -> true));
       endTurn.run();
+      for (SavedEntity entity : batch) {
+        noteMissingEvents(entity, lines);
+      }
       for (int at = 0; at < present.size(); at++) {
         writeEvents(present.get(at), lines);
         lines.addState(present.get(at), recoveries.get(at));
@@ -144,6 +147,17 @@ public final class TableExport {
             of ->
                 SavedRecoveries.get(system)
                     .recover(entity, () -> of.apply(TableLines.entityIdOf(entity.id()))));
+  }
+
+  private static void noteMissingEvents(SavedEntity entity, TableLines lines) throws IOException {
+    List<EventRecord> first = entity.eventsAfter(0);
+    long missing =
+        first.isEmpty()
+            ? Math.max(entity.highest(), entity.snapshotNumber())
+            : first.get(0).getEvent().getSequenceNr() - 1;
+    if (missing > 0) {
+      lines.addMissingEvents(entity.id(), missing);
+    }
   }
 
   private void writeEvents(SavedEntity entity, TableLines lines) throws IOException {

@@ -15,10 +15,13 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,6 +31,12 @@ import org.slf4j.LoggerFactory;
  */
 final class TableFiles implements Closeable {
   private static final Logger LOG = LoggerFactory.getLogger(TableFiles.class);
+
+  /**
+   * The table of all that a query should know before it trusts its result. A query that reads all
+   * files with the ending {@code jsonl} must not find it.
+   */
+  static final String CAVEATS = "caveats.ndjson";
 
   /** Each table is an open file. */
   private static final int MAX_TABLES = 500;
@@ -43,6 +52,8 @@ final class TableFiles implements Closeable {
   private final Path partial;
   private final FileAccess access;
   private final Map<Table, Open> tables = new HashMap<>();
+  private final List<Open> files = new ArrayList<>();
+  private @Nullable Open caveats;
 
   /** By their names in lower case, as some file systems ignore the case. */
   private final Map<String, String> types = new HashMap<>();
@@ -72,15 +83,33 @@ final class TableFiles implements Closeable {
         throw new IOException(
             "there are more than " + MAX_TABLES + " tables: choose a type with --type");
       }
-      FileChannel channel =
-          access.open(
-              partial.resolve(nameOf(type) + "." + kind + ".jsonl"),
-              StandardOpenOption.CREATE_NEW,
-              StandardOpenOption.WRITE);
-      file =
-          new Open(channel, new BufferedOutputStream(Channels.newOutputStream(channel), 32 << 10));
+      file = create(nameOf(type) + "." + kind + ".jsonl");
       tables.put(table, file);
     }
+    write(file, line);
+  }
+
+  void addCaveat(JsonLine line) throws IOException {
+    write(caveats(), line);
+  }
+
+  private Open caveats() throws IOException {
+    if (caveats == null) {
+      caveats = create(CAVEATS);
+    }
+    return caveats;
+  }
+
+  private Open create(String name) throws IOException {
+    FileChannel channel =
+        access.open(partial.resolve(name), StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+    Open file =
+        new Open(channel, new BufferedOutputStream(Channels.newOutputStream(channel), 32 << 10));
+    files.add(file);
+    return file;
+  }
+
+  private static void write(Open file, JsonLine line) throws IOException {
     file.out().write(line.toString().getBytes(UTF_8));
     file.out().write('\n');
   }
@@ -96,7 +125,9 @@ final class TableFiles implements Closeable {
   }
 
   void complete() throws IOException {
-    for (Open file : tables.values()) {
+    // A query fails on a missing file, so this table exists also without a line.
+    caveats();
+    for (Open file : files) {
       file.out().flush();
       file.channel().force(true);
       file.channel().close();
@@ -132,7 +163,7 @@ final class TableFiles implements Closeable {
   @Override
   public void close() throws IOException {
     try {
-      for (Open file : tables.values()) {
+      for (Open file : files) {
         file.channel().close();
       }
     } finally {

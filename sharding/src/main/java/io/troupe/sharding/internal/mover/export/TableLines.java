@@ -5,6 +5,7 @@ import io.troupe.sharding.ExportedTables;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.backup.saved.SavedRecoveries;
 import io.troupe.sharding.internal.common.StateText;
+import io.troupe.sharding.internal.common.json.HiddenFields;
 import io.troupe.sharding.internal.common.json.JsonForms;
 import io.troupe.sharding.internal.common.json.JsonText;
 import io.troupe.sharding.internal.pekko.FailedRecovery;
@@ -19,9 +20,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +40,11 @@ final class TableLines {
 
   private static final int MAX_WARNINGS = 10;
 
+  /**
+   * @param field "event" or "state"
+   */
+  private record Place(String id, String field, long sequenceNr) {}
+
   private final TableFiles files;
   private final JsonForms json;
   private final PayloadCodec payloads;
@@ -44,6 +52,37 @@ final class TableLines {
   private long events;
   private long states;
   private long gaps;
+  private final Notice truncated =
+      new Notice("histories that lack their first events", "sums over their events are too low");
+  private final Notice texts =
+      new Notice(
+          "values that have only a text, which may leave out a field",
+          "values that differ may have equal lines");
+
+  /** Counts lines that are right, but may mislead, and keeps the first id. */
+  private static final class Notice {
+    private final String what;
+    private final String effect;
+    private long count;
+    private String first = "";
+
+    private Notice(String what, String effect) {
+      this.what = what;
+      this.effect = effect;
+    }
+
+    private void add(String id) {
+      first = count++ == 0 ? id : first;
+    }
+
+    private Stream<String> warning() {
+      return count == 0
+          ? Stream.empty()
+          : Stream.of(
+              "%s: %d, such as %s; %s. %s lists them"
+                  .formatted(what, count, JsonLine.shown(first), effect, TableFiles.CAVEATS));
+    }
+  }
 
   TableLines(ActorSystem<?> system, TableFiles files) {
     this.files = files;
@@ -64,16 +103,33 @@ final class TableLines {
    * @param newest the entity's newest snapshot, which lists its mends
    */
   void addEvent(String id, Event event, Snapshot newest) throws IOException {
+    String isTakenBack = isTakenBack(event.getSequenceNr(), newest);
+    if (isTakenBack.equals("null")) {
+      addCaveat(id, "mayBeTakenBack", event.getSequenceNr());
+    }
     JsonLine line =
         begin(id, event.getSequenceNr())
             .text("time", timeOf(event.getTimestamp()))
             .texts("tags", event.getTagsList())
-            .verbatim("takenBack", isTakenBack(event.getSequenceNr(), newest));
+            .verbatim("takenBack", isTakenBack);
     files.add(
         EntityTypes.of(id),
         "events",
-        withValue(line, id, "event", () -> payloads.deserialize(event.getEvent())));
+        withValue(
+            line,
+            new Place(id, "event", event.getSequenceNr()),
+            () -> payloads.deserialize(event.getEvent())));
     events++;
+  }
+
+  /** Notes that the events of an id up to a sequence number are not stored. */
+  void addMissingEvents(String id, long to) throws IOException {
+    truncated.add(id);
+    addCaveat(id, "deletedEvents", to);
+  }
+
+  private void addCaveat(String id, String caveat, long sequenceNr) throws IOException {
+    files.addCaveat(begin(id, sequenceNr).text("caveat", caveat));
   }
 
   /** All times have milliseconds, so that they sort as texts and a reader finds one format. */
@@ -100,14 +156,18 @@ final class TableLines {
    */
   void addState(SavedEntity entity, Optional<CompletableFuture<Recovered>> recovery)
       throws IOException {
-    JsonLine line =
-        begin(entity.id(), entity.hasHistory() ? entity.highest() : entity.state().getRevision());
+    Place place =
+        new Place(
+            entity.id(),
+            "state",
+            entity.hasHistory() ? entity.highest() : entity.state().getRevision());
+    JsonLine line = begin(entity.id(), place.sequenceNr());
     if (recovery.isPresent()) {
-      withValue(line, entity.id(), "state", () -> recovery.get().join().state());
+      withValue(line, place, () -> recovery.get().join().state());
     } else if (entity.hasHistory()) {
-      withGap(line, entity.id(), "state", SavedRecoveries.NO_BEHAVIOR);
+      withGap(line, place, SavedRecoveries.NO_BEHAVIOR);
     } else {
-      withValue(line, entity.id(), "state", () -> payloads.deserialize(entity.state().getState()));
+      withValue(line, place, () -> payloads.deserialize(entity.state().getState()));
     }
     files.add(EntityTypes.of(entity.id()), "states", line);
     states++;
@@ -120,42 +180,60 @@ final class TableLines {
         .number("sequenceNr", sequenceNr);
   }
 
-  private JsonLine withValue(
-      JsonLine line, String id, String field, Supplier<@Nullable Object> source) {
+  private JsonLine withValue(JsonLine line, Place place, Supplier<@Nullable Object> source)
+      throws IOException {
+    Object value;
+    String shown;
+    boolean mayLackField;
     try {
-      Object value = source.get();
-      String shown = value == null ? "null" : jsonOrText(value);
-      return line.verbatim(
-              "class", value == null ? "null" : JsonText.quoted(value.getClass().getSimpleName()))
-          .verbatim(field, shown)
-          .verbatim(GAP, "null");
+      value = source.get();
+      Optional<String> own = value == null ? Optional.of("null") : json.of(value, MAX_CHARACTERS);
+      shown = own.isPresent() ? own.get() : textOf(Objects.requireNonNull(value));
+      mayLackField = own.isEmpty() && mayLackField(Objects.requireNonNull(value));
     } catch (Exception | LinkageError | StackOverflowError | AssertionError e) {
-      return withGap(line, id, field, FailedRecovery.describe(Stages.causeOf(e)));
+      return withGap(line, place, FailedRecovery.describe(Stages.causeOf(e)));
     }
+    if (mayLackField) {
+      texts.add(place.id());
+      addCaveat(place.id(), place.field() + "TextOnly", place.sequenceNr());
+    }
+    return line.verbatim(
+            "class", value == null ? "null" : JsonText.quoted(value.getClass().getSimpleName()))
+        .verbatim(place.field(), shown)
+        .verbatim(GAP, "null");
   }
 
-  private String jsonOrText(Object value) throws IOException, ReflectiveOperationException {
-    Optional<String> own = json.of(value, MAX_CHARACTERS);
-    if (own.isPresent()) {
-      return own.get();
-    }
+  private static boolean mayLackField(Object value) {
+    return !(value instanceof byte[]) && HiddenFields.areIn(value);
+  }
+
+  private static String textOf(Object value) throws IOException, ReflectiveOperationException {
     JsonText text = new JsonText(MAX_CHARACTERS);
     text.write(
         JsonText.quoted(
             value instanceof byte[] bytes
                 ? Base64.getEncoder().encodeToString(bytes)
-                : StateText.orThrow(value)));
+                : StateText.whole(value)));
     return text.toString();
   }
 
-  private JsonLine withGap(JsonLine line, String id, String field, String why) {
+  private JsonLine withGap(JsonLine line, Place place, String why) throws IOException {
+    addCaveat(place.id(), place.field() + "Gap", place.sequenceNr());
     if (gaps++ < MAX_WARNINGS) {
-      warnings.add("a gap among the %ss, at %s: %s".formatted(field, JsonLine.shown(id), why));
+      warnings.add(
+          "a gap among the %ss, at %s: %s"
+              .formatted(place.field(), JsonLine.shown(place.id()), why));
     }
-    return line.verbatim("class", "null").verbatim(field, "null").text(GAP, why);
+    return line.verbatim("class", "null").verbatim(place.field(), "null").text(GAP, why);
   }
 
   ExportedTables counts() {
-    return new ExportedTables(events, states, gaps, warnings);
+    return new ExportedTables(
+        events,
+        states,
+        gaps,
+        Stream.of(warnings.stream(), truncated.warning(), texts.warning())
+            .flatMap(it -> it)
+            .toList());
   }
 }

@@ -19,6 +19,11 @@ public final class OwnStates {
 
   private OwnStates() {}
 
+  /** Returns whether a type of persistence ids is one of Troupe's own. */
+  public static boolean includeType(String type) {
+    return COPIES.startsWith(type + "|") || include(type + "|");
+  }
+
   public static boolean include(String persistenceId) {
     return persistenceId.equals(COPIES)
         || persistenceId.equals(COPY_PLAN)

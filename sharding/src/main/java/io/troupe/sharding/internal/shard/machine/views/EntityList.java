@@ -5,14 +5,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.proto.store.StreamRecord;
 import io.troupe.sharding.internal.proto.views.Listing;
+import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.records.Streams;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import troupe.shaded.protobuf.ByteString;
 
@@ -29,6 +34,14 @@ final class EntityList {
 
   /** A longer record is not parsed just to see whether it can be left out. */
   private static final int MAX_DELETED_BYTES = 1 << 10;
+
+  private static final int MAX_SEEKS = 200;
+  private static final Pattern GROUP = Pattern.compile("[^|]*\\||\\p{L}+\\P{L}");
+
+  /** UTF-8 has no byte 255. */
+  private static final ByteString AFTER_TEXT = ByteString.copyFrom(new byte[] {-1});
+
+  private static final ByteString NEXT = ByteString.copyFrom(new byte[1]);
 
   private final ShardKeys keys;
   private final Overlay overlay;
@@ -64,19 +77,56 @@ final class EntityList {
 
   /** Lists entity ids from one on. The page ends at the same id on all replicas. */
   Listing.Builder read(String type, ByteString from, int limit) {
-    return page(overlay::scan, type, from, limit);
+    return page(overlay::scan, type + "|", from, limit);
   }
 
   /** Does the same for a query. The page may reach further, as deleted states are passed once. */
   Listing.Builder query(String type, ByteString from, int limit) {
-    return page(skippingDeleted, type, from, limit);
+    return page(skippingDeleted, type + "|", from, limit);
   }
 
-  private Listing.Builder page(Overlay.Scanner scanner, String type, ByteString from, int limit) {
+  /** Does the same for whole persistence ids, also those without a type. */
+  Listing.Builder queryAnyType(ByteString from, int limit) {
+    return page(skippingDeleted, "", from, limit);
+  }
+
+  /** Lists the types, with one seek for each. Many ids without a type may hide later types. */
+  Listing.Builder types() {
+    NavigableSet<String> types = new TreeSet<>();
+    for (byte[] prefix : List.of(keys.stream(""), keys.state(""))) {
+      byte[] from = prefix;
+      for (int seeks = 0; seeks < MAX_SEEKS; seeks++) {
+        List<String> first = new ArrayList<>();
+        overlay.scan(from, prefix, (key, value) -> !first.add(ShardKeys.idInState(key)));
+        if (first.isEmpty()) {
+          break;
+        }
+        String id = first.get(0);
+        types.add(EntityTypes.of(id));
+        // Passes the type, or the ids that share a beginning such as "Account-".
+        Matcher group = GROUP.matcher(id);
+        ByteString passed = ByteString.copyFromUtf8(group.lookingAt() ? group.group() : id);
+        from =
+            ByteString.copyFrom(prefix)
+                .concat(passed)
+                .concat(group.lookingAt() ? AFTER_TEXT : NEXT)
+                .toByteArray();
+      }
+    }
+    ListingBuilder page = new ListingBuilder(MAX_SEEKS);
+    for (String type : types.tailSet("", false)) {
+      if (!page.add(type.getBytes(UTF_8))) {
+        break;
+      }
+    }
+    return page.listing();
+  }
+
+  private Listing.Builder page(Overlay.Scanner scanner, String prefix, ByteString from, int limit) {
     ListingBuilder page = new ListingBuilder(limit);
     Scan scan = new Scan(scanner, page.limit());
-    scan.add(keys.stream(type + "|"), from, EntityList::hasEvents);
-    scan.add(keys.state(type + "|"), from, EntityList::hasState);
+    scan.add(keys.stream(prefix), from, EntityList::hasEvents);
+    scan.add(keys.state(prefix), from, EntityList::hasState);
     return listing(page, scan);
   }
 

@@ -361,6 +361,11 @@ public final class ShardViews {
   }
 
   private Listing.Builder read(ReadEntities query) {
+    if (query.getOnlyTypes()) {
+      return entities.types();
+    } else if (query.getOfAnyType()) {
+      return entities.queryAnyType(query.getFrom(), query.getLimit());
+    }
     return query.getOnlyMended()
         ? entities.readMended(query.getType(), query.getFrom(), query.getLimit())
         : entities.query(query.getType(), query.getFrom(), query.getLimit());

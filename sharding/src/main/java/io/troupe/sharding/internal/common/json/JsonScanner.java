@@ -1,4 +1,4 @@
-package io.troupe.sharding.internal.mover.export;
+package io.troupe.sharding.internal.common.json;
 
 import java.util.HexFormat;
 import java.util.function.Consumer;
@@ -14,23 +14,23 @@ import java.util.function.Consumer;
  * Unicode escape, so it accepts text that is no JSON, and an import would change such an id in
  * silence. By default it refuses a number of 1,001 digits, a name of 50,001 characters, and many
  * names with one hash, which existing exports may hold. It writes escapes in capitals, and does not
- * escape U+2028, at which some readers end a line. So {@link JsonLine}, {@link JsonFields} and a
+ * escape U+2028, at which some readers end a line. So {@code JsonLine}, {@code JsonFields} and a
  * check of escapes would all stay, and a library of 600 KB would replace only a part of this class.
  */
-final class JsonScanner {
+public final class JsonScanner {
   private static final int MAX_DEPTH = 200;
   private static final char END = 0;
 
   private final String text;
   private int at;
 
-  JsonScanner(String text, int from) {
+  public JsonScanner(String text, int from) {
     this.text = text;
     this.at = from;
   }
 
   /** Returns whether a text is one object or array, without white space around it. */
-  static boolean isStructure(String text) {
+  public static boolean isStructure(String text) {
     if (!text.startsWith("{") && !text.startsWith("[")) {
       return false;
     }
@@ -42,21 +42,21 @@ final class JsonScanner {
   }
 
   /** Passes white space, and returns the index of what follows. */
-  int position() {
+  public int position() {
     while (peek() == ' ' || peek() == '\t' || peek() == '\r' || peek() == '\n') {
       at++;
     }
     return at;
   }
 
-  void requireEnd() {
+  public void requireEnd() {
     if (position() < text.length()) {
       throw expected("the end of the line");
     }
   }
 
   /** Reads an object. {@code member} gets each name, and must pass its value. */
-  void object(Consumer<String> member) {
+  public void object(Consumer<String> member) {
     sequence(
         '{',
         '}',
@@ -68,7 +68,7 @@ final class JsonScanner {
   }
 
   /** Reads an array. {@code element} must pass one value. */
-  void array(Runnable element) {
+  public void array(Runnable element) {
     sequence('[', ']', element);
   }
 
@@ -83,7 +83,7 @@ final class JsonScanner {
   }
 
   /** Passes a value, and returns the index after it. */
-  int skipValue() {
+  public int skipValue() {
     skipValue(0);
     return at;
   }
@@ -105,7 +105,7 @@ final class JsonScanner {
   }
 
   /** Passes an object whose members may be as deep as a value by itself. */
-  int skipMembers() {
+  public int skipMembers() {
     object(name -> skipValue());
     return at;
   }
@@ -141,7 +141,7 @@ final class JsonScanner {
     }
   }
 
-  String string() {
+  public String string() {
     require('"');
     StringBuilder value = new StringBuilder();
     while (!take("\"")) {

@@ -1,0 +1,206 @@
+package io.troupe.sharding.internal.common.json;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.TreeNode;
+import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import scala.Product;
+
+/**
+ * Names the class of each value whose declared type does not tell it. An object gets the field
+ * {@code @class}. Any other value keeps its form, and the nearest object around it lists it in
+ * {@code @classes}. So each path into the JSON finds what it finds in plain Jackson's.
+ */
+final class ClassNamingGenerator extends JsonGeneratorDelegate {
+  private static final String PARTS = "@classes";
+
+  /** The JSON of these classes tells them apart. */
+  private static final Set<Class<?>> NATURAL =
+      Set.of(String.class, Boolean.class, Integer.class, Double.class);
+
+  /** Scala declares these as {@code Object} in its generic types, as in {@code List[Long]}. */
+  private static final Set<Class<?>> ERASED_BY_SCALA =
+      Set.of(Long.class, Short.class, Byte.class, Float.class, Character.class);
+
+  /** Any other type of a library stands for one kind of value, as {@code ZoneId} does. */
+  private static final List<String> PACKAGES_OF_WIDE_TYPES =
+      List.of("java.lang", "java.io", "java.time.temporal", "scala");
+
+  /** A value that is being written in a context. */
+  private static final class Part {
+    private final Object value;
+    private final Optional<Class<?>> declared;
+    private final JsonStreamContext context;
+    private boolean isNamed;
+
+    private Part(Object value, Optional<Class<?>> declared, JsonStreamContext context) {
+      this.value = value;
+      this.declared = declared;
+      this.context = context;
+    }
+  }
+
+  /** An open object that may get further fields. */
+  private record Owner(
+      JsonStreamContext context, @Nullable Object value, Map<String, String> classes) {}
+
+  private final Predicate<Object> hasFixedFields;
+  private final Deque<Part> parts = new ArrayDeque<>();
+  private final Deque<Owner> owners = new ArrayDeque<>();
+
+  /**
+   * @param hasFixedFields false for a value whose object has users' data as its keys
+   */
+  ClassNamingGenerator(JsonGenerator out, Predicate<Object> hasFixedFields) {
+    super(out, /* delegateCopyMethods= */ false);
+    this.hasFixedFields = hasFixedFields;
+  }
+
+  /** Call it before a value is written, and {@link #endValue} afterwards. */
+  void beginValue(Object value, Optional<Class<?>> declared) {
+    parts.push(new Part(value, declared, getOutputContext()));
+  }
+
+  void endValue() {
+    Part part = parts.pop();
+    if (!part.isNamed && needsName(part)) {
+      listedName(part).ifPresent(name -> list("", name));
+    }
+  }
+
+  /** Call it after the key of a map is written. */
+  void endKey(Object key, Class<?> declared) {
+    Part part = new Part(key, Optional.of(declared), getOutputContext());
+    if (needsName(part)) {
+      listedName(part).ifPresent(name -> list("@key", name));
+    }
+  }
+
+  /** Lists the value that was just written under a name. */
+  void list(String suffix, String name) {
+    Owner owner = owners.peek();
+    if (owner == null) {
+      return;
+    }
+    Deque<String> path = new ArrayDeque<>();
+    for (JsonStreamContext at = getOutputContext(); ; at = at.getParent()) {
+      path.push(at.inArray() ? Integer.toString(at.getCurrentIndex()) : "" + at.getCurrentName());
+      if (at == owner.context()) {
+        owner
+            .classes()
+            .merge(String.join(".", path) + suffix, name, (inner, outer) -> outer + " of " + inner);
+        return;
+      }
+    }
+  }
+
+  private static boolean needsName(Part part) {
+    Class<?> type =
+        part.value instanceof Enum<?> it ? it.getDeclaringClass() : part.value.getClass();
+    return part.declared.filter(type::equals).isEmpty();
+  }
+
+  private Optional<String> listedName(Part part) {
+    Object value = part.value;
+    Class<?> type = value.getClass();
+    if (!ClassNames.isOfLibrary(type)) {
+      boolean isScalaEnum =
+          value instanceof Product
+              && type.getName().contains("$$anon")
+              && part.declared.equals(Optional.of(type.getSuperclass()));
+      return isScalaEnum ? Optional.empty() : Optional.of(nameOf(part));
+    } else if (value instanceof Set || value instanceof scala.collection.Set) {
+      return Optional.of("Set");
+    }
+    boolean isInScala = !owners.isEmpty() && owners.element().value() instanceof Product;
+    boolean isPlain =
+        NATURAL.contains(type)
+            || (isInScala && ERASED_BY_SCALA.contains(type))
+            || value instanceof Iterable
+            || value instanceof scala.collection.Iterable
+            || isMap(value);
+    boolean isWide =
+        part.declared
+            .filter(it -> PACKAGES_OF_WIDE_TYPES.contains(it.getPackageName()))
+            .isPresent();
+    return isWide && !isPlain ? Optional.of(nameOf(part)) : Optional.empty();
+  }
+
+  private String nameOf(Part part) {
+    if (part.context.inRoot()) {
+      return ClassNames.of(part.value);
+    }
+    return ClassNames.of(
+        part.value,
+        part.declared
+            .filter(it -> !ClassNames.isOfLibrary(it))
+            .or(() -> Optional.ofNullable(owners.peek()).map(Owner::value).map(Object::getClass)));
+  }
+
+  private static boolean isMap(Object value) {
+    return value instanceof Map
+        || value instanceof Map.Entry
+        || value instanceof scala.collection.Map
+        || value instanceof TreeNode;
+  }
+
+  @Override
+  public void writeStartObject() throws IOException {
+    super.writeStartObject();
+    open(null);
+  }
+
+  @Override
+  public void writeStartObject(@Nullable Object value) throws IOException {
+    super.writeStartObject(value);
+    open(value);
+  }
+
+  @Override
+  public void writeStartObject(@Nullable Object value, int size) throws IOException {
+    super.writeStartObject(value, size);
+    open(value);
+  }
+
+  private void open(@Nullable Object given) {
+    Object value = partOfOpenObject().map(it -> it.value).orElse(given);
+    if (value == null || (!isMap(value) && hasFixedFields.test(value))) {
+      owners.push(new Owner(getOutputContext(), value, new LinkedHashMap<>()));
+    }
+  }
+
+  private Optional<Part> partOfOpenObject() {
+    return Optional.ofNullable(parts.peek())
+        .filter(it -> it.context == getOutputContext().getParent());
+  }
+
+  @Override
+  public void writeEndObject() throws IOException {
+    if (!owners.isEmpty() && owners.element().context() == getOutputContext()) {
+      Map<String, String> classes = owners.pop().classes();
+      Optional<Part> part = partOfOpenObject().filter(ClassNamingGenerator::needsName);
+      if (part.isPresent()) {
+        part.get().isNamed = true;
+        delegate.writeStringField(ClassNames.FIELD, nameOf(part.get()));
+      }
+      if (!classes.isEmpty()) {
+        delegate.writeObjectFieldStart(PARTS);
+        for (Map.Entry<String, String> each : classes.entrySet()) {
+          delegate.writeStringField(each.getKey(), each.getValue());
+        }
+        delegate.writeEndObject();
+      }
+    }
+    super.writeEndObject();
+  }
+}
