@@ -3,10 +3,12 @@ package shop;
 import com.typesafe.config.Config;
 import io.troupe.actors.Troupe;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -18,8 +20,9 @@ import org.slf4j.LoggerFactory;
 public final class Node {
   static final Logger LOG = LoggerFactory.getLogger(Node.class);
 
-  private static final Duration OPENING_TIMEOUT = Duration.ofSeconds(5);
-  private static final int OPENING_ATTEMPTS = 100;
+  private static final Duration OPENING_TIMEOUT = Duration.ofSeconds(30);
+  private static final int OPENING_ATTEMPTS = 20;
+  private static final Duration PAUSE = Duration.ofMillis(200);
 
   private Node() {}
 
@@ -43,6 +46,7 @@ public final class Node {
     sharding.init(items(), Item.effects());
     sharding.init(carts(system.settings().config(), Troupe.get(system).clock()), Cart.effects());
 
+    awaitReadiness(system);
     Product.ALL.stream()
         .map(product -> open(system, product).toCompletableFuture())
         .toList()
@@ -59,6 +63,16 @@ public final class Node {
     return Entity.of(Cart.TYPE, it -> new Cart(it.getEntityId(), reservationTime, clock));
   }
 
+  /** An earlier ask would time out while the other nodes start, and count as a failure. */
+  private static void awaitReadiness(ActorSystem<?> system) {
+    while (!ShardingAdmin.get(system).readiness().isYes()) {
+      if (system.getWhenTerminated().toCompletableFuture().isDone()) {
+        throw new IllegalStateException("the node has stopped before it was ready");
+      }
+      LockSupport.parkNanos(PAUSE.toNanos());
+    }
+  }
+
   private static CompletionStage<Item.Stock> open(ActorSystem<?> system, Product product) {
     return Patterns.retry(
         () ->
@@ -67,7 +81,7 @@ public final class Node {
                 .<Item.Stock>ask(
                     replyTo -> new Item.Open(product.firstStock(), replyTo), OPENING_TIMEOUT),
         OPENING_ATTEMPTS,
-        Duration.ofMillis(200),
+        PAUSE,
         system);
   }
 }
