@@ -1,6 +1,7 @@
 package shop;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import java.io.IOException;
 import java.net.URI;
@@ -17,6 +18,7 @@ import shop.local.Provider;
 @EnabledIfSystemProperty(named = "browser", matches = "true")
 class PageTest {
   private static final String MARKUP = "<b id=\"bold\">Anna</b> & co";
+  private static final String ENTER = "\uE007";
 
   @Test
   void a_customer_shops_while_nodes_are_killed(
@@ -93,6 +95,22 @@ class PageTest {
     }
   }
 
+  @Test
+  void a_new_shop_has_no_failed_asks(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
+      throws IOException {
+    try (LocalShop shop = new LocalShop(directory, 0);
+        Browser page = new Browser(directory)) {
+      page.open(shop.uri());
+      shop.nodes().forEach(node -> page.await("#" + node.name(), "up"));
+      follow(page, "#dashboard");
+      page.await("#where", "figures of 3 nodes");
+      page.await("#problems", "all served");
+
+      String problems = page.eval("document.querySelector('#problems').textContent").asText();
+      assertFalse(problems.contains(" ask"), problems);
+    }
+  }
+
   private static void follow(Browser page, String link) {
     page.open(URI.create(page.eval("document.querySelector(arguments[0]).href", link).asText()));
   }
@@ -117,6 +135,13 @@ class PageTest {
     page.await("#state", "PAYING");
     page.back();
     page.await("[data-page]:not([hidden])", "Failing or overdue");
+
+    // One search and one click lead from the customer's name to the same charge.
+    page.type("#search-text", MARKUP + ENTER);
+    page.await("#found .status", "charge fails");
+    photograph(page, "search");
+    page.click("#found .status a");
+    page.await("#timeline", "Call charge");
   }
 
   private static void photograph(Browser page, String name) throws IOException {

@@ -6,6 +6,7 @@ import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.internal.common.ViewKeys;
 import io.troupe.sharding.internal.entity.views.Cursors;
+import io.troupe.sharding.internal.entity.views.KeySearch;
 import io.troupe.sharding.internal.entity.views.PageRequest;
 import io.troupe.sharding.internal.entity.views.ViewReads;
 import io.troupe.sharding.internal.entity.views.ViewState;
@@ -22,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
@@ -67,6 +69,24 @@ public final class StoredViews {
 
   /** Some rows, and the cursor of the next ones. */
   public record RowPage(List<Row> rows, Optional<String> next) {}
+
+  /**
+   * A range of keys as a person types it. Each text is read as a number, a time or a text, as the
+   * view's keys have it. The last text of a key is a beginning: {@code an} stands for {@code anna}
+   * too, and {@code 2030-01} for a month in UTC.
+   *
+   * @param beginning of the first part; empty for any
+   * @param from the parts of the lowest key; none for no limit
+   * @param to the parts of the highest key, which is included
+   */
+  public record TypedRange(String beginning, List<String> from, List<String> to) {
+    public static final TypedRange ALL = new TypedRange("", List.of(), List.of());
+
+    public TypedRange {
+      from = List.copyOf(from);
+      to = List.copyOf(to);
+    }
+  }
 
   private static final int MAX_LEFT_OUT_IDS = 20;
 
@@ -147,24 +167,76 @@ public final class StoredViews {
    */
   public CompletionStage<Optional<RowPage>> rows(
       String view, ViewKey prefix, boolean isDescending, int limit, Optional<String> after) {
-    Cursors cursors = Cursors.ofView(view);
+    return rows(view, prefix, TypedRange.ALL, isDescending, limit, after);
+  }
+
+  /**
+   * Does the same for the rows that are also in a range. The stage fails with an {@link
+   * IllegalArgumentException} if the view's keys are of another kind than a text of the range.
+   */
+  public CompletionStage<Optional<RowPage>> rows(
+      String view,
+      ViewKey prefix,
+      TypedRange range,
+      boolean isDescending,
+      int limit,
+      Optional<String> after) {
     PageRequest request =
         new PageRequest(
-            ViewKeys.prefix(prefix.parts()), isDescending, limit, after.map(cursors::decode));
-    return list()
-        .thenApply(all -> all.stream().filter(it -> it.name().equals(view)).findAny())
+            ViewKeys.prefix(prefix.parts()),
+            isDescending,
+            limit,
+            after.map(Cursors.ofView(view)::decode));
+    return named(view)
         .thenCompose(
             found ->
                 found.isEmpty()
                     ? CompletableFuture.completedStage(Optional.<RowPage>empty())
-                    : reads
-                        .rows(view, found.get().types(), request)
-                        .thenApply(
-                            page ->
-                                Optional.of(
-                                    new RowPage(
-                                        page.rows().stream().map(this::row).toList(),
-                                        page.next().map(cursors::encode)))));
+                    : rows(found.get(), range, request).thenApply(Optional::of));
+  }
+
+  private CompletionStage<Optional<Summary>> named(String view) {
+    return list().thenApply(all -> all.stream().filter(it -> it.name().equals(view)).findAny());
+  }
+
+  private CompletionStage<RowPage> rows(Summary view, TypedRange range, PageRequest request) {
+    List<String> beginning = range.beginning().isEmpty() ? List.of() : List.of(range.beginning());
+    return Stages.all(
+            Stream.of(range.from(), range.to(), beginning).map(keysOf(view)::beginningWith))
+        .thenApply(
+            all -> new ViewKeys.Range(all.get(0).from(), all.get(1).until()).within(all.get(2)))
+        .thenCompose(typed -> reads.rows(view.name(), view.types(), request.within(typed)))
+        .thenApply(
+            page ->
+                new RowPage(
+                    page.rows().stream().map(this::row).toList(),
+                    page.next().map(Cursors.ofView(view.name())::encode)));
+  }
+
+  /**
+   * Returns up to {@code limit} rows whose keys begin with a text, as in a {@link TypedRange}. Rows
+   * whose first part is the whole text come first, in descending order. The stage fails with an
+   * {@link IllegalArgumentException} if the view's keys are of another kind than the text.
+   */
+  public CompletionStage<List<Row>> find(Summary view, String text, int limit) {
+    return keysOf(view).find(text, limit).thenApply(all -> all.stream().map(this::row).toList());
+  }
+
+  /**
+   * Fails with an {@link IllegalArgumentException} if a view has only keys with other kinds of
+   * parts than this prefix.
+   */
+  public CompletionStage<?> checkKinds(String view, ViewKey prefix) {
+    return named(view)
+        .thenCompose(
+            found ->
+                Stages.all(
+                    found.stream()
+                        .map(it -> keysOf(it).checkKinds(prefix.parts()).thenApply(fits -> true))));
+  }
+
+  private KeySearch keysOf(Summary view) {
+    return new KeySearch(reads, view.name(), view.types());
   }
 
   private Row row(KeyedValue row) {
@@ -186,14 +258,19 @@ public final class StoredViews {
     return reads.entities(type, prefix, /* onlyMended= */ false, limit, after);
   }
 
+  /** Returns whether {@link #persistenceIds} works at the store's compatibility level. */
+  public boolean listsPersistenceIds() {
+    return Feature.LISTED_PERSISTENCE_IDS.isIn(level);
+  }
+
   /**
-   * Does the same for whole persistence ids, also those that are not {@code TYPE|id}.
+   * Lists whole persistence ids by their beginning, also those that are not {@code TYPE|id}.
    *
    * @throws IllegalStateException if the store is below compatibility level 7
    */
   public CompletionStage<EntityPage> persistenceIds(
       String prefix, int limit, Optional<String> after) {
-    if (!Feature.LISTED_PERSISTENCE_IDS.isIn(level)) {
+    if (!listsPersistenceIds()) {
       throw new IllegalStateException(
           Feature.LISTED_PERSISTENCE_IDS.refusal("a list of persistence ids without a type needs"));
     }
@@ -205,9 +282,7 @@ public final class StoredViews {
    * list may lack a type among hundreds, and is empty below compatibility level 7.
    */
   public CompletionStage<List<String>> types() {
-    return Feature.LISTED_PERSISTENCE_IDS.isIn(level)
-        ? reads.types()
-        : CompletableFuture.completedStage(List.of());
+    return listsPersistenceIds() ? reads.types() : CompletableFuture.completedStage(List.of());
   }
 
   /**

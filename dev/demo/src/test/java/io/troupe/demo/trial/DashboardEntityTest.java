@@ -277,7 +277,7 @@ class DashboardEntityTest {
             .view(
                 view,
                 (state, rows) ->
-                    IntStream.range(0, 12).forEach(i -> rows.put(ViewKey.of(state, i), state))));
+                    IntStream.range(0, 52).forEach(i -> rows.put(ViewKey.of(state, i), state))));
     sharding
         .entityRefFor(type, MARKUP)
         .<String>ask(it -> it, Program.TIMEOUT)
@@ -289,16 +289,34 @@ class DashboardEntityTest {
 
     enterToken();
     goTo("views");
-    browser.await("#views", "marked-up.*Viewed.*12 rows");
+    browser.await("#views", "marked-up.*Viewed.*52 rows");
     browser.enter("#views a");
     browser.await("#rows", "Next page");
-    assertThat(browser.text(".record pre").lines()).hasSize(10).containsOnly(MARKUP);
+    assertThat(browser.text("#rows .code").lines()).hasSize(50).containsOnly(MARKUP);
+    browser.type("[name=from]", MARKUP);
+    browser.type("[name=from2]", "seven");
+    browser.enter("[name=from2]");
+    browser.await("#rows .bad", "seven.*part 2 .* is a whole number");
+    browser.type("[name=from2]", "1");
+    browser.enter("[name=from2]");
+    browser.await("#rows .part + .part", "^1\n.*\n50$");
+    browser.click("[name=order] [value=descending]");
+    browser.await("#rows .part + .part", "^51\n.*\n2$");
     browser.enter("#rows .pager a");
-    browser.await("#rows", ", 11");
-
-    assertThat(browser.text(".record pre").lines()).hasSize(2).containsOnly(MARKUP);
-    assertThat(browser.count("main img")).isZero();
+    browser.await("#rows .part + .part", "^1$");
+    assertThat(browser.eval("location.hash").asText()).contains("from2=1", "order=descending");
+    browser.enter("#rows .toggle");
+    assertThat(browser.text(".opened pre")).isEqualTo(MARKUP);
     browser.checkLayouts("view");
+
+    browser.type("#search-text", MARKUP);
+    browser.enter("#search-text");
+    browser.await("#found", "Entities.*no failure12 events.* UTC.*View marked-up.*There are more");
+    assertThat(browser.text("#found .title bdi")).isEqualTo(MARKUP);
+    assertThat(browser.count("main img")).isZero();
+    browser.checkLayouts("search");
+    browser.enter("#found .owner a");
+    browser.await("#timeline", "Event 12");
     assertThat(browser.errors()).isEmpty();
   }
 
@@ -372,13 +390,17 @@ class DashboardEntityTest {
     browser.back();
     browser.await("#failing-list", "anna");
 
+    browser.type("#entity-type", "Broken");
+    browser.enter("#entity-type");
+    browser.await("#ids", "annacannot recover1 event");
+
     assertThat(browser.text("#failing-list .link").lines()).contains(MARKUP);
     assertThat(browser.text("#failing-list pre")).contains("IllegalStateException: " + MARKUP);
     assertThat(browser.text("#busiest-list .link").lines()).contains(MARKUP);
     assertThat(browser.count("main img")).isZero();
     browser.checkLayouts("reports");
     enterToken("w-" + TOKEN, "wanda may watch");
-    assertThat(browser.count(".report .link")).isZero();
+    assertThat(browser.count(".report .link, #ids a")).isZero();
     assertThat(browser.text(".report")).isEmpty();
     assertThat(browser.errors()).isEmpty();
   }
@@ -538,13 +560,14 @@ class DashboardEntityTest {
     goTo("entities");
     browser.await("#types", "Adder");
     browser.enter("#types [href$=Adder]");
-    browser.await("#ids", "^a100.*a149Next page$");
+    browser.await("#ids a", "^a100.*a149\nNext page$");
     browser.enter("#ids .pager a");
-    browser.await("#ids", "^a150.*First page$");
+    browser.await("#ids a", "^a150.*First page$");
+    assertThat(browser.text("#ids tbody tr:last-child")).contains("1,000,000 events", "UTC");
     browser.checkLayouts("ids");
     browser.type("#entity-id", "z/");
     browser.enter("#entity-id");
-    browser.await("#ids", "^z/../%2F\\+.u000a.u202e&id=x#$");
+    browser.await("#ids a", "^z/../%2F\\+.u000a.u202e&id=x#$");
     browser.enter("#ids a");
     browser.await("#state .gap", "more than 100000 events");
     browser.await("#timeline", "^Event 1,000,000.*Event 999,981");
@@ -566,6 +589,52 @@ class DashboardEntityTest {
     browser.await("#state", "State after event 5");
     assertThat(browser.count("main img")).isZero();
     assertThat(browser.errors()).isEmpty();
+  }
+
+  sealed interface Payment {}
+
+  record Paid(int cents) implements Payment {}
+
+  record Refunded(int cents) implements Payment {}
+
+  record Order(Payment payment) {}
+
+  private static final class Refund extends EventSourcedBehavior<String, String, Order> {
+    private Refund(String id) {
+      super(PersistenceId.of("Order", id));
+    }
+
+    @Override
+    public Order emptyState() {
+      return new Order(new Paid(500));
+    }
+
+    @Override
+    public CommandHandler<String, String, Order> commandHandler() {
+      return (state, command) -> Effect().persist(command);
+    }
+
+    @Override
+    public EventHandler<Order, String> eventHandler() {
+      return (state, event) -> new Order(new Refunded(500));
+    }
+  }
+
+  @Test
+  void the_page_says_what_a_refund_has_changed() throws IOException {
+    EntityTypeKey<String> type = EntityTypeKey.create(String.class, "Order");
+    ReplicatedSharding sharding = ReplicatedSharding.get(system);
+    sharding.init(Entity.of(type, it -> new Refund(it.getEntityId())));
+    sharding.entityRefFor(type, "a").tell("refund");
+    EntityReader reader = EntityReader.of(system, "Order|a").orElseThrow();
+    Waiting.until("it is stored", () -> Waiting.get(reader.lastSequenceNr()), last -> last == 1);
+    browser.open(URI.create(page + "#/entity?type=Order&id=a&event=1"));
+    enterToken();
+    browser.await("#state", "What changed");
+
+    assertThat(browser.text("#state"))
+        .containsPattern("payment \\S*Paid \\{cents: 500} → \\S*Refunded \\{cents: 500}")
+        .doesNotContain("Nothing");
   }
 
   private void goTo(String name) {

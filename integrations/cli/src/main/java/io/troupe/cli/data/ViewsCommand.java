@@ -132,6 +132,12 @@ public final class ViewsCommand implements Callable<Integer> {
     }
     if (rows.isEmpty()) {
       out.line("no rows");
+      if (page.path("hint").isTextual()) {
+        out.warning(
+            page.path("hint").asText()
+                + ". In --prefix, write a number as '[42]', and a time as '[{\"time\":"
+                + " \"2030-01-31T12:00:00Z\"}]'");
+      }
     } else {
       out.table(Table.of(view, List.of("key", "entity", "value"), rows));
     }

@@ -35,7 +35,14 @@ public final class ViewKeys {
    * @param from inclusive
    * @param until exclusive
    */
-  public record Range(ByteString from, ByteString until) {}
+  public record Range(ByteString from, ByteString until) {
+    /** Returns the positions that are in both ranges. */
+    public Range within(Range other) {
+      ByteString start = compare(from, other.from) > 0 ? from : other.from;
+      ByteString end = compare(until, other.until) < 0 ? until : other.until;
+      return new Range(start, compare(start, end) < 0 ? end : start);
+    }
+  }
 
   private ViewKeys() {}
 
@@ -121,6 +128,18 @@ public final class ViewKeys {
   public static Range textPrefix(List<Object> parts) {
     ByteString bytes = encode(parts);
     return beginningWith(bytes.substring(0, bytes.size() - 2));
+  }
+
+  /** Does the same as {@link #prefix}, but the last part stands for all parts of its kind. */
+  public static Range ofKind(List<Object> parts) {
+    ByteString before = encode(parts.subList(0, parts.size() - 1));
+    int kind = encode(parts).byteAt(before.size());
+    return new Range(followedBy(before, kind), followedBy(before, kind + 1));
+  }
+
+  /** Returns the positions of the rows whose keys have these parts, and further ones. */
+  public static Range longerThan(List<Object> parts) {
+    return new Range(exactly(parts).until(), prefix(parts).until());
   }
 
   /** Neither a kind nor UTF-8 has the byte 255. */

@@ -48,7 +48,16 @@ final class RequestDetails {
 
   /** A file may be named after a user, and the key of a view may be a user's name. */
   private static final List<String> PRIVATE =
-      List.of("target", "source", "prefix", "receiver", "sender", "cause");
+      List.of(
+          "target",
+          "source",
+          "prefix",
+          "key-begins",
+          "key-from",
+          "key-to",
+          "receiver",
+          "sender",
+          "cause");
 
   private static final Pattern ADDRESSES = Pattern.compile("[0-9a-fA-F.:, ]{1,200}");
   private static final Pattern FIRST_SEGMENT = Pattern.compile("(/[a-z-]{1,32})(/.*)?");

@@ -20,6 +20,7 @@ import io.troupe.management.internal.routes.NodeRoutes;
 import io.troupe.management.internal.routes.PresentStates;
 import io.troupe.management.internal.routes.ProjectionRoutes;
 import io.troupe.management.internal.routes.RoleRoute;
+import io.troupe.management.internal.routes.SearchRoutes;
 import io.troupe.management.internal.routes.Store;
 import io.troupe.management.internal.routes.ViewRoutes;
 import io.troupe.management.internal.security.Locations;
@@ -57,6 +58,7 @@ final class AllRoutes {
     new DeliveryRoutes(system, store, reads).addTo(router);
     new ProjectionRoutes(system, store).addTo(router);
     new ViewRoutes(system, store, reads).addTo(router);
+    new SearchRoutes(system, store, reads, reports).addTo(router);
     NodeMeters.start(
         system,
         registry,

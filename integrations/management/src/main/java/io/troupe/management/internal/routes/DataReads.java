@@ -4,6 +4,7 @@ import io.troupe.actors.spi.Stages;
 import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Problem;
 import io.troupe.sharding.spi.ObjectJson;
+import io.troupe.sharding.spi.StoredViews;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -56,6 +57,32 @@ public final class DataReads {
             (value, failure) -> failure == null ? view.apply(value) : notRead(source, failure),
             system.dispatchers().lookup(DispatcherSelector.blocking()))
         .whenComplete((response, failure) -> reads.release());
+  }
+
+  /** Does the same for views and lists of entities. A bad key or cursor is answered with 400. */
+  <T> CompletionStage<HttpResponse> runOnViews(
+      String source,
+      Function<StoredViews, CompletionStage<T>> read,
+      Function<T, HttpResponse> view) {
+    return run(
+        source,
+        () -> {
+          try {
+            return read.apply(StoredViews.ofOpenStore(system).orElseThrow(NOT_OPEN::raised))
+                .exceptionallyCompose(failure -> CompletableFuture.failedStage(problemOf(failure)));
+          } catch (IllegalArgumentException e) {
+            return CompletableFuture.failedStage(problemOf(e));
+          } catch (IllegalStateException e) {
+            throw new Problem(409, "Level too low", String.valueOf(e.getMessage())).raised();
+          }
+        },
+        view);
+  }
+
+  private static Throwable problemOf(Throwable failure) {
+    return Stages.causeOf(failure) instanceof IllegalArgumentException wrong
+        ? Problem.badRequest(String.valueOf(wrong.getMessage())).raised()
+        : failure;
   }
 
   private static HttpResponse notRead(String source, Throwable failure) {

@@ -1,9 +1,7 @@
 package io.troupe.management.internal.routes;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.troupe.actors.spi.Stages;
 import io.troupe.management.spi.Access;
 import io.troupe.management.spi.Call;
 import io.troupe.management.spi.Json;
@@ -13,11 +11,8 @@ import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.StoredViews;
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -33,8 +28,9 @@ public final class ViewRoutes {
 
   private static final int MAX_IDS = 1_000;
 
-  private static final ObjectMapper PARTS =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+  private static final Problem NO_VIEW =
+      new Problem(
+          404, "No such view", "No shard keeps a view with this name: /troupe/views lists them.");
 
   private final ActorSystem<?> system;
   private final Store store;
@@ -56,11 +52,14 @@ public final class ViewRoutes {
   record Summaries(List<Summary> views) {}
 
   /**
-   * @param key its parts as texts, as JavaScript would round large numbers
+   * @param hint why there is no row, if the prefix has another kind than the view's keys
    */
-  record Row(List<String> key, String persistenceId, PayloadView payload) {}
+  record Rows(
+      List<RowView> rows,
+      @Nullable String next,
+      @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String hint) {}
 
-  record Rows(List<Row> rows, @Nullable String next) {}
+  private record Read(StoredViews.RowPage page, @Nullable String hint) {}
 
   record Ids(List<String> ids, @Nullable String next) {}
 
@@ -80,6 +79,7 @@ public final class ViewRoutes {
     router.get("/troupe/views", Access.WATCH, this::list);
     // Takes `?view=V&prefix=P&order=ascending&limit=20&after=C`. Answers `{rows[{key[],
     // persistenceId, payload}], next}`, at most 250 rows; 503 while the view is being built.
+    // `key-begins`, `key-from` and `key-to` choose a [range of keys](#ranges-of-keys).
     router.get("/troupe/views/rows", Access.DATA, this::rows);
     // Takes `{view, type, id}`. Answers `{view, persistenceId}`, once the view no longer waits for
     // that entity; 409 if it did not wait for it.
@@ -98,19 +98,7 @@ public final class ViewRoutes {
       Function<StoredViews, CompletionStage<T>> read,
       Function<T, HttpResponse> answer) {
     store.placed();
-    return reads.run(
-        source,
-        () -> {
-          try {
-            return read.apply(
-                StoredViews.ofOpenStore(system).orElseThrow(DataReads.NOT_OPEN::raised));
-          } catch (IllegalArgumentException e) {
-            throw Problem.badRequest(String.valueOf(e.getMessage())).raised();
-          } catch (IllegalStateException e) {
-            throw new Problem(409, "Level too low", String.valueOf(e.getMessage())).raised();
-          }
-        },
-        answer);
+    return reads.runOnViews(source, read, answer);
   }
 
   private CompletionStage<HttpResponse> list(Call call) {
@@ -157,63 +145,66 @@ public final class ViewRoutes {
 
   private CompletionStage<HttpResponse> rows(Call call) {
     PayloadViews payloads = reads.payloadsFor(call);
-    String view = required(call, "view");
+    String view = Parameters.required(call, "view");
     int limit = (int) call.number("limit", 1, MAX_ROWS, 20);
     String order = call.parameter("order").orElse("ascending");
     if (!List.of("ascending", "descending").contains(order)) {
       throw Problem.badRequest("order is invalid: give ascending or descending.").raised();
     }
+    ViewKey prefix = Parameters.key(call, "prefix");
+    StoredViews.TypedRange range =
+        new StoredViews.TypedRange(
+            call.parameter("key-begins").orElse(""),
+            textsOf(Parameters.key(call, "key-from")),
+            textsOf(Parameters.key(call, "key-to")));
     return read(
         "The view",
         views ->
-            views.rows(
-                view,
-                keyIn(call.parameter("prefix").orElse("[]")),
-                order.equals("descending"),
-                limit,
-                call.parameter("after")),
-        found ->
-            found
-                .map(
-                    page ->
-                        Json.ok(
-                            new Rows(
-                                page.rows().stream().map(it -> row(it, payloads)).toList(),
-                                page.next().orElse(null))))
-                .orElseGet(
-                    () ->
-                        new Problem(
-                                404,
-                                "No such view",
-                                "No shard keeps a view with this name: /troupe/views lists them.")
-                            .toResponse()));
+            views
+                .rows(
+                    view, prefix, range, order.equals("descending"), limit, call.parameter("after"))
+                .thenCompose(
+                    page -> withHint(views, view, prefix, page.orElseThrow(NO_VIEW::raised))),
+        it ->
+            Json.ok(
+                new Rows(
+                    RowView.of(it.page().rows(), payloads),
+                    it.page().next().orElse(null),
+                    it.hint())));
   }
 
-  private static Row row(StoredViews.Row row, PayloadViews payloads) {
-    return new Row(
-        row.key().stream().map(String::valueOf).toList(),
-        row.persistenceId(),
-        payloads.item(row.value()));
+  private static List<String> textsOf(ViewKey key) {
+    return key.parts().stream().map(String::valueOf).toList();
+  }
+
+  /** Callers rely on an empty page for a prefix of the wrong kind, so that is no error. */
+  private static CompletionStage<Read> withHint(
+      StoredViews views, String view, ViewKey prefix, StoredViews.RowPage page) {
+    if (!page.rows().isEmpty() || prefix.parts().isEmpty()) {
+      return CompletableFuture.completedStage(new Read(page, null));
+    }
+    return views
+        .checkKinds(view, prefix)
+        .handle(
+            (fits, failure) ->
+                new Read(
+                    page,
+                    failure != null
+                            && Stages.causeOf(failure) instanceof IllegalArgumentException wrong
+                        ? wrong.getMessage()
+                        : null));
   }
 
   private CompletionStage<HttpResponse> entities(Call call) {
-    Optional<String> prefix = call.parameter("prefix");
-    Optional<String> type =
-        prefix.isPresent() && call.parameter("type").isEmpty()
-            ? Optional.empty()
-            : Optional.of(required(call, "type"));
-    int limit = (int) call.number("limit", 1, MAX_IDS, 100);
+    EntityQuery query = EntityQuery.of(call, (int) call.number("limit", 1, MAX_IDS, 100));
     return read(
         "The entities",
-        views ->
-            type.isPresent()
-                ? views.entities(type.get(), prefix.orElse(""), limit, call.parameter("after"))
-                : views.persistenceIds(prefix.orElse(""), limit, call.parameter("after")),
+        query::read,
         page -> Json.ok(new Ids(page.ids(), page.next().orElse(null))));
   }
 
   private CompletionStage<HttpResponse> mended(Call call) {
-    String type = required(call, "type");
+    String type = Parameters.required(call, "type");
     int limit = (int) call.number("limit", 1, MAX_IDS, 100);
     return read(
         "The entities",
@@ -237,38 +228,5 @@ public final class ViewRoutes {
                   mark -> entities.add(new MendedEntity(id, MendView.of(mark).orElse(null))));
     }
     return all.thenApply(read -> new MendedEntities(entities, page.next().orElse(null)));
-  }
-
-  private static String required(Call call, String name) {
-    return call.parameter(name)
-        .filter(value -> !value.isEmpty())
-        .orElseThrow(
-            () ->
-                Problem.badRequest("The parameter " + name + " is missing: add it to the query.")
-                    .raised());
-  }
-
-  /** A text is one part, unless it begins with a bracket. */
-  private static ViewKey keyIn(String prefix) {
-    if (!prefix.startsWith("[")) {
-      return ViewKey.of(prefix);
-    }
-    try {
-      List<Object> parts = new ArrayList<>();
-      for (JsonNode part : PARTS.readTree(prefix)) {
-        if (part.isIntegralNumber() && part.canConvertToLong()) {
-          parts.add(part.longValue());
-        } else {
-          parts.add(
-              part.isTextual() ? part.textValue() : Instant.parse(part.path("time").asText()));
-        }
-      }
-      return new ViewKey(parts);
-    } catch (JsonProcessingException | DateTimeParseException e) {
-      throw new IllegalArgumentException(
-          "the prefix is invalid: give one text, or parts in JSON such as [\"anna\", 3, {\"time\":"
-              + " \"2030-01-31T12:00:00Z\"}]",
-          e);
-    }
   }
 }

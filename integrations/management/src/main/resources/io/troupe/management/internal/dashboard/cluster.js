@@ -101,7 +101,7 @@ export function showTypes(now, own) {
   if (JSON.stringify(names) !== typeNames) {
     typeNames = JSON.stringify(names);
     byId('type-names').replaceChildren(...names.map(name => new Option(name, name)));
-    if (names.length === 1 && byId('entity-type').value === '') byId('entity-type').value = names[0];
+    if (names.length === 1 && byId('entity-type').value === '' && byId('ids').hidden) byId('entity-type').value = names[0];
   }
 }
 

@@ -1,9 +1,9 @@
 // Shows sends, timers and calls, and tries a failing call again. The page lists the stuck ones of all entities.
 
-import {byId, el, plural} from './dom.js';
+import {byId, el, localTime, plural} from './dom.js';
 import {fill, go, onPage, pager, present} from './pages.js';
 import {ask} from './requests.js';
-import {classOf, entityLink, localTime, record, userText, value} from './values.js';
+import {classOf, entityLink, record, userText, value} from './values.js';
 
 const PAGE_DELIVERIES = 20;
 

@@ -26,6 +26,11 @@ export function setChildren(element, ...children) {
   if (element.textContent !== children.map(child => child.textContent).join('')) element.replaceChildren(...children);
 }
 
+/** Returns a table of users' data, which the keyboard can scroll sideways. */
+export const table = (name, heads, lines) => Object.assign(el('div', 'wide data', el('table', '',
+  el('thead', '', el('tr', '', ...heads.map(head => el(head === '' ? 'td' : 'th', '', head)))), el('tbody', '', ...lines))),
+{tabIndex: 0, role: 'region', ariaLabel: name});
+
 /** A message names commands between backticks. */
 export const words = text => text.split('`').map((part, index) => index % 2 === 0 ? part : el('code', '', part));
 
@@ -60,8 +65,16 @@ export function bytes(n) {
   return `${(n / 1024 ** power).toLocaleString('en', {maximumFractionDigits: 1})} ${units[power]}`;
 }
 
-export const clock = time => new Date(time).toLocaleTimeString('en-GB');
+/** Names the browser's zone at a time by its offset, as in UTC+1 or UTC-03:30. A range of keys takes that form. */
+function zone(time) {
+  const east = -new Date(time).getTimezoneOffset();
+  const [hours, minutes] = [Math.floor(Math.abs(east) / 60), Math.abs(east) % 60];
+  return east === 0 ? 'UTC' : `UTC${east > 0 ? '+' : '-'}${minutes === 0 ? hours : [hours, minutes].map(it => String(it).padStart(2, '0')).join(':')}`;
+}
+
+export const clock = time => `${new Date(time).toLocaleTimeString('en-GB')} ${zone(time)}`;
+
+export const localTime = time => `${new Date(time).toLocaleDateString('sv')} ${clock(time)}`;
 
 /** Names the day too, unless it is today. */
-export const dayAndClock = time =>
-  new Date(time).toDateString() === new Date().toDateString() ? clock(time) : new Date(time).toLocaleString('sv');
+export const dayAndClock = time => new Date(time).toDateString() === new Date().toDateString() ? clock(time) : localTime(time);

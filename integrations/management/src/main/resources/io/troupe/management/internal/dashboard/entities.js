@@ -1,31 +1,33 @@
-// Lists the ids of a type, by prefix and in pages.
+// Lists the entities of a type, or persistence ids of any form, by prefix and in pages.
 
 import {byId, el} from './dom.js';
-import {clear, fill, go, link, onPage, pager, present} from './pages.js';
+import {clear, fill, go, onPage, pager, present} from './pages.js';
 import {ask} from './requests.js';
+import {summaryTable} from './summaries.js';
 import {userText} from './values.js';
 
 const PAGE_IDS = 50;
 
-async function listIds({type, prefix, after}) {
-  const {ids, next} = await ask('entities', present({type, prefix, after, limit: PAGE_IDS}));
+async function list({type, prefix = '', after}) {
+  const {entities, next} = await ask('entities/summaries', {...present({type, after}), prefix, limit: PAGE_IDS});
   return [
-    ids.length > 0 ? el('ol', 'ids', ...ids.map(id => el('li', '', link('entity', {type, id}, userText(id)))))
-      : el('p', 'note', 'Nothing is stored under ', userText(`${type}|${prefix ?? ''}`), '…'),
-    pager('entities', {type, prefix, after}, next)];
+    entities.length > 0 ? summaryTable(entities, type)
+      : el('p', 'note', 'Nothing is stored under ', userText(type ? `${type}|${prefix}` : prefix), '…'),
+    pager('entities', {type, prefix, after, all: !type && !prefix ? true : null}, next)];
 }
 
 onPage('entities', query => {
-  if (!query.type) return clear(byId('ids'));
-  byId('entity-type').value = query.type;
+  byId('ids').hidden = !query.type && !query.prefix && !query.all;
+  if (byId('ids').hidden) return clear(byId('ids'));
+  byId('entity-type').value = query.type ?? '';
   byId('entity-id').value = query.prefix ?? '';
   byId('look').scrollIntoView({block: 'nearest'});
-  fill(byId('ids'), listIds(query));
+  fill(byId('ids'), list(query));
 });
 
 byId('look').addEventListener('submit', event => {
   event.preventDefault();
   const [type, id] = [byId('entity-type').value, byId('entity-id').value];
-  if (event.submitter.id === 'open-entity' && id !== '') go('entity', {type, id});
-  else go('entities', {type, prefix: id});
+  if (event.submitter.id === 'open-entity' && id !== '') go('entity', type ? {type, id} : {'persistence-id': id});
+  else go('entities', type || id ? {type, prefix: id} : {all: true});
 });

@@ -14,6 +14,7 @@ import {refreshProjections} from './projections.js';
 import {refreshRole} from './requests.js';
 import './reports.js';
 import {showRing} from './ring.js';
+import './search.js';
 import {follow} from './stream.js';
 import './views.js';
 

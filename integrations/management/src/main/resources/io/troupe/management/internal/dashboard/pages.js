@@ -60,7 +60,9 @@ function showPage() {
     scrollTo(0, 0);
   }
   shown = path;
+  const focused = document.activeElement;
   if (isAllowed) pages.get(path)?.(Object.fromEntries(new URLSearchParams(query)));
+  if (focused.closest('[hidden]')) document.querySelector('main').focus({preventScroll: true});
 }
 
 export function startPages() {

@@ -1,10 +1,10 @@
 // Makes one page of an entity's timeline, the newest first: what still waits, and then its events with their mends.
 
 import {delivery} from './deliveries.js';
-import {count, el} from './dom.js';
+import {count, el, localTime} from './dom.js';
 import {link} from './pages.js';
 import {ask} from './requests.js';
-import {classOf, gap, localTime, record, userText, value} from './values.js';
+import {classOf, gap, record, userText, value} from './values.js';
 
 const PAGE_EVENTS = 20;
 const MAX_DELIVERIES = 10;

@@ -14,8 +14,6 @@ const visible = text => text.replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, i
 
 export const userText = (text, className = '') => el('bdi', className, visible(text));
 
-export const localTime = time => new Date(time).toLocaleString('sv');
-
 export const gap = text => el('p', 'gap', ...words(text));
 
 /** Returns the parameters that name an entity in an address. */

@@ -26,6 +26,10 @@ public record PageRequest(
     return new PageRequest(range, isDescending, rows, after);
   }
 
+  public PageRequest within(ViewKeys.Range other) {
+    return new PageRequest(range.within(other), isDescending, limit, after);
+  }
+
   public PageRequest after(ByteString key) {
     return new PageRequest(range, isDescending, limit, Optional.of(key));
   }

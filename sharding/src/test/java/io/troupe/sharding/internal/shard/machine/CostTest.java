@@ -23,6 +23,7 @@ import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -164,6 +166,31 @@ class CostTest {
 
     assertThat(shard.costOf(() -> assertThat(ids("")).hasSize(20).startsWith("2000", "3000")))
         .isLessThan(2 * ofNewest);
+  }
+
+  @Test
+  void the_types_and_a_page_of_any_ids_cost_no_more_among_many_entities() {
+    List<Query> search =
+        Stream.of(
+                ReadEntities.newBuilder().setOnlyTypes(true),
+                ReadEntities.newBuilder().setOfAnyType(true).setLimit(20))
+            .map(it -> Query.newBuilder().setEntities(it).build())
+            .toList();
+    List<Long> costs = new ArrayList<>();
+    int id = 1_000;
+    for (int end : List.of(1_050, 1_500)) {
+      for (; id < end; id++) {
+        write(putState("Account-" + id, 1, 1, "open"));
+        write(putState((id % 2 == 0 ? "Cart|" : "Item|") + id, 1, 1, "open"));
+      }
+      shard.machine().durableIndex();
+      costs.add(shard.costOf(() -> search.forEach(shard.machine()::query)));
+    }
+
+    assertThat(costs.get(1)).isLessThan(2 * costs.get(0));
+    assertThat(shard.machine().query(search.get(0)).getListing().getRowsList())
+        .map(it -> it.getKey().toStringUtf8())
+        .containsExactly("Cart", "Item");
   }
 
   private List<String> ids(String from) {
