@@ -59,21 +59,21 @@ final class ClassNaming {
     @Override
     public @Nullable TypeSerializer buildTypeSerializer(
         SerializationConfig config, JavaType declared, Collection<NamedType> subtypes) {
-      return mayHideClass(declared) ? new Declared(Optional.of(declared.getRawClass())) : null;
+      return mayHideClass(declared) ? new Declared(declared.getRawClass()) : null;
     }
   }
 
   /** Writes no type id, but marks where a value begins and ends. */
   static final class Declared extends TypeSerializer {
-    private final Optional<Class<?>> type;
+    private final @Nullable Class<?> type;
 
-    private Declared(Optional<Class<?>> type) {
+    private Declared(@Nullable Class<?> type) {
       this.type = type;
     }
 
     void begin(JsonGenerator out, Object value) {
       if (out instanceof ClassNamingGenerator naming) {
-        naming.beginValue(value, type);
+        naming.beginValue(value, Optional.ofNullable(type));
       }
     }
 
@@ -139,13 +139,13 @@ final class ClassNaming {
         SerializationConfig config, JavaType type, BeanDescription bean, JsonSerializer<?> keys) {
       return !mayHideClass(type)
           ? keys
-          : new ForeignSerializer((JsonSerializer<Object>) keys, Optional.of(type.getRawClass()));
+          : new ForeignSerializer((JsonSerializer<Object>) keys, type.getRawClass());
     }
   }
 
   /** Reaches the serializers that annotations name, and the values that no type is declared for. */
   private static final class Provider extends DefaultSerializerProvider {
-    private static final Declared NOTHING = new Declared(Optional.empty());
+    private static final Declared NOTHING = new Declared(null);
 
     private Provider(DefaultSerializerProvider blueprint) {
       super(blueprint);

@@ -39,14 +39,18 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
   /** A value that is being written in a context. */
   private static final class Part {
     private final Object value;
-    private final Optional<Class<?>> declared;
+    private final @Nullable Class<?> declared;
     private final JsonStreamContext context;
     private boolean isNamed;
 
     private Part(Object value, Optional<Class<?>> declared, JsonStreamContext context) {
       this.value = value;
-      this.declared = declared;
+      this.declared = declared.orElse(null);
       this.context = context;
+    }
+
+    private Optional<Class<?>> declared() {
+      return Optional.ofNullable(declared);
     }
   }
 
@@ -107,7 +111,7 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
   private static boolean needsName(Part part) {
     Class<?> type =
         part.value instanceof Enum<?> it ? it.getDeclaringClass() : part.value.getClass();
-    return part.declared.filter(type::equals).isEmpty();
+    return part.declared().filter(type::equals).isEmpty();
   }
 
   private Optional<String> listedName(Part part) {
@@ -117,7 +121,7 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
       boolean isScalaEnum =
           value instanceof Product
               && type.getName().contains("$$anon")
-              && part.declared.equals(Optional.of(type.getSuperclass()));
+              && part.declared().equals(Optional.of(type.getSuperclass()));
       return isScalaEnum ? Optional.empty() : Optional.of(nameOf(part));
     } else if (value instanceof Set || value instanceof scala.collection.Set) {
       return Optional.of("Set");
@@ -130,7 +134,7 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
             || value instanceof scala.collection.Iterable
             || isMap(value);
     boolean isWide =
-        part.declared
+        part.declared()
             .filter(it -> PACKAGES_OF_WIDE_TYPES.contains(it.getPackageName()))
             .isPresent();
     return isWide && !isPlain ? Optional.of(nameOf(part)) : Optional.empty();
@@ -142,7 +146,7 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
     }
     return ClassNames.of(
         part.value,
-        part.declared
+        part.declared()
             .filter(it -> !ClassNames.isOfLibrary(it))
             .or(() -> Optional.ofNullable(owners.peek()).map(Owner::value).map(Object::getClass)));
   }

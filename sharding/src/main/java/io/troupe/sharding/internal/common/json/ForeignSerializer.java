@@ -22,12 +22,12 @@ import scala.Some;
 final class ForeignSerializer extends JsonSerializer<Object>
     implements ContextualSerializer, ResolvableSerializer {
   private final JsonSerializer<Object> inner;
-  private final Optional<Class<?>> keyType;
+  private final @Nullable Class<?> keyType;
 
   /**
    * @param keyType the declared type, if the serializer writes the keys of a map
    */
-  ForeignSerializer(JsonSerializer<Object> inner, Optional<Class<?>> keyType) {
+  ForeignSerializer(JsonSerializer<Object> inner, @Nullable Class<?> keyType) {
     this.inner = inner;
     this.keyType = keyType;
   }
@@ -38,15 +38,15 @@ final class ForeignSerializer extends JsonSerializer<Object>
     boolean isJacksons = any.getClass().getName().startsWith("com.fasterxml.jackson.databind.");
     return isJacksons || any instanceof ForeignSerializer || any.isUnwrappingSerializer()
         ? any
-        : new ForeignSerializer(any, Optional.empty());
+        : new ForeignSerializer(any, null);
   }
 
   @Override
   public void serialize(Object value, JsonGenerator out, SerializerProvider provider)
       throws IOException {
     inner.serialize(value, out, provider);
-    if (keyType.isPresent() && out instanceof ClassNamingGenerator naming) {
-      naming.endKey(value, keyType.get());
+    if (keyType != null && out instanceof ClassNamingGenerator naming) {
+      naming.endKey(value, keyType);
     } else if (holdsEmptyOption(value) && out instanceof ClassNamingGenerator naming) {
       naming.list("", "Some");
     }
