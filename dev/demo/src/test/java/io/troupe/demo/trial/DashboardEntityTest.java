@@ -121,7 +121,7 @@ class DashboardEntityTest {
     browser.await("#role", "does not accept this token");
     enterToken();
     openEntity(MARKUP);
-    browser.await("#state", "Present state.*at number 12");
+    browser.await("#state", "Present state.*sequence number 12");
     browser.await("#timeline", "Event 12.*Event 1 ");
 
     assertThat(browser.text("#place h2")).isEqualTo(MARKUP + " " + MARKUP);

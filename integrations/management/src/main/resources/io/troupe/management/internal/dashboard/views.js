@@ -36,6 +36,8 @@ async function listRows(query) {
   if (query.view === view) offerParts(Math.max(...rows.map(row => row.key.length), 0));
   const isWhole = !query.key && !query.after && from.length + to.length === 0;
   return [
+    // Also above the table, as the keyboard has two stops in each line.
+    rows.length > PAGE_ROWS / 5 ? pager('views', query, next) : '',
     ...(rows.length > 0 ? rowTable(query.view, rows) : [el('p', 'note', isWhole ? 'This view has no rows.' : 'No row is in this range.')]),
     pager('views', query, next)];
 }
