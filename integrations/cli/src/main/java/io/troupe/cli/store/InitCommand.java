@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
           + " run it once, at any node. It is refused if a node has a store.",
       "",
       "Do not run it in each deployment: it would begin an empty store when the volumes are not"
-          + " mounted. After a loss of all disks, use `troupe backup restore` in its place."
+          + " mounted. After a loss of all disks, use `troupe backup restore SOURCE` in its place."
     })
 public class InitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

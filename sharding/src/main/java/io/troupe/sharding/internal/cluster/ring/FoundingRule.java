@@ -40,7 +40,7 @@ public record FoundingRule(
             store.flag("await-restore"));
     if (rule.isByCommand) {
       String fix =
-          "remove this key. With %s, only `troupe init` or `troupe backup restore` begins a store"
+          "remove this key. With %s, only `troupe init` or a restore begins a store"
               .formatted(BY_COMMAND);
       store.require(store.isDefault("may-found"), "may-found", fix);
       store.require(!rule.hasDeadline(), "may-found-until", fix);
