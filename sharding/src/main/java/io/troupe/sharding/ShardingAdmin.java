@@ -6,6 +6,7 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.MemberJobs;
 import io.troupe.sharding.internal.admin.job.JobRunner;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
+import io.troupe.sharding.internal.migration.MigrationJobs;
 import io.troupe.sharding.internal.mover.export.Scope;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.operator.DeliveryDrop;
@@ -67,6 +68,7 @@ public final class ShardingAdmin implements Extension {
   private final StoreNode store;
   private final MemberJobs members;
   private final OperatorJobs data;
+  private final MigrationJobs migration;
   private final boolean pausesCalls;
 
   private ShardingAdmin(ActorSystem<?> system) {
@@ -74,6 +76,7 @@ public final class ShardingAdmin implements Extension {
     JobRunner runner = new JobRunner(system, store.run(), store.shards().placed());
     this.members = new MemberJobs(system, store, runner);
     this.data = new OperatorJobs(system, runner);
+    this.migration = new MigrationJobs(system, runner);
     this.pausesCalls = false;
   }
 
@@ -81,6 +84,7 @@ public final class ShardingAdmin implements Extension {
     this.store = other.store;
     this.members = other.members;
     this.data = other.data;
+    this.migration = other.migration;
     this.pausesCalls = pausesCalls;
   }
 
@@ -320,6 +324,68 @@ public final class ShardingAdmin implements Extension {
   public CompletionStage<AdminResult<Rehearsal.Result>> rehearse(
       Rehearsal rehearsal, Consumer<Progress> progress) {
     return data.rehearse(rehearsal.plan(), Objects.requireNonNull(progress));
+  }
+
+  /** Returns the state of the migration, as this node knows it. Completes once this node knows. */
+  public CompletionStage<Migration> migration() {
+    return migration.status();
+  }
+
+  /**
+   * Copies the plugins that {@code troupe.sharding.switch.replaces} names into the closed store,
+   * which then follows them. The old cluster may serve meanwhile. Done when the history is copied.
+   * Refused if the source is empty or cannot be reached, and if the store has other data.
+   */
+  public CompletionStage<AdminResult<Migration>> startMigration(Consumer<Progress> progress) {
+    return startMigration(List.of(), Set.of(), progress);
+  }
+
+  /**
+   * Does the same for a source that cannot list its tags or all of its ids.
+   *
+   * @param tags all that its events and durable states have
+   */
+  public CompletionStage<AdminResult<Migration>> startMigration(
+      Collection<String> tags, Set<Migration.Option> options, Consumer<Progress> progress) {
+    return migration.start(
+        List.copyOf(tags), Set.copyOf(options), Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Recovers each persistence id from both sides, with the behaviors that the application has given
+   * to {@code init}, as a {@link Rehearsal} does. For other ids it compares the snapshot and the
+   * events that a recovery would get. It is also done if it finds differences: see {@link
+   * Migration#isVerified}.
+   */
+  public CompletionStage<AdminResult<Migration>> verifyMigration(Consumer<Progress> progress) {
+    return migration.verify(Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Copies the last changes, and opens the store. From then on the database follows the store. Stop
+   * the old cluster first. Refused while the source changes, and for what {@link Migration.Option}
+   * names.
+   */
+  public CompletionStage<AdminResult<Migration>> cutOver(
+      Set<Migration.Option> options, Consumer<Progress> progress) {
+    return migration.cutOver(Set.copyOf(options), Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Ends all writes to the store for good, and copies the last changes to the database, which then
+   * has every acknowledged write. If it is refused, the store takes writes as before.
+   */
+  public CompletionStage<AdminResult<Migration>> rollBack(
+      Set<Migration.Option> options, Consumer<Progress> progress) {
+    return migration.rollBack(Set.copyOf(options), Objects.requireNonNull(progress));
+  }
+
+  /**
+   * Ends a migration after its cutover. The database gets no further change, so no rollback can
+   * follow.
+   */
+  public CompletionStage<AdminResult<Migration>> completeMigration(Set<Migration.Option> options) {
+    return migration.complete(Set.copyOf(options));
   }
 
   /**

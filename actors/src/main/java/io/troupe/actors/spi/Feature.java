@@ -168,6 +168,8 @@ public enum Feature {
   FOUNDING_BY_COMMAND(7),
   /** Shards list persistence ids of any form, and the types among them. */
   LISTED_PERSISTENCE_IDS(7),
+  /** The store keeps the state of a migration, and a rollback seals its shards. */
+  MIGRATIONS(7),
   ;
 
   private final int level;

@@ -14,6 +14,7 @@ import io.troupe.cli.data.ExportCommand;
 import io.troupe.cli.data.ImportCommand;
 import io.troupe.cli.data.JobsCommand;
 import io.troupe.cli.data.MendCommand;
+import io.troupe.cli.data.MigrateCommand;
 import io.troupe.cli.data.ProjectionCommand;
 import io.troupe.cli.data.TopCommand;
 import io.troupe.cli.data.ViewsCommand;
@@ -79,6 +80,7 @@ public final class OperatorCommand implements Program {
               "Back up and repair", BackupCommand.class, RecoverCommand.class, MendCommand.class),
           HelpSection.of(
               "Migrate and erase data",
+              MigrateCommand.class,
               CopyCommand.class,
               ExportCommand.class,
               ImportCommand.class,

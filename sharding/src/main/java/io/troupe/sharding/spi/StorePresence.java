@@ -2,11 +2,15 @@ package io.troupe.sharding.spi;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.ConfigLists;
+import io.troupe.sharding.Migration;
 import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.migration.MigrationStatus;
+import io.troupe.sharding.internal.migration.ReplacedPlugins;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -36,6 +40,25 @@ public final class StorePresence {
    */
   public static List<NodeHealth> nodes(ActorSystem<?> system) {
     return StoreNode.get(system).health().nodes();
+  }
+
+  /**
+   * Returns the state of the migration, without a line in the audit trail; empty before this node
+   * knows it. Asks no other node. Starts the store on this node if need be.
+   */
+  public static Optional<Migration> migration(ActorSystem<?> system) {
+    StoreNode store = StoreNode.get(system);
+    return store
+        .shards()
+        .migrationGate()
+        .known()
+        .map(record -> MigrationStatus.of(record, store.run().currentMillis()));
+  }
+
+  /** Returns what the operator should know of the configuration, and is no problem of health. */
+  public static List<String> notices(ActorSystem<?> system) {
+    return ReplacedPlugins.leftBehind(
+        system.settings().config(), system.dynamicAccess().classLoader());
   }
 
   /** Returns the codes that health can report, with their severities. */

@@ -85,6 +85,11 @@ public record StatusView(JsonNode json) {
     return Json.texts(json.path("recentProblems"));
   }
 
+  /** Returns what the operator should know, and is no problem. */
+  public List<String> notices() {
+    return Json.texts(json.path("notices"));
+  }
+
   /** Returns the voters of the ring group; the demo's own API leaves them out. */
   public List<String> ringVoters() {
     return Json.texts(json.path("ringVoters"));

@@ -20,14 +20,7 @@ final class JobReport {
   /** Prints the result of a job, and fails if that has left ids or values out. */
   static void print(String summary, JsonNode result, Printer out) throws CommandFailure {
     warnings(result).forEach(out::warning);
-    List<List<String>> offsets =
-        result.path("offsets").properties().stream()
-            .map(tag -> List.of(tag.getKey(), tag.getValue().asText()))
-            .toList();
-    if (!offsets.isEmpty()) {
-      out.table(
-          Table.of("Offsets for projections on that journal", List.of("tag", "offset"), offsets));
-    }
+    printOffsets(result, out);
     String line = counted(summary, result);
     int refused = result.path("refused").size();
     if (refused > 0) {
@@ -38,6 +31,17 @@ final class JobReport {
           ExitCode.NO, line + ", with gaps: the field \"gap\" of their lines says why");
     }
     out.done(line);
+  }
+
+  static void printOffsets(JsonNode result, Printer out) {
+    List<List<String>> offsets =
+        result.path("offsets").properties().stream()
+            .map(tag -> List.of(tag.getKey(), tag.getValue().asText()))
+            .toList();
+    if (!offsets.isEmpty()) {
+      out.table(
+          Table.of("Offsets for projections on that journal", List.of("tag", "offset"), offsets));
+    }
   }
 
   /** Returns the summary with the numbers of the result. */

@@ -2,11 +2,16 @@ package io.troupe.persistence.internal.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import java.util.Map;
 
 /** The sections of persistence plugins, whose keys are partly Troupe's and partly Pekko's. */
 public final class PluginSections {
+  /** The key that marks a section in which Troupe has taken the place of another plugin. */
+  public static final String REPLACED_CLASS = "replaced-class";
+
   private static final Config DEFAULTS = Defaults.ofTroupe();
 
   /** The application names the keys below these, so they are known as values. */
@@ -31,9 +36,27 @@ public final class PluginSections {
    */
   public static Section check(Config plugin, String path, String reference) {
     Section section = Section.of(plugin.atPath(path), path);
-    section.rejectUnknownKeys(
-        FREE_FORM.withFallback(DEFAULTS.getObject(reference)).withFallback(KEYS_OF_PEKKO));
+    ConfigObject known =
+        FREE_FORM.withFallback(DEFAULTS.getObject(reference)).withFallback(KEYS_OF_PEKKO);
+    if (!isOverOtherPlugin(plugin, known)) {
+      section.rejectUnknownKeys(known);
+    }
     return section;
+  }
+
+  /** HOCON merges a section that takes the id of another plugin with all keys of that plugin. */
+  private static boolean isOverOtherPlugin(Config plugin, ConfigObject known) {
+    return plugin.hasPath(REPLACED_CLASS)
+        || plugin.entrySet().stream()
+            .anyMatch(
+                entry ->
+                    isDefault(entry.getValue())
+                        && !known.containsKey(ConfigUtil.splitPath(entry.getKey()).get(0)));
+  }
+
+  /** Returns whether a value comes from a library, and not from the application. */
+  public static boolean isDefault(ConfigValue value) {
+    return "reference.conf".equals(value.origin().resource());
   }
 
   /** Returns whether Pekko reads {@code key}, which has no dots, in the section of any plugin. */

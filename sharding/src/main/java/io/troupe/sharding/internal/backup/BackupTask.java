@@ -12,7 +12,6 @@ import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Moment;
-import io.troupe.sharding.internal.proto.cut.BaseCut;
 import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.spi.BackupTarget;
@@ -135,7 +134,7 @@ final class BackupTask {
             .filter(position -> position.getGenerationsCount() == cut.shards());
     return Stages.all(
             IntStream.range(0, cut.shards())
-                .mapToObj(shard -> cut.summary(shard, base.map(it -> baseOf(it, shard)))))
+                .mapToObj(shard -> cut.summary(shard, base.map(it -> Cut.baseOf(it, shard)))))
         .thenCompose(
             summaries -> {
               boolean isIncrement = summaries.stream().allMatch(ShardSummary::getHasBase);
@@ -150,13 +149,6 @@ final class BackupTask {
                   .thenCompose(copy -> copy.run(momentOf(cut, summaries)));
             })
         .thenApply(manifest -> new Result(manifest, cut.millis(), cutNanos));
-  }
-
-  private static BaseCut baseOf(CutPosition position, int shard) {
-    return BaseCut.newBuilder()
-        .setCut(position.getCut())
-        .setGeneration(position.getGenerations(shard))
-        .build();
   }
 
   private static Moment momentOf(Cut cut, List<ShardSummary> summaries) {
@@ -188,7 +180,8 @@ final class BackupTask {
       this.isFull = base.isEmpty();
       this.unfinished =
           IntStream.range(0, cut.shards())
-              .mapToObj(it -> isFull ? cut.records(it) : cut.changes(it, baseOf(base.get(), it)))
+              .mapToObj(
+                  it -> isFull ? cut.records(it) : cut.changes(it, Cut.baseOf(base.get(), it)))
               .collect(Collectors.toCollection(ArrayList::new));
       this.writer =
           isFull

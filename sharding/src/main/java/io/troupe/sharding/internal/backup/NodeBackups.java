@@ -36,6 +36,7 @@ public final class NodeBackups {
   private final CompletableFuture<Started> started = new CompletableFuture<>();
 
   private volatile @Nullable Schedule schedule;
+  private @Nullable Cuts cuts;
 
   /**
    * Reads the settings, and starts nothing.
@@ -70,7 +71,7 @@ public final class NodeBackups {
   }
 
   private void begin(RingClient ring, List<Shard> shards) {
-    Cuts cuts = new Cuts(system, shards, cutSettings, largeItems, ids, steps);
+    Cuts cuts = cutsOf(shards);
     BackupLock lock = new BackupLock(ring, host, steps);
     long store = ring.newestState().getFoundedMillis();
     BackupRunner runner =
@@ -94,6 +95,14 @@ public final class NodeBackups {
   public void onRingState(RingClient ring, boolean isCurrent) {
     age.update(ring.newestState().getBackups(), isCurrent);
     Optional.ofNullable(started.getNow(null)).ifPresent(now -> now.lock().clearIfUnused());
+  }
+
+  /** Returns the way to read all shards at one moment, also those of a store that is closed. */
+  public synchronized Cuts cutsOf(List<Shard> shards) {
+    if (cuts == null) {
+      cuts = new Cuts(system, shards, cutSettings, largeItems, ids, steps);
+    }
+    return cuts;
   }
 
   /** Returns the way to read all shards at one moment, once the shards can be used. */

@@ -13,12 +13,21 @@ import java.util.List;
  * @param switchesSingletons whether Pekko's typed singletons do so, too
  * @param onPekko the entity types that stay with Cluster Sharding
  * @param onTroupe the other types; needed only beside {@code onPekko}
+ * @param replaces the plugins whose ids mean Troupe, as the user names them
  */
 public record SwitchSettings(
-    boolean isEnabled, boolean switchesSingletons, List<String> onPekko, List<String> onTroupe) {
+    boolean isEnabled,
+    boolean switchesSingletons,
+    List<String> onPekko,
+    List<String> onTroupe,
+    List<String> replaces) {
   public static final String KEY = "troupe.sharding.switch";
 
+  /** The value of {@code replaces} for an application without data in a database. */
+  public static final String NOTHING = "nothing";
+
   public SwitchSettings {
+    replaces = List.copyOf(replaces);
     onPekko = List.copyOf(onPekko);
     onTroupe = List.copyOf(onTroupe);
   }
@@ -37,8 +46,32 @@ public record SwitchSettings(
         inBoth.isEmpty(),
         "switch.on-pekko",
         "%s.on-troupe names %s too; keep each type in one list".formatted(KEY, inBoth));
-    return new SwitchSettings(
-        store.flag("switch.enabled"), store.flag("switch.singletons"), onPekko, onTroupe);
+    SwitchSettings settings =
+        new SwitchSettings(
+            store.flag("switch.enabled"),
+            store.flag("switch.singletons"),
+            onPekko,
+            onTroupe,
+            store.list("switch.replaces"));
+    store.require(
+        !settings.replaces.contains(NOTHING) || settings.replaces.size() == 1,
+        "switch.replaces",
+        "name plugins, or write nothing, but not both");
+    store.require(
+        !settings.replacesPlugins() || settings.isEnabled,
+        "switch.replaces",
+        "it needs the switch: put include required(classpath(\"troupe-switch.conf\")) before it");
+    store.require(
+        !settings.replacesPlugins() || onPekko.isEmpty(),
+        "switch.replaces",
+        "the types in %s.on-pekko need the real plugins: leave one of the two keys out"
+            .formatted(KEY));
+    return settings;
+  }
+
+  /** Returns whether a new store is closed until it has the data of other plugins. */
+  public boolean replacesPlugins() {
+    return !replaces.isEmpty() && !replaces.contains(NOTHING);
   }
 
   /**

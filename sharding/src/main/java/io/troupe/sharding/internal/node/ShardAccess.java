@@ -33,11 +33,12 @@ import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * This node's access to the shards. The shards are <em>placed</em> once this node knows which node
- * has which, and <em>open</em> once it also waits for no restore. Thread-safe.
+ * has which, and <em>open</em> once it also waits for no restore and no migration. Thread-safe.
  */
 public final class ShardAccess {
   private final Shard.Shared shared;
   private final RestoreGate restoreGate;
+  private final MigrationGate migrationGate;
   private final LargeItems largeItems;
   private final PromiseRounds promises;
   private final LeaderWork leaderWork;
@@ -45,10 +46,16 @@ public final class ShardAccess {
   private final HostedEntities hosted = new HostedEntities();
   private final UsedTypes usedTypes = new UsedTypes();
   private final CompletableFuture<Shards> placed = new CompletableFuture<>();
+  private final CompletableFuture<Shards> restored = new CompletableFuture<>();
   private final CompletableFuture<Shards> open = new CompletableFuture<>();
   private volatile List<LocalReplica<?, ?, ?>> replicas = List.of();
 
-  ShardAccess(ActorSystem<?> system, Shard.Shared shared, RestoreGate restoreGate) {
+  ShardAccess(
+      ActorSystem<?> system,
+      Shard.Shared shared,
+      RestoreGate restoreGate,
+      MigrationGate migrationGate) {
+    this.migrationGate = migrationGate;
     this.shared = shared;
     this.restoreGate = restoreGate;
     this.largeItems =
@@ -62,15 +69,25 @@ public final class ShardAccess {
     open().thenAccept(shards -> leaderWork.follow(shards.all()));
   }
 
-  private ShardAccess(ShardAccess real, Shard.Shared shared, Shards shards) {
+  private ShardAccess(ShardAccess real, Shard.Shared shared, CompletionStage<Shards> shards) {
     this.shared = shared;
+    this.migrationGate = real.migrationGate;
     this.restoreGate = real.restoreGate;
     this.largeItems = real.largeItems;
     this.promises = real.promises;
     this.leaderWork = real.leaderWork;
     this.recoveries = real.recoveries;
-    placed.complete(shards);
-    open.complete(shards);
+    shards.thenAccept(
+        known -> {
+          placed.complete(known);
+          restored.complete(known);
+          open.complete(known);
+        });
+  }
+
+  /** Returns the access for reads that take no id over, which a migration does not keep out. */
+  public ShardAccess forReading() {
+    return new ShardAccess(this, shared, restored);
   }
 
   /**
@@ -86,13 +103,17 @@ public final class ShardAccess {
                 number ->
                     new Shard(number, group, List.of(own.self()), link, BeginRecords.NONE, own))
             .toList();
-    return new ShardAccess(this, own, new Shards(keys, shards));
+    return new ShardAccess(this, own, CompletableFuture.completedStage(new Shards(keys, shards)));
   }
 
   void onPlaced(Shards shards, List<LocalReplica<?, ?, ?>> localReplicas) {
     replicas = localReplicas;
     placed.complete(shards);
-    restoreGate.await(shards.all()).thenRun(() -> open.complete(shards));
+    restoreGate
+        .await(shards.all())
+        .thenRun(() -> restored.complete(shards))
+        .thenCompose(done -> migrationGate.await(shards))
+        .thenRun(() -> open.complete(shards));
   }
 
   /** Returns the shards once they are open, for reading and writing data. */
@@ -155,6 +176,11 @@ public final class ShardAccess {
   /** Returns the gate that keeps the shards closed until a backup is restored. */
   public RestoreGate restoreGate() {
     return restoreGate;
+  }
+
+  /** Returns the gate that keeps the shards closed until they have a database's data. */
+  public MigrationGate migrationGate() {
+    return migrationGate;
   }
 
   /** Returns this node's replicas of the shards, by number; none before the shards are placed. */

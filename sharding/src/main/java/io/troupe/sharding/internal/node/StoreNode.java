@@ -80,6 +80,7 @@ public final class StoreNode implements Extension {
   private final RingView ring = new RingView();
   private final ShardDatabase database;
   private final RestoreGate restoreGate;
+  private final MigrationGate migrationGate;
   private final EngineChange engineChange;
   private final Maintenance maintenance;
   private final HealthMonitor health;
@@ -119,7 +120,13 @@ public final class StoreNode implements Extension {
             new OffsetClock(run::currentMicros),
             run.scheduler(),
             executor);
-    this.shards = new ShardAccess(system, shared, restoreGate);
+    this.migrationGate =
+        new MigrationGate(
+            system.settings().config(),
+            host.directory("opened"),
+            () -> ring.client().newestState().getFoundedMillis(),
+            system.dispatchers().lookup(ShardingDispatcher.IO));
+    this.shards = new ShardAccess(system, shared, restoreGate, migrationGate);
     this.database =
         new ShardDatabase(
             host.surroundings(),
@@ -145,7 +152,7 @@ public final class StoreNode implements Extension {
                 database::isWhole,
                 engineChange::progress,
                 bootstrap::waitsFor,
-                () -> restoreGate.problems().stream().map(Finding::line).toList(),
+                this::whyClosed,
                 new LeaderQuota(isCold())));
     LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
     this.fitness =
@@ -232,7 +239,13 @@ public final class StoreNode implements Extension {
         && !LocalNode.isAboutToFound(system, self);
   }
 
+  private List<String> whyClosed() {
+    List<String> restore = restoreGate.problems().stream().map(Finding::line).toList();
+    return restore.isEmpty() ? migrationGate.whyClosed() : restore;
+  }
+
   private void listProblems() {
+    health.problems().add("the closed store", migrationGate::problems);
     health.problems().add("the restore", restoreGate::problems);
     health.problems().add("the bootstrap", bootstrap::problems);
     health.problems().add("the database", database::problems);

@@ -102,7 +102,7 @@ public final class OperatorJobs {
         Order.of("backup", "take a backup").on(target).with("full", isFull),
         progress,
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return backups.take(target, isFull, job).thenApply(AdminResult.Done::new);
         });
   }
@@ -117,7 +117,7 @@ public final class OperatorJobs {
             .entities(persistenceIds),
         progress,
         (job, shards) -> {
-          requireNoRestore();
+          requireNoRestore(); // an id that a migration refuses may have to be erased
           Predicate<NodeId> isReachable = ReplicaHost.get(system)::isReachable;
           return new Erasure(job, store.ring().client(), shards, isReachable, steps)
               .run(type, entityId, persistenceIds);
@@ -134,7 +134,7 @@ public final class OperatorJobs {
             .with("number", number),
         progress -> {},
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return new DeliveryDrop(job, shards, DropDelivery.Action.DROP)
               .one(type, entityId, number);
         });
@@ -158,7 +158,7 @@ public final class OperatorJobs {
         Order.of("retry-calls", "retry the calls").on(kind),
         progress -> {},
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return new CallSteering(system, job, shards).retry(kind);
         });
   }
@@ -203,7 +203,7 @@ public final class OperatorJobs {
             .with("numbers", audited.stream().map(DeliveryName::number).toList()),
         progress -> {},
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           DeliveryDrop drop = new DeliveryDrop(job, shards, action);
           return action == DropDelivery.Action.FAIL
               ? drop.many(names, new FailureCheck(system, shards))
@@ -221,7 +221,7 @@ public final class OperatorJobs {
             .withName("view", view),
         progress -> {},
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return new LeavingOut(view, type, entityId).run(job, shards);
         });
   }
@@ -233,8 +233,8 @@ public final class OperatorJobs {
         Order.of("rehearse", "rehearse the move"),
         progress,
         (job, shards) -> {
-          requireNoRestore();
-          return new RehearsalRun(system, plan, job).run();
+          requireOpen();
+          return new RehearsalRun(system, plan, job, /* sourceFollows= */ false).run();
         });
   }
 
@@ -245,7 +245,7 @@ public final class OperatorJobs {
         order("plan-mend", "plan the mend", type, request, entityIds),
         progress,
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return new MendRun(system, job, shards, type, request)
               .plan(entityIds)
               .thenApply(AdminResult.Done::new);
@@ -264,7 +264,7 @@ public final class OperatorJobs {
         evenIfWritten ? order.with("evenIfWritten", true) : order,
         progress,
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return new MendRun(system, job, shards, type, request)
               .mend(versions, evenIfWritten)
               .thenApply(AdminResult.Done::new);
@@ -278,7 +278,7 @@ public final class OperatorJobs {
         Order.of("find-failing", "search for failing entities").on(type),
         progress,
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return new FailureSearch(system, job, type).run(after).thenApply(AdminResult.Done::new);
         });
   }
@@ -295,6 +295,16 @@ public final class OperatorJobs {
     if (!store.shards().restoreGate().problems().isEmpty()) {
       throw new Refusal("this store waits for a restore: ask again when that is done");
     }
+  }
+
+  private void requireOpen() {
+    requireNoRestore();
+    store.shards().migrationGate().problems().stream()
+        .findFirst()
+        .ifPresent(
+            closed -> {
+              throw new Refusal(closed.line());
+            });
   }
 
   public CompletionStage<AdminResult<Backup>> restore(
@@ -330,7 +340,7 @@ public final class OperatorJobs {
     try {
       Backup restored =
           new Restore(new ClusterShards(shards, access.maxObjectBytes()), target, nowMillis, job)
-              .run(choice, access.restoreGate().isEnabled());
+              .run(choice, access.restoreGate().isEnabled() || access.migrationGate().isClosed());
       Blocking.await(steps.atMost(MAX_OPEN_WAIT, access.open()));
       return restored;
     } finally {
@@ -406,7 +416,7 @@ public final class OperatorJobs {
             "copy-from", Stream.of(source.journal(), source.snapshotStore(), source.stateStore())),
         progress,
         (job, shards) -> {
-          requireNoRestore();
+          requireOpen();
           return copies.copyFrom(source, job);
         });
   }

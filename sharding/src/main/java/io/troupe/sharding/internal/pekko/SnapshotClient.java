@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.pekko;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.time.Duration;
 import java.util.Optional;
@@ -23,9 +24,14 @@ public final class SnapshotClient {
   private final ActorRef store;
 
   public SnapshotClient(ActorSystem system, String pluginId, Duration timeout) {
+    this(system, pluginId, ConfigFactory.empty(), timeout);
+  }
+
+  /** Adds settings to those of the ActorSystem, unless the store has started already. */
+  public SnapshotClient(ActorSystem system, String pluginId, Config more, Duration timeout) {
     this.pluginId = pluginId;
     this.timeout = timeout;
-    this.store = Persistence.get(system).snapshotStoreFor(pluginId, ConfigFactory.empty());
+    this.store = Persistence.get(system).snapshotStoreFor(pluginId, more);
   }
 
   /** Returns the state in the newest snapshot with this sequence number. */

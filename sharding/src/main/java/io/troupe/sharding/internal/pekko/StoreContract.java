@@ -37,6 +37,11 @@ public enum StoreContract {
       Artifact.SHARDING,
       "ExtensionMaps",
       system -> ExtensionMaps.check(system)),
+  REPLACED_PLUGINS(
+      "troupe.sharding.switch.replaces",
+      Artifact.SHARDING,
+      "SystemConfig",
+      system -> SystemConfig.check(system)),
   COPIES(
       "copies from and into other plugins",
       Artifact.SHARDING,

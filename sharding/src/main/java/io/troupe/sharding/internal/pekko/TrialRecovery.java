@@ -74,6 +74,23 @@ public final class TrialRecovery {
     }
   }
 
+  /** Ends a trial whose behavior is not one that recovers the id. */
+  @SuppressWarnings(
+      "OverrideThrowableToString") // results show the failure, to users who know only its
+  // superclass
+  public static final class UnfitBehaviorException extends IllegalArgumentException {
+    private static final long serialVersionUID = 1;
+
+    private UnfitBehaviorException(String message) {
+      super(message);
+    }
+
+    @Override
+    public String toString() {
+      return IllegalArgumentException.class.getName() + ": " + getMessage();
+    }
+  }
+
   /** Takes part in each event of a replay, in the trial's actor. */
   public interface EventWatch {
     /**
@@ -176,7 +193,7 @@ public final class TrialRecovery {
     return InnerBehavior.alone(outer, context, found -> recover(found, context))
         .orElseThrow(
             () ->
-                new IllegalArgumentException(
+                new UnfitBehaviorException(
                     "its behavior is not persistent: return the EventSourcedBehavior or"
                         + " DurableStateBehavior at once and without start, as in"
                         + " Behaviors.setup(context -> new Account(id))"));
@@ -194,7 +211,7 @@ public final class TrialRecovery {
       EventSourcedBehaviorImpl<Object, Object, Object> own, ActorContext<Object> context) {
     requireId(own.persistenceId());
     if (own.replication().isDefined()) {
-      throw new IllegalArgumentException(
+      throw new UnfitBehaviorException(
           "Replicated Event Sourcing writes after a recovery: leave this type out");
     }
     Plugin ownJournal =
@@ -300,7 +317,7 @@ public final class TrialRecovery {
 
   private void requireId(PersistenceId own) {
     if (!own.id().equals(id)) {
-      throw new IllegalArgumentException(
+      throw new UnfitBehaviorException(
           "its behavior has the persistence id %s: make the behavior from the id after the prefix"
               .formatted(own.id()));
     }

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Plugin;
+import io.troupe.sharding.internal.plugins.journal.Plugins;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,7 +71,7 @@ public final class DerivedPlugins {
     // The replicated journal has no replay filter either.
     Map<String, Object> changes =
         Map.of("class", plugin.getName(), "shares-data", true, "replay-filter.mode", "off");
-    String id = "troupe-read-only." + plugin.getSimpleName() + "." + model;
+    String id = Plugins.READ_ONLY + "." + plugin.getSimpleName() + "." + model;
     return new Plugin(
         id,
         Optional.of(ConfigFactory.parseMap(changes).withFallback(all.getConfig(model)).atPath(id)));

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Plugin;
+import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.journal.ReadOnlyJournal;
 import io.troupe.sharding.internal.plugins.journal.ReadOnlySnapshotStore;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
@@ -55,7 +56,7 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
     this.derived = new DerivedPlugins(system.settings().config());
     this.states =
         new StateStorage(
-            system, ConfigFactory.parseMap(Map.of("shares-data", true)), "troupe-read-only");
+            system, ConfigFactory.parseMap(Map.of("shares-data", true)), Plugins.READ_ONLY);
   }
 
   /** Returns what the entities of this node recover from, also another plugin's snapshots. */

@@ -7,11 +7,14 @@ import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.common.SwitchSettings;
 import io.troupe.sharding.internal.entity.ShardingForScala;
 import io.troupe.sharding.internal.entity.daemon.DaemonsForScala;
+import io.troupe.sharding.internal.migration.ReplacedPlugins;
 import io.troupe.sharding.internal.pekko.ExtensionMaps;
 import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.internal.pekko.SystemConfig;
 import io.troupe.sharding.internal.plugins.DerivedPlugins;
 import io.troupe.sharding.internal.plugins.journal.PluginIds;
 import java.util.List;
+import java.util.Set;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.Extension;
@@ -22,6 +25,7 @@ import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding$;
 import org.apache.pekko.cluster.sharding.typed.scaladsl.ShardedDaemonProcess$;
 import org.apache.pekko.cluster.typed.ClusterSingleton$;
+import org.apache.pekko.persistence.Persistence$;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -39,6 +43,7 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
           SwitchSettings settings = SwitchSettings.read(system.settings().config());
           if (settings.isEnabled()) {
             StoreContract.SWITCH.require(system);
+            replacePlugins(system, settings);
             enterAll(system, settings);
           }
           return new Extension() {};
@@ -56,10 +61,11 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
       return List.of();
     }
     PluginIds.checkSections(config);
+    Set<String> replaced = ReplacedPlugins.namedIn(config);
     String journal = config.getString(JOURNAL);
     boolean isForTests =
         journal.startsWith("pekko.persistence.testkit.") || journal.endsWith(".inmem");
-    return isForTests || DerivedPlugins.isReplicated(config, journal)
+    return isForTests || replaced.contains(journal) || DerivedPlugins.isReplicated(config, journal)
         ? List.of()
         : List.of(
             ("Troupe runs the entities, but does not store their events, as %s = \"%s\" (%s). To"
@@ -70,6 +76,23 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
   @Override
   public void attach(ActorSystem<?> system, ReplicaHost host) {
     ONCE.get(system);
+  }
+
+  private static void replacePlugins(ExtendedActorSystem system, SwitchSettings settings) {
+    Config config = system.settings().config();
+    ClassLoader loader = system.dynamicAccess().classLoader();
+    ReplacedPlugins.leftBehind(config, loader).forEach(LoggerFactory.getLogger(Switch.class)::warn);
+    if (settings.replacesPlugins()) {
+      StoreContract.REPLACED_PLUGINS.require(system);
+      if (!SystemConfig.replace(system, ReplacedPlugins.applyTo(config, loader))) {
+        throw startedBefore(Persistence$.MODULE$);
+      }
+      LoggerFactory.getLogger(Switch.class)
+          .info(
+              "The plugin ids {} mean Troupe. Code that asks for one of them must take an"
+                  + " interface, such as EventsByTagQuery, and not the plugin's class",
+              ReplacedPlugins.namedIn(config));
+    }
   }
 
   private static void enterAll(ExtendedActorSystem system, SwitchSettings settings) {
@@ -83,6 +106,8 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
         new DaemonsForScala(typed, new SwitchedDaemons(typed, types)));
     if (settings.switchesSingletons()) {
       enter(system, ClusterSingleton$.MODULE$, new SwitchedSingletons(typed, types));
+    } else if (settings.replacesPlugins()) {
+      enter(system, ClusterSingleton$.MODULE$, new WaitingSingletons(typed));
     }
     // Pekko's classic class cannot be made without a cluster, and says so to its caller.
     if (system.settings().HasCluster()) {

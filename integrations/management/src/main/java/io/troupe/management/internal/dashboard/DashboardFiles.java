@@ -30,6 +30,7 @@ final class DashboardFiles {
           "entity.js",
           "health.js",
           "jobs.js",
+          "migration.js",
           "json.js",
           "manual.js",
           "pages.js",

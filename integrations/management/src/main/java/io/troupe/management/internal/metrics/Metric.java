@@ -156,6 +156,10 @@ public enum Metric {
       Kind.COUNTER,
       "Steps of background work that have got a turn on this node",
       "work"),
+  MIGRATION_LAG(
+      "migration.lag.seconds",
+      Kind.GAUGE,
+      "How far the side of a migration that follows is behind the other; NaN if none follows"),
   PROBLEMS("health.problems", Kind.GAUGE, "Problems that this node's health names"),
   FINDINGS(
       "health.findings", Kind.GAUGE, "Findings that this node's health names", "code", "severity"),

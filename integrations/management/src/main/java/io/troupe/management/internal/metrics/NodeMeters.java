@@ -6,6 +6,7 @@ import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.RealTime;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.sharding.Migration;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StorePresence;
@@ -111,6 +112,7 @@ public final class NodeMeters {
       meters = new Meters(registry, admin.self());
       register(meters, ReplicaHost.get(system).pace());
       meters.gauge(Metric.CERTIFICATE_LEFT, Tags.empty(), this::certificateSeconds);
+      meters.gauge(Metric.MIGRATION_LAG, Tags.empty(), this::migrationLagSeconds);
       every(DISK_INTERVAL, new DiskMeters(meters, store)::update);
       every(
           READS_INTERVAL,
@@ -144,6 +146,13 @@ public final class NodeMeters {
     if (meters != null) {
       meters.close();
     }
+  }
+
+  private double migrationLagSeconds() {
+    return StorePresence.migration(system)
+        .flatMap(Migration::lag)
+        .map(lag -> lag.toMillis() / 1000.0)
+        .orElse(Double.NaN);
   }
 
   private double certificateSeconds() {

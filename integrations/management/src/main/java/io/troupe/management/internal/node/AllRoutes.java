@@ -16,6 +16,7 @@ import io.troupe.management.internal.routes.EntityRoutes;
 import io.troupe.management.internal.routes.GroupRoutes;
 import io.troupe.management.internal.routes.JobRoutes;
 import io.troupe.management.internal.routes.MendRoutes;
+import io.troupe.management.internal.routes.MigrationRoutes;
 import io.troupe.management.internal.routes.NodeRoutes;
 import io.troupe.management.internal.routes.PresentStates;
 import io.troupe.management.internal.routes.ProjectionRoutes;
@@ -50,6 +51,7 @@ final class AllRoutes {
     new DataRoutes(store, jobs, locations).addTo(router);
     new CopyRoutes(store, jobs, new PluginRules(system.settings().config(), locations))
         .addTo(router);
+    new MigrationRoutes(system, store, jobs).addTo(router);
     DataReads reads = new DataReads(system);
     PresentStates states = new PresentStates(system);
     new EntityRoutes(system, store, reads, states).addTo(router);

@@ -9,6 +9,7 @@ import './entity.js';
 import {showHealth, showVerdict} from './health.js';
 import {showJobs} from './jobs.js';
 import './manual.js';
+import {refreshMigration} from './migration.js';
 import {startPages} from './pages.js';
 import {refreshProjections} from './projections.js';
 import {refreshRole} from './requests.js';
@@ -54,6 +55,7 @@ function onMessage(message, isFirst) {
   showHealth(cluster, message);
   showGone(message.gone);
   showJobs(message.now, message.own);
+  refreshMigration();
   showCharts(points);
   showTypes(message.now, message.own);
   showDeliveries(message.now.deliveries);

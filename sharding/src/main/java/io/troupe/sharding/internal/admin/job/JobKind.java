@@ -17,6 +17,8 @@ public enum JobKind {
   /** An import, or a copy from or into other plugins. */
   COPY(JobKind.TRANSFER, "What was written stays, and a repetition goes on from there"),
 
+  /** A step of a migration, which the node that copies carries out. */
+  MIGRATION("", "It may go on by itself: see `troupe migrate status`"),
   REHEARSAL("a rehearsal", "It has changed nothing: run it again"),
 
   /** A mend or its plan. Two of them could not recover the same entity at once. */
@@ -69,7 +71,8 @@ public enum JobKind {
   String withoutLocation(String action) {
     return switch (this) {
       case EXPORT, COPY, EVENT_COPY, RESTORE -> action.split(" ", 2)[0];
-      case MEMBERS, BACKUP, REHEARSAL, MEND, SEARCH, ERASURE, LEAVE_OUT, PAUSE, DROP -> action;
+      case MIGRATION, MEMBERS, BACKUP, REHEARSAL, MEND, SEARCH, ERASURE, LEAVE_OUT, PAUSE, DROP ->
+          action;
     };
   }
 }

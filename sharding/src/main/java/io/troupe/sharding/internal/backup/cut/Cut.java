@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutPage;
+import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
@@ -54,6 +55,14 @@ public final class Cut implements AutoCloseable {
     this.replicas = shards.stream().map(it -> new ReplicaChoice(it, transport, steps)).toList();
     this.throttle = new Throttle(settings.bytesPerSecond(), steps);
     this.steps = steps;
+  }
+
+  /** Returns one shard's part of an earlier cut. */
+  public static BaseCut baseOf(CutPosition position, int shard) {
+    return BaseCut.newBuilder()
+        .setCut(position.getCut())
+        .setGeneration(position.getGenerations(shard))
+        .build();
   }
 
   /** Returns the random number that names the cut. */

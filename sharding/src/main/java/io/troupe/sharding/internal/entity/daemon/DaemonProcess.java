@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.entity.daemon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.troupe.sharding.internal.common.EntitySettings;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.common.RepeatedFailures;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.SystemActors;
 import io.troupe.sharding.internal.entity.Regions;
@@ -32,6 +34,8 @@ public record DaemonProcess<T>(
     ShardedDaemonProcessSettings settings,
     Optional<T> stopMessage,
     Optional<ShardAllocationStrategy> strategy) {
+
+  private static final int CRASHES_FOR_FINDING = 3;
 
   /** Returns the entity type of a process, which is the same as in Pekko. */
   public static String typeOf(String name) {
@@ -72,17 +76,20 @@ public record DaemonProcess<T>(
       ActorSystem<?> system, Turns turns, boolean isQuick) {
     EntitySettings entities = EntitySettings.read(system.settings().config());
     String type = typeOf(name);
+    StoreNode store = StoreNode.get(system);
+    RepeatedFailures crashes = new RepeatedFailures(CRASHES_FOR_FINDING, store.run().clock());
+    store.health().problems().add("the workers of " + name, crashes::problems);
     Entity<T, ShardingEnvelope<T>> entity =
         Entity.of(
                 EntityTypeKey.create(messageClass, type),
                 context -> {
                   String id = context.getEntityId();
                   return isQuick
-                      ? worker(id, () -> {})
+                      ? worker(id, () -> {}, crashes)
                       : WaitingWorker.create(
                           new WaitingWorker.Setup<>(
                               () -> turns.take(type + "|" + id),
-                              onForced -> worker(id, onForced),
+                              onForced -> worker(id, onForced, crashes),
                               stopMessage,
                               entities.stopTimeout()));
                 })
@@ -90,6 +97,18 @@ public record DaemonProcess<T>(
     entity = stopMessage.map(entity::withStopMessage).orElse(entity);
     entity = strategy.map(entity::withAllocationStrategy).orElse(entity);
     return OptionConverters.toJava(settings.role()).map(entity::withRole).orElse(entity);
+  }
+
+  private Behavior<T> worker(String id, Runnable onForced, RepeatedFailures crashes) {
+    return CrashInterceptor.around(
+        () -> worker(id, onForced),
+        failure ->
+            crashes.add(
+                id,
+                FindingCode.WORKERS_FAIL.of(
+                    "workers of the daemon process %s crash again and again, with %s"
+                        .formatted(name, failure.getClass().getSimpleName()),
+                    "this node's log has the failure")));
   }
 
   private Behavior<T> worker(String id, Runnable onForced) {

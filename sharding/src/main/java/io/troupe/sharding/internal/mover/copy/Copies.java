@@ -6,6 +6,7 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.mover.copy.core.Copy;
@@ -41,7 +42,6 @@ import io.troupe.sharding.internal.mover.tables.Tables;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.JournalClient;
 import io.troupe.sharding.internal.pekko.StoreContract;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.projection.Positions;
 import io.troupe.sharding.internal.plugins.projection.ProjectionStates;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
@@ -134,22 +134,8 @@ public final class Copies {
     }
     Shards shards = reader.shards();
     Blocking.await(shards.all().get(0).await(Feature.COPIES, "a copy from other plugins needs"));
-    Tables tables = new Tables(system, source);
-    try (SourceIndex index = SourceIndex.of(system, source, tables)) {
-      KnownJournal.requireAllIds(system, source);
-      if (!index.knowsTags() && source.tags().isEmpty()) {
-        throw new Refusal(
-            "the source cannot list its tags: name all of them with --tag (CopySource.withTags), or"
-                + " say that there are none with --no-tags");
-      }
-      Optional<SourceEvents> events =
-          source
-              .journal()
-              .filter(id -> tables.events(Tables.Use.READING).isEmpty())
-              .map(id -> OtherPlugins.journalToRead(system, id))
-              .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
-      Copied copied = copyFrom(source, index, tables, events, shards, job);
-      copied = withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
+    try (Tables tables = new Tables(system, source)) {
+      Copied copied = copyFrom(source, tables, shards, job);
       TypeFilter types = new TypeFilter(source);
       // An id without a type may have been meant for a chosen one.
       List<String> named =
@@ -158,6 +144,32 @@ public final class Copies {
       copied = withWarnings(copied, types.warningsOfNamedIds());
       return withWarnings(copied, AdapterWarnings.of(system.settings().config(), source));
     }
+  }
+
+  /** Does the same through tables that stay open, also into a store that is closed. */
+  public Copied copyFrom(CopySource source, Tables tables, Shards shards, Job job)
+      throws IOException {
+    SourceIndex index = indexOf(source, tables);
+    Optional<SourceEvents> events =
+        source
+            .journal()
+            .filter(id -> tables.events(Tables.Use.READING).isEmpty())
+            .map(id -> OtherPlugins.journalToRead(system, id))
+            .map(id -> SourceEvents.stored(new JournalClient(system, id, OtherPlugins.TIMEOUT)));
+    Copied copied = copyFrom(source, index, tables, events, shards, job);
+    return withWarnings(copied, tables.warnings(Tables.Use.READING, copied));
+  }
+
+  /** Returns the index of a source, and refuses a source that would hide ids or tags. */
+  public SourceIndex indexOf(CopySource source, Tables tables) {
+    SourceIndex index = SourceIndex.of(system, source, tables);
+    KnownJournal.requireAllIds(system, source);
+    if (!index.knowsTags() && source.tags().isEmpty()) {
+      throw new Refusal(
+          "the source cannot list its tags: name all of them with --tag (CopySource.withTags), or"
+              + " say that there are none with --no-tags");
+    }
+    return index;
   }
 
   /** Copies the events that a read journal lists. */
@@ -250,28 +262,46 @@ public final class Copies {
     StoreContract.COPIES.require(system);
     StoreRecords records = new StoreRecords(reader.shards());
     try (Tables tables = new Tables(system, plugins);
-        PluginDestination destination = new PluginDestination(system, plugins, tables, records)) {
+        PluginDestination destination =
+            new PluginDestination(system, plugins, tables, records, /* comparesWriters= */ false)) {
       Copied copied =
-          reader.onLatestCut(() -> copyTo(plugins, destination, records, leaveSendsAndTimers, job));
+          reader.onLatestCut(
+              () -> {
+                RowsLeftBehind rows =
+                    new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
+                DestinationIndex index = new DestinationIndex(system, plugins);
+                Copied written = copyTo(plugins, destination, index, rows, new Refusals(), job);
+                return withWarnings(written, index.noteOffsets(records, store.run(), job));
+              });
       return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
     }
+  }
+
+  /**
+   * Copies all but the ids that are refused already, and leaves the store's notes of offsets alone.
+   */
+  public void copyTo(CopySource plugins, PluginDestination destination, Refusals refusals, Job job)
+      throws IOException {
+    RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), /* mayWait= */ true);
+    reader.onLatestCut(
+        () ->
+            copyTo(
+                plugins, destination, new DestinationIndex(system, plugins), rows, refusals, job));
   }
 
   private Copied copyTo(
       CopySource plugins,
       PluginDestination destination,
-      StoreRecords records,
-      boolean leaveSendsAndTimers,
+      DestinationIndex index,
+      RowsLeftBehind rows,
+      Refusals refusals,
       Job job)
       throws IOException {
     TypeFilter types = new TypeFilter(plugins);
-    types.requireLevel(records.level());
-    RowsLeftBehind rows = new RowsLeftBehind(types);
-    Refusals refusals = new Refusals();
+    types.requireLevel(new StoreRecords(reader.shards()).level());
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
         LookAlikes alike = new LookAlikes(destination.collations(), staging)) {
-      DestinationIndex index = new DestinationIndex(system, plugins);
       reader.read(
           Scope.ALL,
           record -> {
@@ -287,16 +317,13 @@ public final class Copies {
           },
           job::report);
       types.requireAllMet();
-      if (!leaveSendsAndTimers) {
-        rows.requireNoneWaiting();
-      }
+      rows.requireNoneWaiting();
       index.listInto(staging.ids());
       List<String> ofTags = index.requireNoSharedTag(job);
       List<String> ofSpellings = alike.refuse(refusals);
       copy.check();
       Copied copied = withWarnings(withWarnings(copy.write(), rows.warnings()), ofTags);
-      copied = withWarnings(copied, ofSpellings);
-      return withWarnings(copied, index.noteOffsets(records, store.run(), job));
+      return withWarnings(copied, ofSpellings);
     }
   }
 }

@@ -13,9 +13,9 @@ import io.troupe.sharding.internal.backup.NodeBackups;
 import io.troupe.sharding.internal.backup.cut.Cut;
 import io.troupe.sharding.internal.backup.cut.Cuts;
 import io.troupe.sharding.internal.common.LeaseIds;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
@@ -156,6 +156,7 @@ public final class StoreReader {
               .filter(scope::contains)
               .filter(record -> !record.getState().getPersistenceId().equals(CopiedOffsets.ID))
               .filter(record -> !record.getState().getPersistenceId().equals(OwnStates.COPY_PLAN))
+              .filter(record -> !record.getState().getPersistenceId().equals(OwnStates.MIGRATION))
               .filter(record -> !LeaseIds.includes(record.getState().getPersistenceId()))
               .filter(record -> !record.hasReceipt() || record.getReceipt().getKey().hasGiven())
               .toList();

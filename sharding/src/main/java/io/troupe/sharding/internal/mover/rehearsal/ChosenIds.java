@@ -104,7 +104,7 @@ final class ChosenIds implements Closeable {
               .formatted(withoutBehavior, String.join(", ", new TreeSet<>(examples.values()))));
     }
     for (String prefix : new TreeSet<>(plan.behaviors().keySet())) {
-      if (!idsByPrefix.containsKey(prefix) && types.includes(prefix)) {
+      if (!plan.isOfAll() && !idsByPrefix.containsKey(prefix) && types.includes(prefix)) {
         warnings.add("Neither store lists an id that begins with \"%s\"".formatted(prefix));
       }
     }

@@ -3,12 +3,14 @@ package io.troupe.sharding.internal.mover.rehearsal;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.common.IdPrefixes;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * The source, the behaviors and the options of a rehearsal.
@@ -24,9 +26,29 @@ public record RehearsalPlan(
     Map<Class<?>, BiPredicate<Object, Object>> comparisons,
     long idsOfEach,
     long seed) {
+  /** Stands for the behaviors that are not known. */
+  private static final Function<String, Behavior<?>> UNKNOWN = id -> Behaviors.empty();
+
   public RehearsalPlan {
     behaviors = Map.copyOf(behaviors);
     comparisons = Collections.unmodifiableMap(new LinkedHashMap<>(comparisons));
+  }
+
+  /**
+   * Returns a plan for all ids. An id that no type's behavior recovers is compared as it is stored.
+   *
+   * @param types the behaviors, by the name of their entity type
+   */
+  public static RehearsalPlan ofAll(
+      CopySource source, Map<String, Function<String, Behavior<?>>> types) {
+    Map<String, Function<String, ? extends Behavior<?>>> behaviors =
+        new HashMap<>(Map.of("", UNKNOWN));
+    types.forEach((type, behavior) -> behaviors.put(type + "|", behavior));
+    return new RehearsalPlan(source, behaviors, Map.of(), Long.MAX_VALUE, 0);
+  }
+
+  boolean isOfAll() {
+    return UNKNOWN.equals(behaviors.get(""));
   }
 
   Optional<String> prefixOf(String id) {

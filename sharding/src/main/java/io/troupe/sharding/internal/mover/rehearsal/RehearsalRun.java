@@ -2,7 +2,6 @@ package io.troupe.sharding.internal.mover.rehearsal;
 
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.ReplicaHost;
-import io.troupe.persistence.internal.pekko.PekkoVersion;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.Rehearsal;
@@ -11,14 +10,13 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.StateComparison;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
-import io.troupe.sharding.internal.mover.source.BlockingStreams;
+import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.mover.source.SourceIds;
+import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.pekko.TrialRecovery;
 import io.troupe.sharding.internal.pekko.TrialRecovery.Recovered;
 import io.troupe.sharding.internal.plugins.ReadOnlyStores;
 import io.troupe.sharding.internal.plugins.journal.Results;
-import io.troupe.sharding.plugin.ReplicatedReadJournal;
-import io.troupe.sharding.plugin.ReplicatedStateStore;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,10 +29,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.persistence.query.PersistenceQuery;
-import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 
 /** One rehearsal. It blocks the job's thread, on which it also compares the states. */
 public final class RehearsalRun {
@@ -49,6 +47,8 @@ public final class RehearsalRun {
 
   private static final int IDS_IN_REPORT = 100;
 
+  private static final String COPY_AGAIN = ": copy again, and see whether the copy refuses it";
+
   private enum Verdict {
     SAME,
     DIFFERENT,
@@ -62,6 +62,8 @@ public final class RehearsalRun {
   private final ActorSystem<?> system;
   private final RehearsalPlan plan;
   private final Job job;
+  private final boolean sourceFollows;
+  private final LongAdder asStored = new LongAdder();
   private final TypeFilter types;
   private final SourceStores source;
   private final ReadOnlyStores troupe;
@@ -74,15 +76,17 @@ public final class RehearsalRun {
   private int failuresInRow;
 
   /**
+   * @param sourceFollows whether the source gets its data from the store, and so may be behind
    * @throws IllegalArgumentException if the plan cannot be carried out
    */
-  public RehearsalRun(ActorSystem<?> system, RehearsalPlan plan, Job job) {
+  public RehearsalRun(ActorSystem<?> system, RehearsalPlan plan, Job job, boolean sourceFollows) {
     if (plan.behaviors().isEmpty()) {
       throw new IllegalArgumentException("it has no behavior: add one with Rehearsal.withType");
     }
     this.system = system;
     this.plan = plan;
     this.job = job;
+    this.sourceFollows = sourceFollows;
     this.types = new TypeFilter(plan.source());
     this.source = new SourceStores(system.classicSystem(), plan.source());
     this.troupe =
@@ -111,6 +115,11 @@ public final class RehearsalRun {
         endOldest();
       }
       report();
+      if (asStored.sum() > 0) {
+        warnings.add(
+            "%d of the ids belong to no typed entity: the snapshots and events that their recoveries get were compared"
+                .formatted(asStored.sum()));
+      }
       if (done < total) {
         warnings.add(
             "The rehearsal has ended after %d failures in a row, and has not tried %d of the ids"
@@ -138,22 +147,12 @@ public final class RehearsalRun {
 
   /** Lists Troupe's ids of the kinds of data that a source has, on this thread. */
   private void listStoredIds(CopySource source, Consumer<String> each) {
+    StoreRecords store = new StoreRecords(Blocking.await(StoreNode.get(system).shards().placed()));
     if (source.journal().isPresent()) {
-      PekkoVersion.requireQueries();
-      BlockingStreams.forEach(
-          system.classicSystem(),
-          PersistenceQuery.get(system)
-              .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER)
-              .currentPersistenceIds(),
-          each);
+      store.listEvents(each);
     }
     if (source.stateStore().isPresent()) {
-      BlockingStreams.forEach(
-          system.classicSystem(),
-          DurableStateStoreRegistry.get(system)
-              .getDurableStateStoreFor(ReplicatedStateStore.class, ReplicatedStateStore.IDENTIFIER)
-              .currentPersistenceIds(Optional.empty(), Long.MAX_VALUE),
-          each);
+      store.listStates(each);
     }
   }
 
@@ -173,10 +172,26 @@ public final class RehearsalRun {
   private CompletableFuture<Recovered> recover(String id, TrialRecovery.Stores stores) {
     return ReplicaHost.get(system)
         .pace()
-        .runSmall(
-            BackgroundWork.SEARCHES,
-            () -> TrialRecovery.run(system, id, () -> plan.behaviorOf(id), stores))
+        .runSmall(BackgroundWork.SEARCHES, () -> recoverNow(id, stores))
         .toCompletableFuture();
+  }
+
+  private CompletionStage<Recovered> recoverNow(String id, TrialRecovery.Stores stores) {
+    if (plan.isOfAll() && plan.prefixOf(id).orElseThrow().isEmpty()) {
+      return recoverStored(id, stores);
+    }
+    return TrialRecovery.run(system, id, () -> plan.behaviorOf(id), stores)
+        .exceptionallyCompose(
+            failure ->
+                plan.isOfAll()
+                        && Results.causeOf(failure) instanceof TrialRecovery.UnfitBehaviorException
+                    ? recoverStored(id, stores)
+                    : CompletableFuture.failedStage(failure));
+  }
+
+  private CompletionStage<Recovered> recoverStored(String id, TrialRecovery.Stores stores) {
+    asStored.add(stores.equals(source) ? 1 : 0);
+    return new StoredRecovery(system.classicSystem(), plan.source(), stores).run(id);
   }
 
   private void endOldest() {
@@ -210,8 +225,8 @@ public final class RehearsalRun {
     String numbers =
         "its %s is %d in the source and %d in Troupe"
             .formatted(there.unit(), there.number(), here.number());
-    if (here.number() < there.number()) {
-      note(Verdict.BEHIND, id, numbers + ": copy again, and see whether the copy refuses it");
+    if (here.number() < there.number() || (sourceFollows && here.number() > there.number())) {
+      note(Verdict.BEHIND, id, numbers + COPY_AGAIN);
       return;
     }
     List<String> differences = new ArrayList<>();
@@ -236,6 +251,11 @@ public final class RehearsalRun {
     if (counts.merge(verdict, 1L, Long::sum) <= MAX_FINDINGS_OF_KIND && verdict != Verdict.SAME) {
       findings.put(id, finding.substring(0, Math.min(finding.length(), MAX_FINDING_CHARS)));
     }
+  }
+
+  /** Returns whether a finding is that of an id that is behind. */
+  public static boolean saysBehind(String finding) {
+    return finding.endsWith(COPY_AGAIN);
   }
 
   private long count(Verdict verdict) {

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
+import io.troupe.persistence.internal.settings.PluginSections;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.internal.mover.export.JsonLine;
 import io.troupe.sharding.internal.mover.tables.Tables;
@@ -96,7 +97,12 @@ public final class OtherPlugins {
               .formatted(JsonLine.shown(id), kind),
           e);
     }
-    if (className.startsWith(OWN_PLUGINS)) {
+    if (system.settings().config().hasPath(id + "." + PluginSections.REPLACED_CLASS)) {
+      throw new IllegalArgumentException(
+          id
+              + " means this store, because of troupe.sharding.switch.replaces: use `troupe"
+              + " migrate`");
+    } else if (className.startsWith(OWN_PLUGINS)) {
       throw new IllegalArgumentException(id + " is this store itself: name another " + kind);
     } else if (!needsNoClass.test(id, kind)
         && !wanted.isAssignableFrom(load(system, id, className))) {
@@ -111,6 +117,14 @@ public final class OtherPlugins {
     } catch (ClassNotFoundException | LinkageError e) {
       throw new IllegalArgumentException("the class of " + id + " is missing: " + className, e);
     }
+  }
+
+  /**
+   * Returns false for a plugin of JDBC that has only its defaults, and so cannot have been used.
+   */
+  public static boolean knowsItsDatabase(Config config, String id) {
+    return !config.getString(id + ".class").startsWith(Tables.JDBC)
+        || DATABASE_KEYS.stream().anyMatch(config.getConfig(id)::hasPath);
   }
 
   /** Returns the id of the journal whose events a read journal gives. */

@@ -59,6 +59,16 @@ public interface SourceIndex extends AutoCloseable {
 
   void listStates(StateListener each);
 
+  /** Returns whether any id has events or a durable state. */
+  default boolean hasAnyId() {
+    boolean[] found = {false};
+    listEvents((id, highest) -> found[0] = true);
+    if (!found[0]) {
+      listStates((id, tag, timestamp) -> found[0] = true);
+    }
+    return found[0];
+  }
+
   /** Returns whether the listings give the tags of all events and states without being told any. */
   boolean knowsTags();
 

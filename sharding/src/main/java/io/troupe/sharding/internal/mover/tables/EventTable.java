@@ -87,6 +87,13 @@ public abstract class EventTable {
         row -> each.accept(row.text(1), row.number(2) == 1 ? row.number(3) : 0));
   }
 
+  /** Lists the rows that mark a deletion, each with the number up to which that goes. */
+  public void listDeletions(ObjLongConsumer<String> each) {
+    table.query(
+        "SELECT {persistenceId}, {sequenceNumber} FROM {table} e WHERE {deleted}",
+        row -> each.accept(row.text(1), row.number(2)));
+  }
+
   /** Returns the highest number of an id, deleted or not; 0 if it has no row. */
   public long highest(String id) {
     return table.number(

@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.mover.tables;
 
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -87,6 +87,11 @@ public final class JdbcEventTable extends EventTable {
       next = extreme("MIN", to);
     }
     return complete[0];
+  }
+
+  /** Returns the greatest ordering; 0 if there is no row. */
+  public long lastOrdering() {
+    return extreme("MAX", 0);
   }
 
   /** Returns the least or the greatest ordering beyond one; 0 if there is none. */

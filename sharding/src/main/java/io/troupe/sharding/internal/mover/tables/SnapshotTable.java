@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.ObjLongConsumer;
 
 /** The snapshots of another plugin, as its table has them. Thread-safe; all methods block. */
 public final class SnapshotTable {
@@ -25,6 +26,13 @@ public final class SnapshotTable {
   /** Reads the newest snapshot of all ids that have one of some beginnings, in one scan. */
   public void readNewest(List<String> beginnings, BiConsumer<String, Snapshot> each) {
     read(Table.idBeginsWithOneOf(beginnings.size()), each, beginnings.toArray());
+  }
+
+  /** Lists each snapshot, with a number that changes when the snapshot is replaced. */
+  public void listVersions(ObjLongConsumer<String> each) {
+    table.query(
+        "SELECT {persistenceId}, {sequenceNumber}, {created} FROM {table} e",
+        row -> each.accept(row.text(1), 31 * row.number(3) + row.number(2)));
   }
 
   /** Returns whether any id with this beginning has a snapshot. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.ObjLongConsumer;
 
 /** The durable states of another plugin, as its table has them. Thread-safe; all methods block. */
 public final class StateTable {
@@ -31,6 +32,28 @@ public final class StateTable {
             each.accept(
                 row.text(1),
                 StateRecord.newBuilder().setTag(row.text(2)).setTimestamp(row.number(3)).build()));
+  }
+
+  public boolean exists() {
+    return table.exists();
+  }
+
+  /** Returns the greatest offset in JDBC's table. */
+  public long lastOffset() {
+    return table.number("SELECT MAX({globalOffset}) FROM {table} e");
+  }
+
+  /**
+   * Lists the ids and revisions in JDBC's table between two offsets, of which the second is
+   * inclusive.
+   */
+  public void listChanges(long after, long to, ObjLongConsumer<String> each) {
+    table.query(
+        "SELECT {persistenceId}, {revision} FROM {table} e WHERE {globalOffset} > ? AND"
+            + " {globalOffset} <= ?",
+        row -> each.accept(row.text(1), row.number(2)),
+        after,
+        to);
   }
 
   /** Reads the states of all ids that have one of some beginnings, in one scan. */

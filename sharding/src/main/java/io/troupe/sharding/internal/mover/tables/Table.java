@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.mover.tables;
 
 import io.troupe.sharding.internal.proto.serialized.Serialized;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -122,5 +123,19 @@ record Table(Database database, String name, UnaryOperator<String> columns) {
                     String.join("}, {", values.keySet()),
                     String.join(", ", Collections.nCopies(values.size(), "?")))),
         values.values().toArray());
+  }
+
+  /** Returns false only if the database says that it has no such table. */
+  boolean exists() {
+    try {
+      number("SELECT 1 FROM {table} e WHERE 1 = 0");
+      return true;
+    } catch (IllegalStateException failed) {
+      if (failed.getCause() instanceof SQLException cause
+          && String.valueOf(cause.getSQLState()).matches("42P01|42S0[234]")) {
+        return false;
+      }
+      throw failed;
+    }
   }
 }

@@ -65,6 +65,18 @@ public final class Tables implements AutoCloseable {
     return events(Use.WRITING).map(JdbcEventTable.class::cast);
   }
 
+  /** Returns the events of JDBC's default DAO, on any database. */
+  public Optional<JdbcEventTable> orderedEvents() {
+    return events(Use.LISTING)
+        .filter(JdbcEventTable.class::isInstance)
+        .map(JdbcEventTable.class::cast);
+  }
+
+  /** Returns the offsets of projections, if they are in the database of those events. */
+  public Optional<OffsetTable> projectionOffsets() {
+    return orderedEvents().flatMap(events -> OffsetTable.in(events.table.database(), config));
+  }
+
   public Optional<SnapshotTable> snapshots(Use use) {
     return tablesOf(plugins.snapshotStore(), use).map(PluginTables::snapshots);
   }

@@ -4,6 +4,7 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Recoveries;
 import io.troupe.sharding.internal.common.Measurements;
 import io.troupe.sharding.internal.common.NodeRun;
+import io.troupe.sharding.internal.common.RepeatedFailures;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -39,9 +40,22 @@ public final class Plugins implements Extension {
           StoreNode store = StoreNode.get(system);
           Plugins plugins = new Plugins(system, store.run(), store.shards());
           store.health().problems().add("the plugin ids", plugins.ids::problems);
+          store.health().problems().add("the readers", plugins.readersBehind::problems);
           return plugins;
         }
       };
+
+  private static final ExtensionId<Plugins> READING =
+      new ExtensionId<>() {
+        @Override
+        public Plugins createExtension(ActorSystem<?> system) {
+          StoreNode store = StoreNode.get(system);
+          return new Plugins(system, store.run(), store.shards().forReading());
+        }
+      };
+
+  /** Begins the ids of the plugins that only read. */
+  public static final String READ_ONLY = "troupe-read-only";
 
   private final NodeRun run;
   private final ShardAccess access;
@@ -51,6 +65,7 @@ public final class Plugins implements Extension {
   private final BlockedCallers callers;
   private final PluginIds ids;
   private final Claims claims;
+  private final RepeatedFailures readersBehind;
 
   /** By the id of a plugin; only those of the warm-up. */
   private final Map<String, Plugins> diverted = new ConcurrentHashMap<>();
@@ -62,16 +77,27 @@ public final class Plugins implements Extension {
     this.ids = new PluginIds(system.settings().config());
     this.executor = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
     this.claims = new Claims(this);
+    this.readersBehind = new RepeatedFailures(1, run.clock());
   }
 
   public static Plugins get(org.apache.pekko.actor.ActorSystem system) {
     return ID.apply(Adapter.toTyped(system));
   }
 
+  /** Returns what the plugins that only read work with. They also read a store that is closed. */
+  static Plugins forReading(org.apache.pekko.actor.ActorSystem system) {
+    Plugins shared = get(system);
+    return shared.access.migrationGate().isEnabled()
+        ? READING.apply(Adapter.toTyped(system))
+        : shared;
+  }
+
   /** Returns what the journal or snapshot store with this id works with. */
   static Plugins of(org.apache.pekko.actor.ActorSystem system, String pluginId) {
     Plugins shared = get(system);
-    return shared.diverted.getOrDefault(pluginId, shared);
+    return pluginId.startsWith(READ_ONLY)
+        ? forReading(system)
+        : shared.diverted.getOrDefault(pluginId, shared);
   }
 
   /** Has plugins that have not started yet use other shards. Returns what they share. */
@@ -105,6 +131,11 @@ public final class Plugins implements Extension {
   /** Returns a result to which callers may attach their code, and which fails with the cause. */
   public <T> CompletionStage<T> forCaller(CompletionStage<T> result) {
     return Results.unwrapped(result, executor);
+  }
+
+  /** Returns the queries that fail, as their offsets lie before the end of a copy. */
+  public RepeatedFailures readersBehind() {
+    return readersBehind;
   }
 
   PluginIds ids() {

@@ -33,7 +33,7 @@ public sealed class ReadOnlyJournal extends AsyncWriteJournal {
     }
   }
 
-  private final Plugins plugins = Plugins.get(context().system());
+  private final Plugins plugins = Plugins.forReading(context().system());
   private final EventCodec codec = new EventCodec(context().system());
 
   boolean acceptsEmptied() {

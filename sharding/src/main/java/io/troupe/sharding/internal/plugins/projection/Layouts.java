@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.plugins.projection;
 
 import io.troupe.actors.spi.Stages;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.proto.projection.Handled;
 import io.troupe.sharding.internal.proto.projection.Import;
 import io.troupe.sharding.internal.proto.projection.Layout;

@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.plugins.projection;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.Names;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.proto.projection.Position;
 import java.util.Optional;
 

@@ -2,8 +2,8 @@ package io.troupe.sharding.internal.plugins.query;
 
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.plugin.Envelopes;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.Names;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
 import io.troupe.sharding.internal.proto.copy.CopiedTag;

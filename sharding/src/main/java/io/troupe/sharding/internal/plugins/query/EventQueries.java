@@ -1,11 +1,13 @@
 package io.troupe.sharding.internal.plugins.query;
 
 import io.troupe.persistence.plugin.Envelopes;
+import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.query.ShardQueries.Paging;
 import io.troupe.sharding.internal.proto.copy.CopiedJournals;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
 import io.troupe.sharding.internal.proto.store.Item;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -123,9 +125,29 @@ public final class EventQueries {
                 notes ->
                     shards.byOffset(
                         which,
-                        translation.get().applyAsLong(CopiedOffsets.journalsIn(notes)),
+                        translate(translation.get(), CopiedOffsets.journalsIn(notes)),
                         isLive));
     return items.mapConcat(item -> envelopes(item, item.getOffset()));
+  }
+
+  private long translate(ToLongFunction<CopiedJournals> translation, CopiedJournals notes) {
+    if (plugins.shards().migrationGate().isIn(MigrationRecord.Phase.ROLLED_BACK)) {
+      // The offset may be one that the rollback has printed, which would repeat events here.
+      throw new IllegalStateException("the migration is rolled back: stop this node");
+    }
+    try {
+      return translation.applyAsLong(notes);
+    } catch (IllegalArgumentException behind) {
+      plugins
+          .readersBehind()
+          .add(
+              "",
+              FindingCode.READER_BEHIND.of(
+                  "a projection or a query fails, as it had not caught up with the old journal when"
+                      + " that was copied",
+                  "this node's log names its tag and both offsets"));
+      throw behind;
+    }
   }
 
   /** Returns how the notes of copies give this store's offset, for one of another journal. */

@@ -4,7 +4,7 @@ import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.plugin.Envelopes;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.plugins.journal.Plugins;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;

@@ -50,6 +50,8 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
   private Reply carryOut(Command command, long index) {
     if (parts.loading.defers(command)) { // before a session notes it, so that it can be sent again
       return parts.loading.refusal();
+    } else if (parts.sealing.refuses(command)) {
+      return Sealing.REFUSAL;
     }
     return switch (command.getBodyCase()) {
       case LOAD -> {
@@ -112,6 +114,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
       }
       case REMEMBER -> parts.remembered.change(command.getRemember());
       case CUT_STEP -> parts.holds.apply(command.getCutStep());
+      case SEAL -> parts.sealing.apply(command.getSeal());
       case ERASE -> parts.erasedIds.erase(command.getErase());
       case ERASE_ENTITY -> {
         EraseEntity erase = command.getEraseEntity();
@@ -222,7 +225,7 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
       case DELETE_EVENTS, DELETE_SNAPSHOTS, ERASE_ENTITY, REMEMBER, CLAIM_TYPE -> Replies.DONE;
       case WRITE_ROWS, IMPORT_ROWS, END_ATTEMPTS, EXPIRE_RECEIPTS, PAUSE_CALLS -> Replies.DONE;
       case KEEP_VIEWS, REBUILD_ROWS, DROP_VIEW, INDEX_STATES, CUT_STEP, PASS_OFFSET -> Replies.DONE;
-      case PREFACE, CHECKPOINT, DIGEST_REPORT, PART, REQUEST, BODY_NOT_SET -> Replies.DONE;
+      case SEAL, PREFACE, CHECKPOINT, DIGEST_REPORT, PART, REQUEST, BODY_NOT_SET -> Replies.DONE;
     };
   }
 

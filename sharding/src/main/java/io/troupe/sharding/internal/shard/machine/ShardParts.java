@@ -40,6 +40,7 @@ final class ShardParts {
   final RecentChanges recent;
   final ChangeIndex changes;
   final Holds holds;
+  final Sealing sealing;
   final Events events;
   final Snapshots snapshots;
   final States states;
@@ -81,6 +82,7 @@ final class ShardParts {
     StateIndex stateIndex = new StateIndex(keys, overlay, database);
     this.changes = new ChangeIndex(keys, overlay);
     this.holds = new Holds(keys, overlay, counters, changes, link.cuts());
+    this.sealing = new Sealing(keys, overlay);
     this.events =
         new Events(keys, overlay, streams, counters, offsetIndex, digest, recent, changes);
     this.snapshots = new Snapshots(keys, overlay, events, streams, digest, changes);
@@ -166,6 +168,7 @@ final class ShardParts {
     erasedEvents.read();
     changes.read();
     holds.read();
+    sealing.read();
     rows.read();
     views.read();
   }

@@ -11,6 +11,15 @@ public final class Refusals {
   private static final int MAX_IDS = 1_000;
 
   private final TreeMap<String, String> reasons = new TreeMap<>();
+  private final String adviceIfTooMany;
+
+  public Refusals() {
+    this("If some entity types have moved already, choose the others with --type");
+  }
+
+  public Refusals(String adviceIfTooMany) {
+    this.adviceIfTooMany = adviceIfTooMany;
+  }
 
   /**
    * Does some work for an id, and notes if that refuses it.
@@ -35,8 +44,9 @@ public final class Refusals {
     if (reasons.size() == MAX_IDS && !reasons.containsKey(id)) {
       Map.Entry<String, String> first = reasons.firstEntry();
       throw new IllegalStateException(
-          "more than %d ids are refused, such as %s: %s. If some entity types have moved already, choose the others with --type"
-              .formatted(MAX_IDS, JsonLine.shown(first.getKey()), first.getValue()));
+          "more than %d ids are refused, such as %s: %s. %s"
+              .formatted(
+                  MAX_IDS, JsonLine.shown(first.getKey()), first.getValue(), adviceIfTooMany));
     }
     reasons.put(id, why);
   }

@@ -1,7 +1,7 @@
 package io.troupe.sharding.internal.mover.copy.store;
 
 import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.ChangeState;
 import io.troupe.sharding.internal.proto.store.Command;

@@ -5,8 +5,8 @@ import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.Stages;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.plugins.journal.StateStorage;
 import io.troupe.sharding.internal.proto.store.Command;
@@ -179,6 +179,30 @@ public record StoreRecords(Shards shards) {
     }
   }
 
+  /**
+   * Returns whether an event with a tag lies between two offsets, of which the second is inclusive.
+   */
+  public boolean hasTagged(String tag, long after, long to) {
+    LongFunction<Query.Builder> from =
+        offset ->
+            Query.newBuilder()
+                .setByOffset(ReadByOffset.newBuilder().setTag(tag).setAfter(offset).setTo(to));
+    List<Shard> all = shards.all();
+    List<Page> first =
+        Blocking.await(
+            Stages.all(all.stream().map(shard -> shard.read(from.apply(after).build()))));
+    for (int shard = 0; shard < all.size(); shard++) {
+      Page page = first.get(shard);
+      while (page.getItemsCount() == 0 && !page.getIsEnd()) {
+        page = read(all.get(shard), from.apply(page.getCompleteTo()));
+      }
+      if (page.getItemsCount() > 0) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Returns the compatibility level. */
   public int level() {
     return shards.all().get(0).level();
@@ -193,7 +217,7 @@ public record StoreRecords(Shards shards) {
     return passed;
   }
 
-  Reply tryWrite(String id, Command.Builder command) {
+  public Reply tryWrite(String id, Command.Builder command) {
     return Blocking.await(shards.of(id).write(command.build()));
   }
 

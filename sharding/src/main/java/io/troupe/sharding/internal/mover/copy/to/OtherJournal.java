@@ -30,10 +30,13 @@ final class OtherJournal implements Targets.Journal {
 
   private final JournalClient journal;
   private final StoredObjects objects;
+  private final boolean comparesWriters;
   private final boolean isCassandra;
   private final StandIns standIns;
 
-  OtherJournal(ActorSystem system, String pluginId, StoredObjects objects) {
+  OtherJournal(
+      ActorSystem system, String pluginId, StoredObjects objects, boolean comparesWriters) {
+    this.comparesWriters = comparesWriters;
     this.journal = new JournalClient(system, pluginId, OtherPlugins.TIMEOUT);
     this.objects = objects;
     this.isCassandra = KnownJournal.CASSANDRA.is(system, pluginId);
@@ -72,7 +75,16 @@ final class OtherJournal implements Targets.Journal {
     List<Object> wanted = replayOf(id, record);
     List<Object> found = new ArrayList<>();
     Blocking.await(
-        journal.replay(id, number, number, senderFor(id), event -> found.add(event.payload())));
+        journal.replay(
+            id,
+            number,
+            number,
+            senderFor(id),
+            event -> {
+              if (!comparesWriters || record.getWriter().equals(event.writerUuid())) {
+                found.add(event.payload());
+              }
+            }));
     return found.size() == wanted.size()
         && IntStream.range(0, found.size())
             .allMatch(at -> objects.areSame(wanted.get(at), found.get(at)));
@@ -142,9 +154,8 @@ final class OtherJournal implements Targets.Journal {
             });
   }
 
-  /** Deletes what is deleted here, and counts what a recovery gets. */
   @Override
-  public void finish(History history, long replayed) {
+  public void delete(History history) {
     String id = history.getPersistenceId();
     if (isCassandra) {
       skipInCassandra(id, history.getDeletedTo());
@@ -156,6 +167,13 @@ final class OtherJournal implements Targets.Journal {
       Targets.requireHighest(history, highest(id));
       Blocking.await(journal.deleteTo(id, history.getDeletedTo()));
     }
+  }
+
+  /** Deletes what is deleted here, and counts what a recovery gets. */
+  @Override
+  public void finish(History history, long replayed) {
+    delete(history);
+    String id = history.getPersistenceId();
     long[] last = {0};
     long[] count = {0};
     long stored =

@@ -31,8 +31,8 @@ final class OtherSnapshotStore implements Targets.Snapshots {
     return Blocking.await(store.newest(id, Long.MAX_VALUE)).map(SelectedSnapshot::metadata);
   }
 
-  private Optional<SnapshotMetadata> later(Entity entity) {
-    return newest(entity.id()).filter(there -> there.sequenceNr() > entity.newestSnapshot());
+  private Optional<SnapshotMetadata> later(String id, long number) {
+    return newest(id).filter(there -> there.sequenceNr() > number);
   }
 
   @Override
@@ -69,9 +69,11 @@ final class OtherSnapshotStore implements Targets.Snapshots {
   }
 
   @Override
-  public boolean deleteLater(Entity entity) {
+  public boolean deleteAfter(String id, long number) {
     SnapshotMetadata deleted = null;
-    for (Optional<SnapshotMetadata> next = later(entity); next.isPresent(); next = later(entity)) {
+    for (Optional<SnapshotMetadata> next = later(id, number);
+        next.isPresent();
+        next = later(id, number)) {
       if (next.get().equals(deleted)) {
         throw new RefusedIdException(
             "the snapshot store does not delete its snapshot " + next.get().sequenceNr());

@@ -45,10 +45,16 @@ public final class PluginDestination implements Destination, AutoCloseable {
   /**
    * Starts the plugins whose tables cannot be written.
    *
+   * @param comparesWriters whether an event of another writer is another event. Two clusters that
+   *     run one entity may well write equal bytes
    * @throws IllegalArgumentException if an id is wrong
    */
   public PluginDestination(
-      ActorSystem system, CopySource plugins, Tables tables, StoreRecords store) {
+      ActorSystem system,
+      CopySource plugins,
+      Tables tables,
+      StoreRecords store,
+      boolean comparesWriters) {
     if (plugins.journal().or(plugins::snapshotStore).or(plugins::stateStore).isEmpty()) {
       throw new IllegalArgumentException("name a journal, a snapshot store or a state store");
     }
@@ -56,7 +62,11 @@ public final class PluginDestination implements Destination, AutoCloseable {
     StoredObjects objects = new StoredObjects(system);
     this.store = store;
     this.collations = Collations.of(tables);
-    this.journal = plugins.journal().map(id -> journalOf(system, id, tables, objects)).orElse(null);
+    this.journal =
+        plugins
+            .journal()
+            .map(id -> journalOf(system, id, tables, objects, comparesWriters))
+            .orElse(null);
     this.snapshots =
         tables
             .snapshots(Tables.Use.WRITING)
@@ -75,14 +85,31 @@ public final class PluginDestination implements Destination, AutoCloseable {
   }
 
   private static Targets.Journal journalOf(
-      ActorSystem system, String id, Tables tables, StoredObjects objects) {
+      ActorSystem system,
+      String id,
+      Tables tables,
+      StoredObjects objects,
+      boolean comparesWriters) {
     Optional<JdbcEventTable> table = tables.writableEvents();
     return table.isEmpty()
-        ? new OtherJournal(system, id, objects)
+        ? new OtherJournal(system, id, objects, comparesWriters)
         : new TableJournal(
             table.get(),
             objects,
+            comparesWriters,
             event -> new JournalClient(system, id, OtherPlugins.TIMEOUT).adaptForReading(event));
+  }
+
+  Optional<Targets.Journal> journal() {
+    return Optional.ofNullable(journal);
+  }
+
+  Optional<Targets.Snapshots> snapshots() {
+    return Optional.ofNullable(snapshots);
+  }
+
+  Optional<Targets.States> states() {
+    return Optional.ofNullable(states);
   }
 
   public Collations collations() {
@@ -108,7 +135,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
         || (record.hasState() && states != null);
   }
 
-  private <T> T call(String id, Function<Boolean, T> work) {
+  <T> T call(String id, Function<Boolean, T> work) {
     return calls.run(
         work,
         () -> {
@@ -148,7 +175,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
   }
 
   /** Refuses an id for which the destination finds the rows of another id. Returns true. */
-  private boolean requireOwnRows(Entity entity) {
+  boolean requireOwnRows(Entity entity) {
     List<Optional<Collation>> columns = new ArrayList<>();
     if (entity.staged().hasHistory() || entity.newestSnapshot() >= 0) {
       columns.addAll(List.of(collations.eventIds(), collations.snapshotIds()));
@@ -206,6 +233,9 @@ public final class PluginDestination implements Destination, AutoCloseable {
     Targets.Journal other = requireNonNull(journal);
     if (!isRepeated || other.highest(id) < Entity.numberOf(events.get(0))) {
       other.append(id, events);
+    } else if (!other.has(id, events.get(0))) {
+      throw new RefusedIdException(
+          "another writer has stored its event " + Entity.numberOf(events.get(0)));
     }
     return events.size();
   }
@@ -228,7 +258,7 @@ public final class PluginDestination implements Destination, AutoCloseable {
           entity.id(),
           again -> {
             requireNonNull(journal).finish(entity.history(), entity.staged().getReplayedEvents());
-            return snapshots != null && snapshots.deleteLater(entity);
+            return snapshots != null && snapshots.deleteAfter(entity.id(), entity.newestSnapshot());
           });
     }
     entity

@@ -11,6 +11,7 @@ import java.util.List;
 /** Counts the keys, sends and timers of a copy, which no other plugin can hold. */
 public final class RowsLeftBehind {
   private final TypeFilter types;
+  private final boolean mayWait;
   private long keys;
   private long sends;
   private long timers;
@@ -18,7 +19,11 @@ public final class RowsLeftBehind {
   /** These count among the timers, too. */
   private long calls;
 
-  public RowsLeftBehind(TypeFilter types) {
+  /**
+   * @param mayWait whether the user lets waiting sends and timers stay behind
+   */
+  public RowsLeftBehind(TypeFilter types, boolean mayWait) {
+    this.mayWait = mayWait;
     this.types = types;
   }
 
@@ -36,7 +41,7 @@ public final class RowsLeftBehind {
   }
 
   public void requireNoneWaiting() {
-    if (sends + timers > 0) {
+    if (!mayWait && sends + timers > 0) {
       throw new Refusal(
           "other plugins cannot hold the %s that wait: copy again when they have taken effect, or"
                   .formatted(waiting())

@@ -19,7 +19,10 @@ import org.apache.pekko.persistence.PersistentRepr;
  * @param adapters gives what a recovery from that journal makes of an event
  */
 record TableJournal(
-    JdbcEventTable table, StoredObjects objects, Function<PersistentRepr, List<Object>> adapters)
+    JdbcEventTable table,
+    StoredObjects objects,
+    boolean comparesWriters,
+    Function<PersistentRepr, List<Object>> adapters)
     implements Targets.Journal {
   @Override
   public long highest(String id) {
@@ -35,7 +38,9 @@ record TableJournal(
         id,
         ours.getSequenceNr(),
         (same, row, isDeleted) -> {
-          if (!isDeleted && Entity.numberOf(row) == ours.getSequenceNr()) {
+          if (!isDeleted
+              && Entity.numberOf(row) == ours.getSequenceNr()
+              && (!comparesWriters || row.getWriter().equals(record.getWriter()))) {
             found.add(row.getEvent());
           }
         });
@@ -71,13 +76,18 @@ record TableJournal(
   }
 
   @Override
-  public void finish(History history, long expected) {
+  public void delete(History history) {
     String id = history.getPersistenceId();
     Targets.requireHighest(history, Math.max(highest(id), history.getDeletedTo()));
     if (history.getDeletedTo() > 0) {
       table.deleteTo(id, history.getDeletedTo());
     }
-    long count = table.count(id);
+  }
+
+  @Override
+  public void finish(History history, long expected) {
+    delete(history);
+    long count = table.count(history.getPersistenceId());
     if (count != expected) {
       throw new RefusedIdException("the journal has " + count + " events instead of " + expected);
     }

@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.mover.copy.to;
 
-import io.troupe.sharding.internal.mover.copy.core.Entity;
 import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.mover.copy.core.StoredObjects;
 import io.troupe.sharding.internal.mover.tables.SnapshotTable;
@@ -43,10 +42,10 @@ record TableSnapshots(SnapshotTable table, StoredObjects objects) implements Tar
   }
 
   @Override
-  public boolean deleteLater(Entity entity) {
-    boolean hasLater = newestNumber(entity.id()) > entity.newestSnapshot();
+  public boolean deleteAfter(String id, long number) {
+    boolean hasLater = newestNumber(id) > number;
     if (hasLater) {
-      table.deleteAfter(entity.id(), entity.newestSnapshot());
+      table.deleteAfter(id, number);
     }
     return hasLater;
   }

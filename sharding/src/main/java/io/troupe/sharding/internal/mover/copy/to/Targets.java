@@ -27,6 +27,9 @@ final class Targets {
 
     void append(String id, List<EventRecord> events);
 
+    /** Deletes what is deleted here. The journal must have the later events. */
+    void delete(History history);
+
     /** Deletes what is deleted here, and counts the events that are left. */
     void finish(History history, long expected);
 
@@ -45,10 +48,11 @@ final class Targets {
     boolean save(String id, Snapshot snapshot);
 
     /**
-     * Deletes the snapshots after the id's newest here, from which a recovery would begin. Call it
-     * once the journal is known to have the same events. Returns whether there were any.
+     * Deletes the snapshots after a number, that of the id's newest here, from which a recovery
+     * would begin. Call it once the journal is known to have the same events. Returns whether there
+     * were any.
      */
-    boolean deleteLater(Entity entity);
+    boolean deleteAfter(String id, long number);
   }
 
   /** A state with a lower revision there is replaced. */

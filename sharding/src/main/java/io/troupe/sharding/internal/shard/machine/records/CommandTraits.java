@@ -70,7 +70,7 @@ public final class CommandTraits {
               : EnumSet.of(Trait.WAITS_FOR_RESTORE);
       case PART ->
           command.getPart().getLast() ? with(NEVER_WAITS, Trait.WAITS_FOR_CUT) : NEVER_WAITS;
-      case PAUSE_CALLS -> NEVER_WAITS;
+      case PAUSE_CALLS, SEAL -> NEVER_WAITS;
       case PREFACE, CHECKPOINT, DIGEST_REPORT -> NONE;
     };
   }
@@ -124,7 +124,7 @@ public final class CommandTraits {
           command.getCopyEvents().getPartsList().stream()
               .anyMatch(it -> isErased.test(it.getAppend().getPersistenceId()));
       case PART, LOAD, REMEMBER, EXPIRE_RECEIPTS, KEEP_VIEWS, DROP_VIEW, INDEX_STATES -> false;
-      case CLAIM_TYPE, CUT_STEP, PASS_OFFSET, PAUSE_CALLS -> false;
+      case CLAIM_TYPE, CUT_STEP, PASS_OFFSET, PAUSE_CALLS, SEAL -> false;
       case PREFACE, CHECKPOINT, DIGEST_REPORT, BODY_NOT_SET -> false;
     };
   }

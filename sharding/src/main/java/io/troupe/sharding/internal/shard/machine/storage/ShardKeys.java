@@ -47,6 +47,11 @@ public record ShardKeys(int shard) {
     return Stream.of('s', 'd', 'p', 'r', 'b', 'z', 'T', 'C').map(kind -> of(kind, 0).array());
   }
 
+  /** The newest Seal; there is none unless a rollback has begun. */
+  public byte[] seal() {
+    return ofText('l', "x");
+  }
+
   /** The number of {@code Counters#shift}. */
   public byte[] clockShift() {
     return ofText('l', "c");

@@ -2,7 +2,7 @@ package io.troupe.sharding.internal.mover.copy.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.plugins.journal.OwnStates;
+import io.troupe.sharding.internal.common.OwnStates;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;

@@ -1,7 +1,4 @@
-package io.troupe.sharding.internal.plugins.journal;
-
-import io.troupe.sharding.internal.common.LeaseIds;
-import io.troupe.sharding.internal.common.ProjectionIds;
+package io.troupe.sharding.internal.common;
 
 /** The durable states that Troupe keeps for itself. Lists of ids and copies leave them out. */
 public final class OwnStates {
@@ -10,6 +7,9 @@ public final class OwnStates {
 
   /** The persistence id of the plan for the events that a copy is writing. */
   public static final String COPY_PLAN = "troupe-copy|plan";
+
+  /** The persistence id of the state of a migration. */
+  public static final String MIGRATION = "troupe-copy|migration";
 
   /** Begins the persistence ids of the states of projections. */
   public static final String PROJECTIONS = ProjectionIds.PREFIX;
@@ -27,6 +27,7 @@ public final class OwnStates {
   public static boolean include(String persistenceId) {
     return persistenceId.equals(COPIES)
         || persistenceId.equals(COPY_PLAN)
+        || persistenceId.equals(MIGRATION)
         || persistenceId.startsWith(PROJECTIONS)
         || LeaseIds.includes(persistenceId);
   }

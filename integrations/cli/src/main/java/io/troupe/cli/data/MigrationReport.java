@@ -1,0 +1,58 @@
+package io.troupe.cli.data;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.troupe.cli.client.Job;
+import io.troupe.cli.client.Json;
+import io.troupe.cli.console.Printer;
+import java.util.Locale;
+
+/** Puts the state of a migration into words. */
+final class MigrationReport {
+  private MigrationReport() {}
+
+  static void print(JsonNode migration, Printer out) {
+    String node = migration.hasNonNull("node") ? ", on " + migration.path("node").asText() : "";
+    out.line("phase: " + migration.path("phase").asText() + node);
+    if (migration.hasNonNull("progress")) {
+      out.line("now:   " + Job.progress(migration));
+    }
+    if (migration.hasNonNull("lagMillis")) {
+      out.line(
+          String.format(
+              Locale.ROOT, "lag:   %.1f s", migration.path("lagMillis").asLong() / 1000.0));
+    }
+    if (migration.hasNonNull("problem")) {
+      out.warning("the copy fails, and is tried again: " + migration.path("problem").asText());
+    }
+    if (migration.hasNonNull("verification")
+        && !migration.path("phase").asText().equals("rolled-back")) {
+      printVerification(migration.path("verification"), out);
+    }
+    if (migration.path("refusedCount").asInt() > 0) {
+      out.warning("refused ids: " + migration.path("refusedCount").asInt());
+    }
+    JobReport.warnings(migration).forEach(out::warning);
+    printOffsets(migration, out);
+    out.line("next:  " + migration.path("next").asText());
+  }
+
+  private static void printVerification(JsonNode found, Printer out) {
+    out.line(
+        "verified: %,d same, %,d different, %,d failed, %,d in use and not compared"
+            .formatted(
+                found.path("same").asLong(),
+                found.path("different").asLong(),
+                found.path("failed").asLong(),
+                found.path("behind").asLong()));
+    found
+        .path("findings")
+        .properties()
+        .forEach(id -> out.warning(id.getKey() + ": " + id.getValue().asText()));
+    Json.texts(found.path("warnings")).forEach(out::line);
+  }
+
+  private static void printOffsets(JsonNode migration, Printer out) {
+    JobReport.printOffsets(migration, out);
+    Json.texts(migration.path("statements")).forEach(out::line);
+  }
+}

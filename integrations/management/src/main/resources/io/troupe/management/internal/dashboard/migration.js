@@ -1,0 +1,44 @@
+// Shows the phase, the lag and the differences of a migration from a database.
+
+import {age, byId, count, el, setChildren, words} from './dom.js';
+import {ask, onRole} from './requests.js';
+
+const INTERVAL_MILLIS = 2000;
+const MAX_IDS = 10;
+const LAST_PHASES = ['none', 'complete'];
+
+let askedMillis = -INTERVAL_MILLIS;
+let isOver = false;
+
+const value = (text, note, className = '') => el('span', '', el('strong', className, text), el('span', 'note', note));
+
+function differences({verification, refusedCount}) {
+  const found = refusedCount + (verification ? verification.different + verification.failed : 0);
+  const note = verification ? `differences, ${count(verification.same)} the same` : 'differences, not verified';
+  return value(verification || found > 0 ? count(found) : '–', note, found > 0 ? 'bad' : '');
+}
+
+function show(now) {
+  isOver = LAST_PHASES.includes(now.phase);
+  byId('migration').hidden = isOver;
+  const {progress} = now;
+  const ids = Object.entries({...now.verification?.findings, ...now.refused}).slice(0, MAX_IDS);
+  setChildren(byId('migration-state'),
+    el('p', 'values',
+      value(now.phase.replace('-', ' '), now.node ? `phase, on ${now.node}` : 'phase'),
+      value(now.lagMillis === null ? '–' : age(now.lagMillis), `lag of the ${['copying', 'following'].includes(now.phase) ? 'store' : 'database'}`),
+      differences(now)),
+    ...(progress ? [el('p', 'busy', progress.step, progress.total > 0 ? `: ${count(progress.done)} of ${count(progress.total)}` : '')] : []),
+    ...(now.problem ? [el('p', 'bad', now.problem)] : []),
+    ...ids.map(([id, why]) => el('p', 'bad', el('code', '', id), `: ${why}`)),
+    el('p', 'note', 'Next: ', ...words(now.next)));
+}
+
+/** Call it whenever the node has shown that it runs. */
+export function refreshMigration() {
+  if (isOver || performance.now() - askedMillis < INTERVAL_MILLIS) return;
+  askedMillis = performance.now();
+  ask('migration', {}).then(show, () => { byId('migration').hidden = true; });
+}
+
+onRole(() => setChildren(byId('migration-state')));

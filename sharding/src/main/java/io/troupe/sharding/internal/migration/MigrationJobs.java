@@ -1,0 +1,379 @@
+package io.troupe.sharding.internal.migration;
+
+import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Migration;
+import io.troupe.sharding.Migration.Option;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.admin.job.JobRunner;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.mover.copy.Copies;
+import io.troupe.sharding.internal.node.MigrationGate;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
+import io.troupe.sharding.internal.proto.migration.MigrationSource;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.shard.client.Shard;
+import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.spi.Order;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/**
+ * The operator's steps of a migration, on any node. A step puts its request into the record, and
+ * shows the progress until the {@link MigrationWorker} has answered. A step that has been taken
+ * already is done. Thread-safe.
+ */
+public final class MigrationJobs {
+  private static final Duration POLL = Duration.ofMillis(100);
+
+  /** Changes nothing, and ends a step as done. */
+  private static final class DoneBefore extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  private interface Work {
+    void run(MigrationStore records, Job job) throws IOException, InterruptedException;
+  }
+
+  private final ActorSystem<?> system;
+  private final StoreNode store;
+  private final MigrationGate gate;
+  private final JobRunner runner;
+
+  public MigrationJobs(ActorSystem<?> system, JobRunner runner) {
+    this.system = system;
+    this.store = StoreNode.get(system);
+    this.gate = store.shards().migrationGate();
+    this.runner = runner;
+  }
+
+  public CompletionStage<Migration> status() {
+    CompletionStage<MigrationRecord> newest =
+        gate.isEnabled()
+            ? store
+                .shards()
+                .placed()
+                .thenCompose(gate::read)
+                .thenApply(any -> gate.known().orElseThrow())
+            : CompletableFuture.completedStage(gate.known().orElseThrow());
+    return runner.audited(
+        Order.of("migrate-status", "show the migration"),
+        newest.thenApply(this::statusOf),
+        any -> true);
+  }
+
+  private Migration statusOf(MigrationRecord record) {
+    return MigrationStatus.of(record, store.run().currentMillis());
+  }
+
+  public CompletionStage<AdminResult<Migration>> start(
+      List<String> tags, Set<Option> options, Consumer<Progress> progress) {
+    return run(
+        "start",
+        "start the migration",
+        options,
+        progress,
+        (records, job) -> {
+          boolean isNew = isEmpty(records) && records.read().getPhase() == Phase.WAITING;
+          MigrationSource source =
+              isNew || records.read().getPhase() == Phase.COPYING
+                  ? checkedSource(tags, options, job)
+                  : MigrationSource.getDefaultInstance();
+          request(
+              records,
+              Verb.START,
+              options,
+              job,
+              now -> {
+                if (now.getPhase() == Phase.WAITING && !isNew) {
+                  throw refusalIn(Phase.NONE);
+                }
+                requirePhase(
+                    now,
+                    Set.of(Phase.WAITING, Phase.COPYING),
+                    Set.of(Phase.FOLLOWING, Phase.CUT_OVER, Phase.COMPLETE));
+                if (now.getPhase() == Phase.WAITING) {
+                  now.setPhase(Phase.COPYING).setWorker(store.run().self().value());
+                  now.addAllWarnings(
+                      ReplacedPlugins.notReplaced(
+                          system.settings().config(), system.dynamicAccess().classLoader()));
+                }
+                if (!source.equals(MigrationSource.getDefaultInstance())) {
+                  now.setSource(source);
+                }
+              });
+        });
+  }
+
+  private static boolean isEmpty(MigrationStore records) {
+    return Blocking.await(Stages.all(records.shards().all().stream().map(Shard::loadStatus)))
+        .stream()
+        .allMatch(status -> status.getStage() == LoadStatus.Stage.EMPTY);
+  }
+
+  /** An empty source may be the wrong database, whose migration would open an empty store. */
+  private MigrationSource checkedSource(List<String> tags, Set<Option> options, Job job) {
+    job.report(new Progress("checking the database", 0, 0));
+    StoreContract.COPIES.require(system.classicSystem());
+    try {
+      MigrationSource source =
+          OldDatabase.sourceIn(system.classicSystem())
+              .setNamesTags(!tags.isEmpty() || options.contains(Option.NO_TAGS))
+              .addAllTags(tags)
+              .setLeavesUnlistedIds(options.contains(Option.LEAVE_UNLISTED_IDS))
+              .build();
+      try (OldDatabase database = OldDatabase.of(system.classicSystem(), source)) {
+        if (!new Copies(system).indexOf(database.plugins(), database.tables()).hasAnyId()) {
+          throw new Refusal(
+              "the database has no event and no state: check its settings, or run `troupe init` to"
+                  + " begin without data");
+        }
+      }
+      return source;
+    } catch (IllegalArgumentException | IllegalStateException unfit) {
+      throw new Refusal(OldDatabase.withUsersIds(Job.reasonOf(unfit)));
+    }
+  }
+
+  public CompletionStage<AdminResult<Migration>> verify(Consumer<Progress> progress) {
+    return run(
+        "verify",
+        "verify the migration",
+        Set.of(),
+        progress,
+        (records, job) ->
+            request(
+                records,
+                Verb.VERIFY,
+                Set.of(),
+                job,
+                now -> {
+                  requirePhase(now, Set.of(Phase.FOLLOWING, Phase.CUT_OVER), Set.of());
+                  if (now.getPhase() == Phase.CUT_OVER && !now.getDatabaseFollows()) {
+                    throw new Refusal(
+                        "the database does not follow the store, so there is nothing to compare");
+                  }
+                }));
+  }
+
+  public CompletionStage<AdminResult<Migration>> cutOver(
+      Set<Option> options, Consumer<Progress> progress) {
+    return run(
+        "cutover",
+        "cut over",
+        options,
+        progress,
+        (records, job) ->
+            request(
+                records,
+                Verb.CUTOVER,
+                options,
+                job,
+                now -> {
+                  requirePhase(
+                      now, Set.of(Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
+                  if (!MigrationStatus.isVerified(now.build())
+                      && !options.contains(Option.UNVERIFIED)) {
+                    throw new Refusal(
+                        (now.hasVerification()
+                                ? "the last verification has not found all entities the same"
+                                : "the migration is not verified")
+                            + ": run `troupe migrate verify`, or go on with --unverified");
+                  }
+                }));
+  }
+
+  public CompletionStage<AdminResult<Migration>> rollBack(
+      Set<Option> options, Consumer<Progress> progress) {
+    return run(
+        "rollback",
+        "roll back",
+        options,
+        progress,
+        (records, job) ->
+            request(
+                records,
+                Verb.ROLLBACK,
+                options,
+                job,
+                now -> {
+                  if (now.getPhase() == Phase.COPYING || now.getPhase() == Phase.FOLLOWING) {
+                    throw new Refusal(
+                        "there was no cutover, so the database is unchanged: just stop these"
+                            + " nodes");
+                  }
+                  requirePhase(
+                      now, Set.of(Phase.CUT_OVER, Phase.ROLLING_BACK), Set.of(Phase.ROLLED_BACK));
+                }));
+  }
+
+  /** Needs no worker, as that may wait for a database that is gone. */
+  public CompletionStage<AdminResult<Migration>> complete(Set<Option> options) {
+    return run(
+        "complete",
+        "complete the migration",
+        options,
+        progress -> {},
+        (records, job) -> {
+          records.update(
+              now -> {
+                requirePhase(now, Set.of(Phase.CUT_OVER), Set.of(Phase.COMPLETE));
+                requireNoRequest(now);
+                MigrationWorker.requireNoneRefused(now.build(), options::contains);
+                job.beginChanges();
+                MigrationRecord done =
+                    MigrationRecord.newBuilder()
+                        .setStore(now.getStore())
+                        .setPhase(Phase.COMPLETE)
+                        .build();
+                now.clear().mergeFrom(done);
+              });
+        });
+  }
+
+  /** Opens a store that is closed, and whose migration has not begun, without data. Blocks. */
+  public void openEmpty(Shards shards, Job job) {
+    if (!gate.isClosed()) {
+      return;
+    }
+    awaitLevel(shards);
+    new MigrationStore(gate, shards, store.run())
+        .update(
+            now -> {
+              if (now.getPhase() != Phase.WAITING && now.getPhase() != Phase.NONE) {
+                throw refusalIn(now.getPhase());
+              }
+              job.beginChanges();
+              now.setPhase(Phase.NONE);
+            });
+  }
+
+  private static void awaitLevel(Shards shards) {
+    Blocking.await(shards.all().get(0).await(Feature.MIGRATIONS, "a migration needs"));
+  }
+
+  private CompletionStage<AdminResult<Migration>> run(
+      String verb, String action, Set<Option> options, Consumer<Progress> progress, Work work) {
+    Order order = Order.of("migrate-" + verb, action);
+    return runner.runBlocking(
+        JobKind.MIGRATION,
+        options.isEmpty() ? order : order.with("options", new TreeSet<>(options)),
+        progress,
+        (job, shards) -> {
+          if (!gate.isEnabled()) {
+            throw new Refusal("this node replaces no plugins: name them in " + ReplacedPlugins.KEY);
+          } else if (!store.shards().restoreGate().problems().isEmpty()) {
+            throw new Refusal("this store waits for a restore, and takes no migration");
+          }
+          awaitLevel(shards);
+          MigrationStore records = new MigrationStore(gate, shards, store.run());
+          try {
+            work.run(records, job);
+          } catch (DoneBefore repeated) {
+            // The status says so.
+          }
+          return statusOf(records.read());
+        });
+  }
+
+  /**
+   * Makes a request, unless the same one is open, and waits for its answer.
+   *
+   * @param check throws if the record does not allow the request
+   */
+  private void request(
+      MigrationStore records,
+      Verb verb,
+      Set<Option> options,
+      Job job,
+      Consumer<MigrationRecord.Builder> check)
+      throws InterruptedException {
+    MigrationRequest own =
+        MigrationRequest.newBuilder()
+            .setVerb(verb)
+            .setNumber(store.run().newRequest())
+            .setIsOpen(true)
+            .addAllOptions(options.stream().map(Option::name).sorted().toList())
+            .build();
+    MigrationRecord now =
+        records
+            .update(
+                next -> {
+                  check.accept(next);
+                  MigrationRequest last = next.getRequest();
+                  if (!last.getIsOpen() || last.getVerb() != verb) {
+                    requireNoRequest(next);
+                    next.setRequest(own);
+                  }
+                  job.beginChanges();
+                })
+            .record();
+    long number = now.getRequest().getNumber();
+    for (;
+        now.getRequest().getNumber() == number && now.getRequest().getIsOpen();
+        now = records.read()) {
+      job.report(
+          statusOf(now)
+              .progress()
+              .orElse(new Progress("node " + now.getWorker() + " works on it", 0, 0)));
+      Thread.sleep(POLL.toMillis());
+    }
+    String failure = now.getRequest().getFailure();
+    if (now.getRequest().getNumber() != number) {
+      throw new IllegalStateException("another step has followed it");
+    } else if (!failure.isEmpty()) {
+      // A copy that has begun goes on by itself.
+      throw verb == Verb.START ? new IllegalStateException(failure) : new Refusal(failure);
+    }
+  }
+
+  private static void requireNoRequest(MigrationRecord.Builder now) {
+    if (now.getRequest().getIsOpen()) {
+      throw new Refusal(
+          "`troupe migrate %s` is running: wait for its end"
+              .formatted(now.getRequest().getVerb().name().toLowerCase(Locale.ROOT)));
+    }
+  }
+
+  private static void requirePhase(
+      MigrationRecord.Builder now, Set<Phase> fitting, Set<Phase> later) {
+    if (later.contains(now.getPhase())) {
+      throw new DoneBefore();
+    } else if (!fitting.contains(now.getPhase())) {
+      throw refusalIn(now.getPhase());
+    }
+  }
+
+  private static Refusal refusalIn(Phase phase) {
+    String anew = ". A new migration needs nodes with empty data directories";
+    return new Refusal(
+        switch (phase) {
+          case NONE, UNRECOGNIZED -> "this store has begun without a migration" + anew;
+          case WAITING -> "no migration has begun: run `troupe migrate start`";
+          case COPYING -> "the migration still copies: `troupe migrate start` shows its progress";
+          case FOLLOWING -> "the migration waits for its cutover: see `troupe migrate status`";
+          case CUT_OVER -> "the migration is cut over: see `troupe migrate status`";
+          case ROLLING_BACK -> "the migration is being rolled back: see `troupe migrate status`";
+          case ROLLED_BACK -> "the migration is rolled back" + anew;
+          case COMPLETE ->
+              "the migration is complete, and the database has not followed the store any more";
+        });
+  }
+}

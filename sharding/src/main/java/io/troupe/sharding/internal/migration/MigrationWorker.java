@@ -1,0 +1,453 @@
+package io.troupe.sharding.internal.migration;
+
+import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.Migration.Option;
+import io.troupe.sharding.Progress;
+import io.troupe.sharding.Rehearsal;
+import io.troupe.sharding.internal.admin.job.Blocking;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.Backoff;
+import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.migration.ForwardCopy.Depth;
+import io.troupe.sharding.internal.mover.copy.Copies;
+import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
+import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
+import io.troupe.sharding.internal.mover.rehearsal.RehearsalRun;
+import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.internal.plugins.journal.Results;
+import io.troupe.sharding.internal.proto.cut.CutPosition;
+import io.troupe.sharding.internal.proto.migration.DatabasePosition;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest;
+import io.troupe.sharding.internal.proto.migration.MigrationVerification;
+import io.troupe.sharding.internal.proto.rows.ReadCalls;
+import io.troupe.sharding.internal.proto.rows.ReadStuck;
+import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.proto.store.Seal;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
+import org.apache.pekko.persistence.query.TimeBasedUUID;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries a migration out, on the thread of the node that its record names: it answers the
+ * operator's request, or else copies a round. All progress is in the record, so another node can
+ * begin the same step again at any moment.
+ */
+final class MigrationWorker implements Runnable {
+  private static final Logger LOG = LoggerFactory.getLogger(MigrationWorker.class);
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+  private static final Backoff AFTER_FAILURE = new Backoff(PAUSE, Duration.ofSeconds(5));
+
+  /** The source must not change for so long before a cutover. */
+  private static final Duration QUIET = Duration.ofSeconds(2);
+
+  /** A rollback gives the projections so many pauses to handle the last events. */
+  private static final int PAUSES_FOR_PROJECTIONS = 15;
+
+  private static final int MAX_FINDINGS = 100;
+
+  private final ActorSystem<?> system;
+  private final WorkerRecord record;
+  private final Copies copies;
+  private final ForwardCopy forward;
+  private Job job;
+  private final Semaphore wakeUps = new Semaphore(0);
+  private @Nullable OldDatabase database;
+  private @Nullable ReverseCopy reverse;
+
+  MigrationWorker(ActorSystem<?> system, MigrationStore store) {
+    this.system = system;
+    this.record = new WorkerRecord(store);
+    this.copies = new Copies(system);
+    this.forward = new ForwardCopy(copies, record);
+    this.job = jobOf(record.reporter());
+  }
+
+  private Job jobOf(Consumer<Progress> progress) {
+    return new Job(
+        JobKind.MIGRATION,
+        "migrate",
+        now -> {
+          if (system.classicSystem().whenTerminated().isCompleted()) {
+            throw new CancellationException("the node has stopped");
+          }
+          progress.accept(now);
+        },
+        Runnable::run);
+  }
+
+  /** Ends the pause between two rounds. Thread-safe. */
+  void wake() {
+    wakeUps.drainPermits();
+    wakeUps.release();
+  }
+
+  /** Returns when the work has ended, is another node's, or the store does not answer. */
+  @Override
+  public void run() {
+    try {
+      for (int failures = 0; ; ) {
+        long beganNanos = record.nowNanos();
+        failures = step() ? 0 : failures + 1;
+        long pause =
+            failures > 0
+                ? AFTER_FAILURE.pause(failures - 1L).toNanos()
+                : PAUSE.toNanos() - (record.nowNanos() - beganNanos);
+        var unused =
+            wakeUps.tryAcquire(Math.max(pause, PAUSE.toNanos() / 10), TimeUnit.NANOSECONDS);
+      }
+    } catch (InterruptedException | RuntimeException ended) {
+      LOG.debug("This node stops its work for the migration", ended);
+    } finally {
+      disconnect();
+    }
+  }
+
+  /** Returns whether the step has succeeded. */
+  private boolean step() throws InterruptedException {
+    MigrationRecord now = record.read();
+    MigrationRequest request = now.getRequest();
+    job = jobOf(record.reporter());
+    try {
+      if (request.getIsOpen()) {
+        carryOut(request, now);
+      } else {
+        follow(now, job);
+        if (record.read().hasStep()) {
+          record.update(MigrationRecord.Builder::clearStep);
+        }
+      }
+      return true;
+    } catch (CancellationException ended) {
+      throw ended;
+    } catch (IOException | RuntimeException | LinkageError failure) {
+      fail(request, failure);
+      return failure instanceof Refusal;
+    }
+  }
+
+  private void carryOut(MigrationRequest request, MigrationRecord now)
+      throws IOException, InterruptedException {
+    Predicate<Option> allows = option -> request.getOptionsList().contains(option.name());
+    switch (request.getVerb()) {
+      case START -> {
+        disconnect(); // the request may name other tags
+        follow(now, job);
+        answer(next -> {});
+      }
+      case VERIFY -> verify(now);
+      case CUTOVER -> cutOver(allows);
+      case ROLLBACK -> rollBack(now, allows);
+      case UNRECOGNIZED ->
+          throw new Refusal("a later release of Troupe has asked: upgrade all nodes");
+    }
+  }
+
+  private void follow(MigrationRecord now, Job reporting) throws IOException {
+    if (now.getPhase() == Phase.COPYING) {
+      forward.round(database(), Depth.WHOLE, reporting);
+      record.update(next -> next.setPhase(Phase.FOLLOWING));
+    } else if (now.getPhase() == Phase.FOLLOWING) {
+      forward.round(database(), Depth.EVENTS, reporting);
+    } else {
+      reverse().round(/* retriesRefused= */ false, reporting);
+    }
+  }
+
+  private void answer(Consumer<MigrationRecord.Builder> change) {
+    record.update(
+        next -> {
+          change.accept(next.clearStep());
+          next.getRequestBuilder().setIsOpen(false);
+        });
+  }
+
+  /**
+   * A failed request is answered, so that it does not take effect when nobody expects it any more.
+   */
+  private void fail(MigrationRequest request, Throwable failure) {
+    String why = OldDatabase.withUsersIds(Job.reasonOf(failure));
+    MigrationRecord now = record.read();
+    if (!(failure instanceof Refusal)) {
+      disconnect();
+      if (now.getProblem().isEmpty()) {
+        LOG.warn("The migration cannot copy, and tries again: {}", why);
+        LOG.debug("The migration has failed", failure);
+      }
+    }
+    if (now.getPhase() == Phase.ROLLING_BACK) {
+      seal(/* isSealed= */ false);
+    }
+    record.update(
+        next -> {
+          next.clearStep();
+          if (!(failure instanceof Refusal && request.getIsOpen())) {
+            next.setProblem(why);
+          }
+          if (request.getIsOpen()) {
+            next.setPhase(next.getPhase() == Phase.ROLLING_BACK ? Phase.CUT_OVER : next.getPhase());
+            next.getRequestBuilder().setIsOpen(false).setFailure(why);
+          }
+        });
+  }
+
+  /** The rounds go on beside the comparison, which may take hours. */
+  private void verify(MigrationRecord now) throws IOException, InterruptedException {
+    boolean isCutOver = now.getPhase() == Phase.CUT_OVER;
+    if (isCutOver) {
+      reverse().round(/* retriesRefused= */ true, job);
+    } else {
+      forward.round(database(), Depth.WHOLE, job); // so an id is behind only if it is in use
+    }
+    RehearsalPlan plan = RehearsalPlan.ofAll(database().plugins(), registeredBehaviors());
+    Job comparing = jobOf(record.reporter());
+    FutureTask<Rehearsal.Result> comparison =
+        new FutureTask<>(() -> new RehearsalRun(system, plan, comparing, isCutOver).run());
+    Blocking.newThread(comparison).start();
+    try {
+      while (true) {
+        try {
+          Rehearsal.Result result = comparison.get(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+          answer(next -> next.setVerification(verificationOf(result)));
+          return;
+        } catch (TimeoutException goesOn) {
+          follow(now, jobOf(progress -> {}));
+        } catch (ExecutionException failed) {
+          throw Blocking.unchecked(Objects.requireNonNullElse(failed.getCause(), failed));
+        }
+      }
+    } finally {
+      comparison.cancel(true);
+    }
+  }
+
+  private Map<String, Function<String, Behavior<?>>> registeredBehaviors() {
+    Map<String, Function<String, Behavior<?>>> behaviors = new HashMap<>();
+    Regions.ifStarted(system)
+        .filter(any -> StoreContract.DURABLE_EFFECTS.fits(system.classicSystem()))
+        .ifPresent(
+            regions ->
+                regions
+                    .typeNames()
+                    .forEach(
+                        type ->
+                            regions.behaviorsOf(type).ifPresent(it -> behaviors.put(type, it))));
+    return behaviors;
+  }
+
+  /** An id that is behind is written to just now, and so is no finding. */
+  private static MigrationVerification verificationOf(Rehearsal.Result result) {
+    MigrationVerification.Builder found =
+        MigrationVerification.newBuilder()
+            .setSame(result.same())
+            .setDifferent(result.different())
+            .setBehind(result.behind())
+            .setFailed(result.failed())
+            .addAllWarnings(result.warnings().stream().map(OldDatabase::withUsersIds).toList());
+    result.findings().entrySet().stream()
+        .filter(finding -> !RehearsalRun.saysBehind(finding.getValue()))
+        .limit(MAX_FINDINGS)
+        .forEach(
+            finding ->
+                found.putFindings(finding.getKey(), OldDatabase.withUsersIds(finding.getValue())));
+    return found.build();
+  }
+
+  private void cutOver(Predicate<Option> allows) throws IOException, InterruptedException {
+    DatabasePosition position = database().position(system.settings().config());
+    long quietFromNanos = record.nowNanos();
+    forward.round(database(), Depth.CHANGES, job);
+    record.show(new Progress("checking that the database has stopped changing", 0, 0));
+    boolean isOrdered = database().tables().orderedEvents().isPresent();
+    TimeUnit.NANOSECONDS.sleep(
+        QUIET.toNanos() - (isOrdered ? record.nowNanos() - quietFromNanos : 0));
+    Depth last = UnorderedChanges.canSearch(database()) ? Depth.CHANGES : Depth.EVENTS;
+    if (forward.round(database(), last, job)
+        || !position.equals(database().position(system.settings().config()))) {
+      throw new Refusal("the database still changes: stop all nodes of the old cluster first");
+    }
+    requireNoneRefused(record.read(), allows);
+    List<String> behind = projections().behindDatabase();
+    requireCaughtUp(behind, allows, "Let it catch up in the old cluster");
+    List<String> warnings =
+        Stream.concat(projections().warnings().stream(), behind.stream()).toList();
+    boolean follows = !allows.test(Option.NO_FOLLOW);
+    Optional<CutPosition> base =
+        follows ? Optional.of(ReverseCopy.takeBase(system, record.shards())) : Optional.empty();
+    answer(
+        next -> {
+          next.setPhase(Phase.CUT_OVER)
+              .setDatabaseFollows(follows)
+              .setAtCutover(position)
+              .setChecked(position);
+          next.clearWarnings()
+              .addAllWarnings(warnings)
+              .setCurrentAt(follows ? record.nowMillis() : 0);
+          base.ifPresent(next::setBase);
+        });
+  }
+
+  private void rollBack(MigrationRecord now, Predicate<Option> allows)
+      throws IOException, InterruptedException {
+    if (now.getPhase()
+        == Phase.CUT_OVER) { // so that most refusals cost no write, and the writes stop only for a
+      // moment
+      copyBack(allows, /* retriesRefused= */ true);
+    }
+    seal(/* isSealed= */ true);
+    copyBack(allows, /* retriesRefused= */ false);
+    ProjectionOffsets projections = projections();
+    SortedMap<String, Offset> ends = projections.endsNow(now.getAtCutover());
+    ProjectionOffsets.WayBack way = awaitProjections(projections, ends, allows);
+    List<String> warnings =
+        Stream.concat(
+                projections.warnings().stream(),
+                way.behind().stream().map(it -> it + ": set its offset yourself"))
+            .toList();
+    answer(
+        next -> {
+          next.setPhase(Phase.ROLLED_BACK)
+              .addAllStatements(way.statements())
+              .clearWarnings()
+              .addAllWarnings(warnings);
+          ends.forEach((tag, end) -> next.putOffsets(tag, textOf(end)));
+        });
+    LOG.warn("The migration is rolled back, and the store takes no more writes: stop all nodes");
+  }
+
+  private void copyBack(Predicate<Option> allows, boolean retriesRefused) throws IOException {
+    if (!allows.test(Option.LEAVE_SENDS_AND_TIMERS)) {
+      requireNothingWaiting();
+    }
+    reverse().round(retriesRefused, job);
+    requireNoneRefused(record.read(), allows);
+  }
+
+  private void requireNothingWaiting() {
+    Query.Builder any =
+        Query.newBuilder().setStuck(ReadStuck.newBuilder().setDueBy(Long.MAX_VALUE).setLimit(1));
+    Query.Builder calls = Query.newBuilder().setCalls(ReadCalls.getDefaultInstance());
+    Stream<CompletionStage<Reply>> asked =
+        record.shards().all().stream()
+            .flatMap(shard -> Stream.of(shard.readRows(any), shard.readRows(calls)));
+    if (Blocking.await(Stages.all(asked)).stream()
+        .anyMatch(
+            reply ->
+                reply.getDeliveries().getDeliveriesCount() > 0
+                    || reply.getCalls().getWaiting() > 0)) {
+      throw new Refusal(
+          "sends, timers or calls wait, which a database cannot hold: `troupe deliveries --all`"
+              + " lists them. Let them take effect, or leave them behind with"
+              + " --leave-sends-and-timers");
+    }
+  }
+
+  private ProjectionOffsets.WayBack awaitProjections(
+      ProjectionOffsets projections, SortedMap<String, Offset> ends, Predicate<Option> allows)
+      throws InterruptedException {
+    ProjectionOffsets.WayBack way = projections.wayBack(ends);
+    for (int pauses = 0; pauses < PAUSES_FOR_PROJECTIONS && !way.behind().isEmpty(); pauses++) {
+      record.show(new Progress("waiting for the projections", 0, 0));
+      Thread.sleep(PAUSE.toMillis());
+      way = projections.wayBack(ends);
+    }
+    requireCaughtUp(way.behind(), allows, "Let it catch up");
+    return way;
+  }
+
+  /** A seal has the revision of the record as its number, so that a late one has no effect. */
+  private void seal(boolean isSealed) {
+    long number = record.update(next -> next.setPhase(Phase.ROLLING_BACK)).revision();
+    Command seal =
+        Command.newBuilder()
+            .setSeal(Seal.newBuilder().setNumber(number).setIsSealed(isSealed))
+            .build();
+    Blocking.await(Stages.all(record.shards().all().stream().map(shard -> shard.write(seal))))
+        .forEach(Results::done);
+  }
+
+  static void requireNoneRefused(MigrationRecord now, Predicate<Option> allows) {
+    if (now.getRefusedCount() > 0 && !allows.test(Option.LEAVE_REFUSED_IDS)) {
+      throw new Refusal(
+          "the two sides differ for the ids that `troupe migrate status` lists as refused (%d). See to them, or go on with --leave-refused-ids"
+              .formatted(now.getRefusedCount()));
+    }
+  }
+
+  private static void requireCaughtUp(List<String> behind, Predicate<Option> allows, String fix) {
+    if (!behind.isEmpty() && !allows.test(Option.LEAVE_PROJECTIONS)) {
+      throw new Refusal(
+          "%s%s. %s, or go on with --leave-projections"
+              .formatted(
+                  behind.get(0),
+                  behind.size() > 1 ? ", and %d more are behind".formatted(behind.size() - 1) : "",
+                  fix));
+    }
+  }
+
+  private static String textOf(Offset offset) {
+    if (offset instanceof Sequence number) {
+      return Long.toString(number.value());
+    }
+    return offset instanceof TimeBasedUUID uuid ? uuid.value().toString() : offset.toString();
+  }
+
+  private ProjectionOffsets projections() {
+    return new ProjectionOffsets(
+        system.classicSystem(), database(), new StoreRecords(record.shards()));
+  }
+
+  private OldDatabase database() {
+    if (database == null) {
+      database = OldDatabase.of(system.classicSystem(), record.read().getSource());
+    }
+    return database;
+  }
+
+  private ReverseCopy reverse() {
+    if (reverse == null) {
+      reverse = new ReverseCopy(system, copies, record, database());
+    }
+    return reverse;
+  }
+
+  @SuppressWarnings("try") // the statement only closes both
+  private void disconnect() {
+    try (OldDatabase unusedTables = database;
+        ReverseCopy unusedPlugins = reverse) {
+      database = null;
+      reverse = null;
+    } catch (RuntimeException failure) {
+      LOG.debug("The connections to the database could not be closed", failure);
+    }
+  }
+}

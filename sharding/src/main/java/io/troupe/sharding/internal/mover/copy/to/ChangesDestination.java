@@ -1,0 +1,200 @@
+package io.troupe.sharding.internal.mover.copy.to;
+
+import io.troupe.sharding.internal.mover.copy.core.Destination;
+import io.troupe.sharding.internal.mover.copy.core.Entity;
+import io.troupe.sharding.internal.mover.copy.core.OrderedTasks;
+import io.troupe.sharding.internal.mover.copy.core.Refusals;
+import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
+import io.troupe.sharding.internal.mover.copy.core.Staging;
+import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
+import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.export.StagedId;
+import io.troupe.sharding.internal.proto.store.EventRecord;
+import io.troupe.sharding.internal.proto.store.Snapshot;
+import io.troupe.sharding.internal.proto.store.StateRecord;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Other plugins that have the store as it was at an earlier cut, as the destination of the changes
+ * since then. It remembers what it writes, to tell that from the rows of other writers.
+ */
+public final class ChangesDestination implements Destination {
+  private static final int MAX_REMEMBERED = 100_000;
+
+  /** Both bounds are inclusive. */
+  private record Numbers(long first, long last) {}
+
+  private final PluginDestination plugins;
+  private final StoreRecords store;
+  private final Map<String, Numbers> events = new ConcurrentHashMap<>();
+  private final Map<String, Long> revisions = new ConcurrentHashMap<>();
+
+  /** Whether this object has made, and remembers, all writes since {@link #forgetWrites}. */
+  private volatile boolean knowsAllWrites;
+
+  public ChangesDestination(PluginDestination plugins, StoreRecords store) {
+    this.plugins = plugins;
+    this.store = store;
+  }
+
+  /** Stages a record of an increment. The records of one shard must follow each other. */
+  public void stage(BackupRecord record, Staging staging) {
+    if (record.hasDeletedSnapshots()) {
+      staging
+          .ids()
+          .add(
+              StagedId.newBuilder()
+                  .setId(record.getDeletedSnapshots().getPersistenceId())
+                  .setIsSnapshotStoreRead(true));
+    } else if (record.hasHistory() && record.getHistory().getEventsCount() == 0 && takes(record)) {
+      staging
+          .ids()
+          .add(
+              StagedId.newBuilder()
+                  .setId(record.getHistory().getPersistenceId())
+                  .setHistory(record.getHistory()));
+    } else {
+      staging.add(record);
+    }
+  }
+
+  @Override
+  public boolean takes(BackupRecord record) {
+    return plugins.takes(record);
+  }
+
+  @Override
+  public long check(Entity entity) {
+    return plugins.call(
+        entity.id(),
+        again -> {
+          plugins.requireOwnRows(entity);
+          entity
+              .state()
+              .ifPresent(state -> plugins.states().orElseThrow().check(entity.id(), state));
+          return entity.staged().hasHistory() ? checkEvents(entity) : 0;
+        });
+  }
+
+  /** The journal must end where the changes begin, or with one of them. */
+  private long checkEvents(Entity entity) {
+    Targets.Journal journal = plugins.journal().orElseThrow();
+    History history = entity.history();
+    long stored = journal.highest(entity.id());
+    long before =
+        entity.events(0).findFirst().map(EventRecord::getPrevious).orElse(history.getHighest());
+    if (stored < before && before > history.getDeletedTo()) {
+      throw new RefusedIdException("the database lacks its events up to number " + before);
+    } else if (stored > Math.max(before, history.getDeletedTo())
+        && entity.event(stored).filter(event -> journal.has(entity.id(), event)).isEmpty()) {
+      throw new RefusedIdException(ofOtherWriter("event", stored));
+    }
+    if (stored < history.getHighest()) {
+      remember(events, entity.id(), new Numbers(stored + 1, history.getHighest()));
+    }
+    return stored;
+  }
+
+  private <T> void remember(Map<String, T> written, String id, T what) {
+    if (written.size() < MAX_REMEMBERED) {
+      written.put(id, what);
+    } else {
+      knowsAllWrites = false;
+    }
+  }
+
+  @Override
+  public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
+    return plugins.appender(tasks, refusals, written);
+  }
+
+  /** Snapshots come before deletions, so that an id can recover whenever the copy is killed. */
+  @Override
+  public void finish(Entity entity, Written written) {
+    String id = entity.id();
+    plugins.call(
+        id,
+        again -> {
+          plugins
+              .snapshots()
+              .filter(any -> entity.staged().getIsSnapshotStoreRead())
+              .ifPresent(there -> replaceSnapshots(there, entity));
+          if (entity.history().getDeletedTo() > 0) {
+            plugins.journal().orElseThrow().delete(entity.history());
+          }
+          entity
+              .state()
+              .ifPresent(
+                  state -> {
+                    remember(revisions, id, state.getRevision());
+                    plugins.states().orElseThrow().save(id, state);
+                  });
+          return true;
+        });
+  }
+
+  /** Older snapshots stay, as the store has never had those from before the migration. */
+  private void replaceSnapshots(Targets.Snapshots there, Entity entity) {
+    entity.snapshots().forEachOrdered(snapshot -> there.save(entity.id(), snapshot));
+    long newest = store.snapshotFrom(entity.id(), 0).map(Snapshot::getSequenceNr).orElse(-1L);
+    there.deleteAfter(entity.id(), newest);
+  }
+
+  /** Refuses the id of an event that is new in the journal, unless the event is the store's. */
+  public void requireOwnEvent(String id, long number) {
+    Numbers written = events.get(id);
+    if (written != null && written.first() <= number && number <= written.last()) {
+      return;
+    }
+    Targets.Journal journal = plugins.journal().orElseThrow();
+    if (knowsAllWrites
+        || !(store.events(id, number, number).stream().anyMatch(event -> journal.has(id, event))
+            || number <= store.describe(id).getDeletedTo())) {
+      throw new RefusedIdException(ofOtherWriter("event", number));
+    }
+  }
+
+  /** Does the same for a durable state. The store does not keep earlier revisions to compare. */
+  public void requireOwnState(String id, long revision) {
+    if (Long.valueOf(revision).equals(revisions.get(id))) {
+      return;
+    }
+    StateRecord ours =
+        store
+            .state(id)
+            .filter(any -> !knowsAllWrites)
+            .orElseThrow(() -> new RefusedIdException(ofOtherWriter("revision", revision)));
+    plugins.states().orElseThrow().check(id, ours);
+  }
+
+  /** Returns whether the plugins have a durable state of an id. */
+  public boolean hasState(String id) {
+    return plugins.states().filter(states -> states.has(id)).isPresent();
+  }
+
+  /** Returns whether the journal has a later event of an id than the store. */
+  public boolean hasEventsBeyondStore(String id) {
+    return plugins
+        .journal()
+        .filter(journal -> journal.highest(id) > store.describe(id).getNewest())
+        .isPresent();
+  }
+
+  /** Call it when all new rows are checked, and before the next changes are written. */
+  public void forgetWrites() {
+    events.clear();
+    revisions.clear();
+    knowsAllWrites = true;
+  }
+
+  /** Call it before rows are written in another way. */
+  public void expectOtherWrites() {
+    knowsAllWrites = false;
+  }
+
+  private static String ofOtherWriter(String unit, long number) {
+    return "another writer has stored its %s %d in the database".formatted(unit, number);
+  }
+}
