@@ -1,0 +1,224 @@
+package io.troupe.mover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.testkit.multijvm.JvmGroup;
+import io.troupe.testkit.multijvm.JvmSpec;
+import io.troupe.testkit.multijvm.Waiting;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Kills the node that works in each phase of a migration, and restarts PostgreSQL in both
+ * directions.
+ */
+@Tag("full")
+@Tag("postgres")
+class KilledMigrationTest {
+  private static final int CARTS = 12;
+  private static final Pattern WORKER = Pattern.compile("node=Optional\\[(node-\\d)");
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final List<Integer> ports = FreePorts.take(3);
+
+  @TempDir Path directory;
+  private String url;
+  private JvmGroup nodes;
+
+  @Test
+  void all_states_and_totals_are_exact_there_and_back() throws IOException, SQLException {
+    try (PostgresServer server = new PostgresServer();
+        JvmGroup group = nodesOn(server)) {
+      nodes = group;
+      Map<String, Long> carts = new TreeMap<>();
+      try (ShopNode old = ShopNode.onDatabase(url)) {
+        Shop.startProjection(old.system());
+        nodes.startAll();
+        payAll(7, cart -> carts.put(cart, old.pay(cart, 10)));
+        untilAnswer("status", "phase=WAITING");
+
+        try (Connection lock = lockSnapshots()) { // holds the first copy up
+          askWithoutWaiting("start");
+          killWorkerAt("phase=COPYING");
+          lock.rollback();
+        }
+        untilAnswer("status", "phase=FOLLOWING");
+        payAll(2, cart -> carts.put(cart, old.pay(cart, 3)));
+        killWorkerAt("phase=FOLLOWING");
+        awaitTotal(carts);
+      }
+      server.restart();
+      try (ShopNode old = ShopNode.onDatabase(url)) {
+        Shop.startProjection(old.system());
+        payAll(2, cart -> carts.put(cart, old.pay(cart, 5)));
+        awaitTotal(carts);
+      }
+      try (Connection lock = lockSnapshots()) {
+        askWithoutWaiting("verify");
+        killWorkerAt("lag=Optional\\[PT([4-9]|\\d\\d)");
+        lock.rollback();
+      }
+      untilAnswer("status", "same=" + CARTS + ", different=0, behind=0, failed=0");
+      askWithoutWaiting("cutover");
+      killWorkerAt("has stopped changing");
+      untilAnswer("cutover", "phase=CUT_OVER");
+      assertThat(cartsOnTroupe()).isEqualTo(carts);
+
+      payAll(4, cart -> ask("pay/" + cart + "/100"));
+      killWorkerAt("phase=CUT_OVER");
+      payAll(2, cart -> ask("pay/" + cart + "/100"));
+      server.restart();
+      payAll(4, cart -> ask("pay/" + cart + "/100"));
+      Map<String, Long> onTroupe = cartsOnTroupe();
+      assertThat(onTroupe)
+          .allSatisfy(
+              (cart, cents) -> assertThat(cents).isGreaterThanOrEqualTo(carts.get(cart) + 400));
+      awaitTotal(onTroupe);
+      untilAnswer("status", "lag=Optional\\[PT[01][.S].*problem=Optional.empty");
+
+      try (Connection lock =
+          lock("pekko_projection_offset_store")) { // holds the rollback up behind its seal
+        askWithoutWaiting("rollback");
+        killWorkerAt("phase=ROLLING_BACK");
+        lock.rollback();
+      }
+      untilAnswer("rollback", "phase=ROLLED_BACK");
+      String statements = ask("statements");
+      nodes.killAll();
+      statements.lines().forEach(statement -> Shop.execute(url, statement));
+
+      try (ShopNode old = ShopNode.onDatabase(url)) {
+        Shop.startProjection(old.system());
+        onTroupe.replaceAll((cart, cents) -> cents + 1);
+        payAll(1, cart -> carts.put(cart, old.pay(cart, 1)));
+        assertThat(carts).isEqualTo(onTroupe);
+        awaitTotal(carts);
+      }
+    }
+  }
+
+  private JvmGroup nodesOn(PostgresServer server) throws IOException {
+    url = server.create("shop");
+    List<Integer> artery = FreePorts.take(3);
+    String seeds =
+        artery.stream()
+            .map(port -> "\"pekko://shop@127.0.0.1:" + port + "\"")
+            .collect(Collectors.joining(", "));
+    List<JvmSpec> specs = new ArrayList<>();
+    for (int node = 0; node < 3; node++) {
+      String name = "node-" + node;
+      Path settings = directory.resolve(name + ".conf");
+      Files.writeString(
+          settings,
+          Shop.settings(url)
+              + """
+              include required(classpath("troupe-switch.conf"))
+              troupe { node-id = %s, data-dir = "%s" }
+              troupe.sharding { founding-nodes = [node-0, node-1, node-2], shards = 5, switch.replaces = jdbc }
+              pekko { remote.artery.canonical.port = %d, cluster.seed-nodes = [%s] }
+              """
+                  .formatted(name, directory.resolve(name), artery.get(node), seeds));
+      specs.add(
+          JvmSpec.of(name, ShopProcess.class, Path.of("target/migration-" + name + ".log"))
+              .withArguments(settings.toString(), ports.get(node).toString())
+              .withOptions(
+                  "-Xmx512m",
+                  "-XX:TieredStopAtLevel=1",
+                  "-XX:+UseSerialGC",
+                  "-Dlogback.configurationFile=logback-process.xml"));
+    }
+    return JvmGroup.of(specs);
+  }
+
+  private Connection lockSnapshots() throws SQLException {
+    return lock("snapshot");
+  }
+
+  private Connection lock(String table) throws SQLException {
+    Connection connection = DriverManager.getConnection(url);
+    connection.setAutoCommit(false);
+    try (Statement statement = connection.createStatement()) {
+      statement.execute("LOCK TABLE " + table);
+    }
+    return connection;
+  }
+
+  /** Kills the worker once the status has a text, waits for its successor, and starts it again. */
+  private void killWorkerAt(String text) {
+    String worker = workerIn(untilAnswer("status", text));
+    nodes.member(worker).kill();
+    Waiting.until(
+        "another node works",
+        () -> workerIn(ask("status")),
+        next -> !next.isEmpty() && !next.equals(worker));
+    nodes.member(worker).start();
+    Waiting.until(worker + " is back", () -> Waiting.get(ask(worker, "status")).contains("phase="));
+  }
+
+  private static String workerIn(String status) {
+    Matcher worker = WORKER.matcher(status);
+    return worker.find() ? worker.group(1) : "";
+  }
+
+  private static void payAll(int times, Consumer<String> pay) {
+    IntStream.range(0, times * CARTS).forEach(payment -> pay.accept("c" + payment % CARTS));
+  }
+
+  private Map<String, Long> cartsOnTroupe() {
+    Map<String, Long> carts = new TreeMap<>();
+    payAll(1, cart -> carts.put(cart, Long.valueOf(untilAnswer("pay/" + cart + "/0", "^\\d+$"))));
+    return carts;
+  }
+
+  private void awaitTotal(Map<String, Long> carts) {
+    long cents = carts.values().stream().mapToLong(Long::longValue).sum();
+    assertThat(
+            Waiting.until("the total of " + cents, () -> Shop.total(url), total -> total >= cents))
+        .isEqualTo(cents);
+  }
+
+  private String untilAnswer(String path, String pattern) {
+    return Waiting.until(
+        path + " gives " + pattern, () -> ask(path), Pattern.compile(pattern).asPredicate());
+  }
+
+  private void askWithoutWaiting(String path) {
+    var unused = ask(nodes.alive().get(0).name(), path);
+  }
+
+  private String ask(String path) {
+    return Waiting.get(ask(nodes.alive().get(0).name(), path));
+  }
+
+  private CompletionStage<String> ask(String node, String path) {
+    URI uri =
+        URI.create(
+            "http://127.0.0.1:%d/%s"
+                .formatted(ports.get(Integer.parseInt(node.substring("node-".length()))), path));
+    return http.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
+        .handle((response, failure) -> failure == null ? response.body() : "no answer");
+  }
+}

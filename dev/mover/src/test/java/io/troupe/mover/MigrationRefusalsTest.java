@@ -1,0 +1,223 @@
+package io.troupe.mover;
+
+import static io.troupe.mover.ShopNode.done;
+import static io.troupe.mover.ShopNode.refusal;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.mover.Ledgers.Kind;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.DurableEffects;
+import io.troupe.sharding.Migration;
+import io.troupe.sharding.Migration.Option;
+import io.troupe.sharding.Migration.Phase;
+import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.testkit.multijvm.Waiting;
+import java.net.URI;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.persistence.query.Offset;
+import org.apache.pekko.persistence.query.Sequence;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Each mistake of a migration gets an error or a finding, and costs no data. */
+@Tag("full")
+class MigrationRefusalsTest {
+  private static final String STATE = Kind.STATE.id("a");
+
+  @RegisterExtension static final DatabaseServer SERVER = new DatabaseServer();
+
+  private final String url = BothStores.newDatabase(SERVER.postgres());
+
+  @TempDir Path data;
+
+  @Test
+  void a_source_that_is_empty_or_down_starts_nothing() {
+    ShopNode.onDatabase(url).close();
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      assertThat(refusal(next.admin().startMigration(progress -> {})))
+          .contains("has no event and no state");
+    }
+    String nowhere = "jdbc:postgresql://127.0.0.1:" + FreePorts.take(1).get(0) + "/shop";
+    try (ShopNode next = ShopNode.onTroupe(nowhere, data)) {
+      assertThat(refusal(next.admin().startMigration(progress -> {})))
+          .contains("the database of jdbc-durable-state-store cannot be reached");
+      assertThat(next.migration().phase()).isEqualTo(Phase.WAITING);
+    }
+    try (ShopNode next =
+        ShopNode.switched(url, data, "troupe.sharding.switch.replaces = cassandra")) {
+      assertThat(refusal(next.admin().startMigration(progress -> {})))
+          .contains("has no journal", "cassandra");
+    }
+  }
+
+  @Test
+  void a_cutover_waits_for_the_old_cluster_its_projections_and_equal_states() {
+    try (ShopNode old = ShopNode.onDatabase(url);
+        ShopNode next = ShopNode.onTroupe(url, data)) {
+      old.pay("anna", 1);
+      old.pay(Shop.MOODY, 1);
+      Shop.execute(url, "DROP TABLE \"durable_state\"");
+      Shop.execute(
+          url,
+          "INSERT INTO \"pekko_projection_offset_store\" VALUES ('totals', 'carts', '1', 'SEQ',"
+              + " FALSE, 0)");
+      next.start();
+
+      Migration verified = next.verify();
+      assertThat(verified.isVerified()).isFalse();
+      assertThat(verified.verification().orElseThrow().findings()).containsOnlyKeys("Cart|moody");
+      assertThat(refusal(next.cutOver())).contains("has not found all entities the same");
+      assertThat(refusal(next.cutOver(Option.UNVERIFIED)))
+          .contains("the worker carts of the projection totals is at offset 1 of 2");
+
+      CompletionStage<AdminResult<Migration>> early =
+          next.cutOver(Option.UNVERIFIED, Option.LEAVE_PROJECTIONS);
+      long cents = 1;
+      while (!early.toCompletableFuture().isDone()) {
+        cents = old.pay("anna", 1);
+      }
+      assertThat(refusal(early)).contains("still changes");
+      assertThat(refusal(next.rollBack())).contains("the database is unchanged");
+
+      done(next.cutOver(Option.UNVERIFIED, Option.LEAVE_PROJECTIONS));
+      assertThat(next.cents("anna")).isEqualTo(cents);
+      Shop.startProjection(next.system());
+      next.awaitFinding("reader-behind");
+      assertThat(Shop.total(url)).isZero();
+    }
+  }
+
+  @Test
+  void the_writes_of_an_old_cluster_after_the_cutover_are_named_and_kept() throws SQLException {
+    try (ShopNode old = ShopNode.onDatabase(url);
+        ShopNode next = ShopNode.onTroupe(url, data)) {
+      old.pay("anna", 1);
+      old.ledgers().add(STATE, 1);
+      next.start();
+      done(next.cutOver(Option.UNVERIFIED));
+
+      old.pay("anna", 1);
+      old.pay("only-old", 1);
+      old.ledgers().add(STATE, 2);
+      Map<String, String> rows = rowsOfDatabase();
+      next.pay("anna", 1); // the same bytes under the same number
+      next.pay("anna", 1);
+      next.ledgers().add(STATE, 3, 4);
+      next.awaitFinding("database-differs");
+
+      assertThat(refusal(next.rollBack())).contains("refused (3)");
+      assertThat(refusal(next.admin().completeMigration(Set.of()))).contains("refused (3)");
+      assertThat(next.verify().refused()).containsOnlyKeys("Cart|anna", "Cart|only-old", STATE);
+      assertThat(rowsOfDatabase()).isEqualTo(rows);
+      assertThat(next.pay("anna", 1)).isEqualTo(4);
+
+      Shop.execute(
+          url,
+          "DELETE FROM \"event_journal\" WHERE \"sequence_number\" = 2 OR \"persistence_id\" ="
+              + " 'Cart|only-old'");
+      Shop.execute(url, "DELETE FROM \"durable_state\"");
+      Migration repaired = next.verify();
+      assertThat(repaired.refused()).isEmpty();
+      assertThat(repaired.verification().orElseThrow().same()).isEqualTo(2);
+      assertThat(done(next.admin().completeMigration(Set.of())).phase()).isEqualTo(Phase.COMPLETE);
+      assertThat(refusal(next.rollBack())).contains("is complete");
+    }
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      assertThat(next.cents("anna")).isEqualTo(4);
+      assertThat(next.migration().phase()).isEqualTo(Phase.COMPLETE);
+    }
+  }
+
+  private Map<String, String> rowsOfDatabase() throws SQLException {
+    try (Connection connection = DriverManager.getConnection(url)) {
+      return StoredBytes.ofTables(connection);
+    }
+  }
+
+  @Test
+  void a_rollback_waits_for_timers_and_projections_also_if_the_database_has_not_followed() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+    }
+    try (ShopNode next = ShopNode.switched(url, data, ShopNode.KEY)) {
+      ReplicatedSharding.get(next.system())
+          .init(
+              Entity.of(Shop.CART, context -> new Shop.Cart(context.getEntityId())),
+              DurableEffects.ofEvents(Shop.CART, Shop.Paid.class, Long.class)
+                  .on(
+                      Shop.Paid.class,
+                      (cents, paid, out) ->
+                          out.schedule(
+                              "remind",
+                              Duration.ofDays(1),
+                              new Shop.Get(next.system().ignoreRef()))));
+      next.start();
+      done(next.cutOver(Option.UNVERIFIED, Option.NO_FOLLOW));
+      next.pay("named", 2);
+      assertThat(next.migration().lag()).isEmpty();
+      assertThat(refusal(next.rollBack())).contains("timers", "--leave-sends-and-timers");
+      assertThat(Shop.execute(url, "SELECT COUNT(*) FROM \"event_journal\"")).isEqualTo(1);
+
+      long first =
+          next.ledgers().currentEvents(Shop.TAG, Offset.noOffset()).stream()
+              .mapToLong(it -> ((Sequence) it.offset()).value())
+              .min()
+              .orElseThrow();
+      Shop.execute(
+          url,
+          "INSERT INTO \"pekko_projection_offset_store\" VALUES ('totals', 'k', '"
+              + first
+              + "', 'SEQ', FALSE, 0)");
+      assertThat(refusal(next.rollBack(Option.LEAVE_SENDS_AND_TIMERS)))
+          .contains("the worker k of the projection totals");
+      assertThat(next.pay("anna", 1)).as("a refused rollback lifts its seal").isEqualTo(2);
+
+      long last =
+          next.ledgers().currentEvents(Shop.TAG, Offset.noOffset()).stream()
+              .mapToLong(it -> ((Sequence) it.offset()).value())
+              .max()
+              .orElseThrow();
+      Shop.execute(
+          url, "UPDATE \"pekko_projection_offset_store\" SET \"current_offset\" = '" + last + "'");
+      Migration back = done(next.rollBack(Option.LEAVE_SENDS_AND_TIMERS));
+      assertThat(back.statements()).singleElement().asString().contains("= '3' WHERE");
+      assertThat(back.offsets()).isEqualTo(Map.of(Shop.TAG, "3"));
+    }
+  }
+
+  @Test
+  void an_erasure_is_named_and_a_restored_store_leaves_the_database_alone() {
+    URI backups = data.resolve("backups").toUri();
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+      old.pay("ben", 1);
+    }
+    try (ShopNode next = ShopNode.onTroupe(url, data.resolve("first"))) {
+      next.start();
+      done(next.cutOver(Option.UNVERIFIED));
+      done(next.admin().erase("Cart", "ben", progress -> {}));
+      Waiting.until(
+          "the erasure is named",
+          next::migration,
+          now -> now.warnings().toString().contains("erasure"));
+      done(next.admin().backup(backups, true, progress -> {}));
+    }
+    try (ShopNode restored = ShopNode.onTroupe(url, data.resolve("second"))) {
+      done(restored.admin().restore(backups, progress -> {}));
+
+      assertThat(restored.pay("anna", 1)).isEqualTo(2);
+      assertThat(restored.migration().phase()).isEqualTo(Phase.NONE);
+    }
+  }
+}
