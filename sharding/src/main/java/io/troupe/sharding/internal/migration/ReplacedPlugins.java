@@ -19,9 +19,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.apache.pekko.persistence.journal.japi.AsyncWriteJournal;
+import org.apache.pekko.persistence.journal.AsyncWriteJournal;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
-import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
+import org.apache.pekko.persistence.snapshot.SnapshotStore;
 import org.apache.pekko.persistence.state.DurableStateStoreProvider;
 
 /**
