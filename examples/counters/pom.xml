@@ -48,6 +48,16 @@
       <version>1.1.1</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-projection-eventsourced_2.13</artifactId>
+      <version>1.0.0</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.pekko</groupId>
+      <artifactId>pekko-projection-jdbc_2.13</artifactId>
+      <version>1.0.0</version>
+    </dependency>
+    <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
       <version>2.4.240</version>
@@ -58,14 +68,26 @@
       <version>1.5.38</version>
     </dependency>
 
-    <!-- The one dependency. The compiler does not see it. -->
+    <!-- The store, and the port for the operator's command. The compiler sees neither. -->
     <dependency>
       <groupId>io.troupe</groupId>
       <artifactId>troupe-sharding</artifactId>
       <version>${troupe.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-management</artifactId>
+      <version>${troupe.version}</version>
+      <scope>runtime</scope>
+    </dependency>
 
+    <dependency>
+      <groupId>io.troupe</groupId>
+      <artifactId>troupe-cli</artifactId>
+      <version>${troupe.version}</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.troupe</groupId>
       <artifactId>troupe-testkit</artifactId>

@@ -11,6 +11,7 @@ import io.troupe.bench.events.EventsBenchmark;
 import io.troupe.bench.events.FillBenchmark;
 import io.troupe.bench.events.IdleBenchmark;
 import io.troupe.bench.events.LatencyBenchmark;
+import io.troupe.bench.events.MigrateBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
 import io.troupe.bench.events.TripsBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
@@ -45,7 +46,8 @@ import picocli.CommandLine.Command;
       IdleBenchmark.class,
       LoneBenchmark.class,
       BackupBenchmark.class,
-      MoveBenchmark.class
+      MoveBenchmark.class,
+      MigrateBenchmark.class
     })
 final class Bench {
 

@@ -88,9 +88,9 @@ final class Postgres implements AutoCloseable {
     return Stream.concat(Stream.of(primary), standbys.stream()).flatMap(PostgresServer::processes);
   }
 
-  /** Runs a statement on the primary. */
-  void execute(String sql) {
-    primary.execute(sql);
+  /** Runs a statement on the primary, and returns the first value of its result. */
+  String execute(String sql) {
+    return primary.execute(sql);
   }
 
   /** Returns the version and the settings that decide the result, as the primary tells them. */

@@ -11,6 +11,9 @@ import io.troupe.sharding.Migration;
 import io.troupe.sharding.Migration.Option;
 import io.troupe.sharding.Migration.Phase;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.internal.mover.tables.StateTable;
+import io.troupe.sharding.internal.mover.tables.Tables;
+import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.testkit.multijvm.FreePorts;
 import io.troupe.testkit.multijvm.Waiting;
 import java.net.URI;
@@ -58,6 +61,42 @@ class MigrationRefusalsTest {
         ShopNode.switched(url, data, "troupe.sharding.switch.replaces = cassandra")) {
       assertThat(refusal(next.admin().startMigration(progress -> {})))
           .contains("has no journal", "cassandra");
+    }
+  }
+
+  @Test
+  void no_other_job_opens_a_closed_store() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+    }
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      next.migration();
+      LedgerNode.await(next.admin().erase("Cart", "ben", progress -> {}));
+      LedgerNode.await(next.admin().pauseCalls("mail"));
+      assertThat(
+              refusal(next.admin().backup(data.resolve("backups").toUri(), true, progress -> {})))
+          .contains("the store is closed");
+      assertThat(refusal(next.admin().importFrom(data.resolve("export"), progress -> {})))
+          .contains("the store is closed");
+    }
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      assertThat(next.start().phase()).isEqualTo(Phase.FOLLOWING);
+    }
+  }
+
+  @Test
+  void a_state_that_is_written_between_the_check_and_the_copy_is_not_overwritten() {
+    try (ShopNode old = ShopNode.onDatabase(url);
+        Tables tables = new Tables(old.system().classicSystem(), BothStores.DATABASE)) {
+      StateTable states = tables.states(Tables.Use.WRITING).orElseThrow();
+      old.ledgers().add(STATE, 1);
+      long checked = states.lastOffset();
+      StateRecord ours = states.read(STATE).orElseThrow().toBuilder().setRevision(9).build();
+      old.ledgers().add(STATE, 2);
+
+      assertThat(states.save(STATE, ours, checked)).isFalse();
+      assertThat(states.read(STATE).orElseThrow().getRevision()).isEqualTo(2);
+      assertThat(states.save(STATE, ours, states.lastOffset())).isTrue();
     }
   }
 

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ShardedDaemonProcess;
+import org.apache.pekko.persistence.jdbc.query.javadsl.JdbcReadJournal;
+import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +36,19 @@ class ReplacedPluginsTest {
                             ShopNode.switched(url, data, "troupe.sharding.switch { " + keys + " }"))
                     .hasStackTraceContaining("troupe.sharding.switch.replaces")
                     .hasStackTraceContaining(error));
+  }
+
+  @Test
+  void a_cast_to_the_class_of_a_replaced_read_journal_names_the_interface_to_use() {
+    try (ShopNode node = ShopNode.switched(url, data, ShopNode.KEY)) {
+      PersistenceQuery queries = PersistenceQuery.get(node.system());
+      assertThatThrownBy(
+              () ->
+                  queries
+                      .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier())
+                      .currentPersistenceIds())
+          .hasMessageContaining("UseAnInterfaceSuchAsEventsByTagQuery");
+    }
   }
 
   @Test

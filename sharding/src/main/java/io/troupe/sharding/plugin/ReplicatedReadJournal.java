@@ -40,7 +40,7 @@ import scala.Option;
  * gives all later events, each once. If an adapter splits an event, a query from the offset of any
  * part but the last gives all its parts again.
  */
-public final class ReplicatedReadJournal
+public sealed class ReplicatedReadJournal
     implements JavaReadJournal,
         EventsBySliceQuery,
         CurrentEventsBySliceQuery,
@@ -49,6 +49,16 @@ public final class ReplicatedReadJournal
         PagedPersistenceIdsQuery {
   /** The plugin's id, which is its path in the configuration. */
   public static final String IDENTIFIER = "troupe.sharding.query";
+
+  /**
+   * Serves the id of a replaced plugin. Code that casts it to that plugin's class fails outside
+   * Troupe, with an error whose only word of Troupe's is this name.
+   */
+  static final class UseAnInterfaceSuchAsEventsByTagQuery extends ReplicatedReadJournal {
+    UseAnInterfaceSuchAsEventsByTagQuery(ExtendedActorSystem system, Config config) {
+      super(system, config);
+    }
+  }
 
   private final Persistence persistence;
   private final EventQueries events;

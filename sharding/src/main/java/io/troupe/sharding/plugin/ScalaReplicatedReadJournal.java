@@ -20,12 +20,19 @@ import scala.concurrent.Future;
 import scala.jdk.javaapi.OptionConverters;
 
 /** The queries of {@link ReplicatedReadJournal}, for Scala. */
-public final class ScalaReplicatedReadJournal extends ScalaReadJournal
+public sealed class ScalaReplicatedReadJournal extends ScalaReadJournal
     implements EventsBySliceQuery,
         CurrentEventsBySliceQuery,
         EventTimestampQuery,
         LoadEventQuery,
         PagedPersistenceIdsQuery {
+  /** As {@link ReplicatedReadJournal.UseAnInterfaceSuchAsEventsByTagQuery}. */
+  static final class UseAnInterfaceSuchAsEventsByTagQuery extends ScalaReplicatedReadJournal {
+    UseAnInterfaceSuchAsEventsByTagQuery(ReplicatedReadJournal journal, Persistence persistence) {
+      super(journal, persistence);
+    }
+  }
+
   private final ReplicatedReadJournal journal;
   private final Persistence persistence;
 

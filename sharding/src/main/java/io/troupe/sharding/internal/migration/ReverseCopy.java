@@ -126,7 +126,7 @@ final class ReverseCopy implements AutoCloseable {
         end.equals(checked)
             ? before
             : record.update(now -> now.setChecked(end).putAllRefused(refusals.all())).record();
-    changes.forgetWrites();
+    changes.forgetWrites(end.getState());
     return after;
   }
 

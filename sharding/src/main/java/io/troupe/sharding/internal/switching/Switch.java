@@ -88,10 +88,7 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
         throw startedBefore(Persistence$.MODULE$);
       }
       LoggerFactory.getLogger(Switch.class)
-          .info(
-              "The plugin ids {} mean Troupe. Code that asks for one of them must take an"
-                  + " interface, such as EventsByTagQuery, and not the plugin's class",
-              ReplacedPlugins.namedIn(config));
+          .info("The plugin ids {} mean Troupe", ReplacedPlugins.namedIn(config));
     }
   }
 

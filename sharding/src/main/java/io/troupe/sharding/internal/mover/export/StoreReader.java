@@ -8,6 +8,7 @@ import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.NodeBackups;
 import io.troupe.sharding.internal.backup.cut.Cut;
@@ -107,6 +108,14 @@ public final class StoreReader {
   }
 
   private Cuts cuts() {
+    if (!access.open().toCompletableFuture().isDone()) {
+      access.migrationGate().problems().stream()
+          .findFirst()
+          .ifPresent(
+              closed -> {
+                throw new Refusal(closed.line());
+              });
+    }
     return whenOpen(backups.cuts());
   }
 

@@ -94,25 +94,35 @@ public final class StateTable {
 
   /**
    * Replaces a lower revision, and gives the state the next offset. A deleted state leaves no row.
+   * Returns false, and changes nothing, if the row has no lower revision or lies beyond an offset.
    */
-  public void save(String id, StateRecord state) {
+  public boolean save(String id, StateRecord state, long lastOffset) {
     Map<String, Object> row = Table.valuesOf("state", state.getState());
     row.put("tag", state.getTag());
     row.values().removeIf(""::equals); // the plugin stores NULL for an empty tag or manifest
     row.put("persistenceId", id);
     row.put("revision", state.getRevision());
     row.put("stateTimestamp", state.getTimestamp());
+    boolean[] isFree = {false};
     table
         .database()
         .run(
             transaction -> {
               transaction.update(
-                  table.sql("DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ?"),
+                  table.sql(
+                      "DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ? AND"
+                          + " {globalOffset} <= ?"),
                   id,
-                  state.getRevision());
-              if (state.hasState()) {
+                  state.getRevision(),
+                  lastOffset);
+              isFree[0] =
+                  transaction.number(
+                          table.sql("SELECT COUNT(*) FROM {table} e WHERE {persistenceId} = ?"), id)
+                      == 0;
+              if (isFree[0] && state.hasState()) {
                 table.insert(transaction, row);
               }
             });
+    return isFree[0];
   }
 }

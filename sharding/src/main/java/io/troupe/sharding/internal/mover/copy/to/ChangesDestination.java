@@ -34,6 +34,8 @@ public final class ChangesDestination implements Destination {
   /** Whether this object has made, and remembers, all writes since {@link #forgetWrites}. */
   private volatile boolean knowsAllWrites;
 
+  private volatile long checkedState;
+
   public ChangesDestination(PluginDestination plugins, StoreRecords store) {
     this.plugins = plugins;
     this.store = store;
@@ -129,7 +131,7 @@ public final class ChangesDestination implements Destination {
               .ifPresent(
                   state -> {
                     remember(revisions, id, state.getRevision());
-                    plugins.states().orElseThrow().save(id, state);
+                    plugins.states().orElseThrow().saveUnlessChanged(id, state, checkedState);
                   });
           return true;
         });
@@ -149,9 +151,9 @@ public final class ChangesDestination implements Destination {
       return;
     }
     Targets.Journal journal = plugins.journal().orElseThrow();
-    if (knowsAllWrites
-        || !(store.events(id, number, number).stream().anyMatch(event -> journal.has(id, event))
-            || number <= store.describe(id).getDeletedTo())) {
+    // The node that copied before this one may still have written, so the rows decide.
+    if (store.events(id, number, number).stream().noneMatch(event -> journal.has(id, event))
+        && (knowsAllWrites || number > store.describe(id).getDeletedTo())) {
       throw new RefusedIdException(ofOtherWriter("event", number));
     }
   }
@@ -182,8 +184,13 @@ public final class ChangesDestination implements Destination {
         .isPresent();
   }
 
-  /** Call it when all new rows are checked, and before the next changes are written. */
-  public void forgetWrites() {
+  /**
+   * Call it when all new rows are checked, and before the next changes are written.
+   *
+   * @param checkedState the offset of the last durable state that was checked
+   */
+  public void forgetWrites(long checkedState) {
+    this.checkedState = checkedState;
     events.clear();
     revisions.clear();
     knowsAllWrites = true;

@@ -20,9 +20,18 @@ record TableStates(String pluginId, StateTable table, StoredObjects objects)
 
   @Override
   public boolean save(String id, StateRecord state) {
+    return save(id, state, Long.MAX_VALUE);
+  }
+
+  @Override
+  public void saveUnlessChanged(String id, StateRecord state, long offset) {
+    save(id, state, offset);
+  }
+
+  private boolean save(String id, StateRecord state, long offset) {
     boolean isBehind = isBehind(id, state);
-    if (isBehind) {
-      table.save(id, state);
+    if (isBehind && !table.save(id, state, offset)) {
+      throw new RefusedIdException("another writer has just stored its state in " + pluginId);
     }
     return isBehind;
   }

@@ -64,6 +64,11 @@ final class Targets {
 
     /** Returns whether the store was changed. */
     boolean save(String id, StateRecord state);
+
+    /** Does the same, but refuses a state that was stored after an offset, if offsets are known. */
+    default void saveUnlessChanged(String id, StateRecord state, long offset) {
+      save(id, state);
+    }
   }
 
   static void requireHighest(History history, long stored) {

@@ -1,0 +1,206 @@
+package io.troupe.bench.events;
+
+import io.troupe.bench.driver.Benchmark;
+import io.troupe.bench.driver.ClosedLoop.Done;
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Figure;
+import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.driver.ForkedNodes;
+import io.troupe.bench.driver.ResourceUse;
+import io.troupe.bench.driver.RunFailed;
+import io.troupe.bench.driver.Share;
+import io.troupe.bench.events.MigrateMain.Book;
+import io.troupe.bench.events.MigrateMain.Step;
+import io.troupe.bench.events.OldJournal.Booked;
+import io.troupe.testkit.multijvm.FreePorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Measures a whole migration from PostgreSQL, and its rollback. */
+@Command(
+    name = "migrate",
+    description = {
+      "Moves a service under load from PostgreSQL to three JVMs of Troupe, and rolls it back.",
+      "Needs: apt-get install postgresql."
+    })
+public final class MigrateBenchmark extends Benchmark {
+  private static final int EVENTS_EACH = 10;
+  private static final int NODES = ClusterSpec.NODES;
+  private static final String ON_TROUPE =
+      """
+      include required(classpath("troupe-switch.conf"))
+      troupe.node-id = node-%d
+      troupe.sharding { founding-nodes = [node-0, node-1, node-2], switch.replaces = jdbc }
+      """;
+
+  @Option(names = "--entities", description = "Entities, each with ten events at the start.")
+  private int entities = 10_000;
+
+  @Option(names = "--rate", description = "Asks a second, each of which stores an event.")
+  private int rate = 200;
+
+  @Option(names = "--seconds", description = "The load on Troupe before the rollback.")
+  private int seconds = 60;
+
+  @Override
+  protected boolean run() throws IOException {
+    requireAtLeast(1, "--entities", List.of(entities));
+    requireAtLeast(1, "--rate", List.of(rate));
+    requireAtLeast(1, "--seconds", List.of(seconds));
+    Path scratch = scratch();
+    // PostgreSQL may run as another user.
+    Files.setPosixFilePermissions(scratch, PosixFilePermissions.fromString("rwx--x--x"));
+    try (Postgres database = new Postgres(scratch, /* standbyCount= */ 0)) {
+      OldJournal.filled(database, entities, EVENTS_EACH);
+      database.execute("alter table event_journal add arrived timestamptz");
+      database.execute("alter table event_journal alter arrived set default clock_timestamp()");
+      try (ForkedNodes old = start(scratch, database, "old", 1);
+          ForkedNodes next = start(scratch, database, "new", NODES)) {
+        return measure(database, old, next);
+      }
+    } catch (RunFailed e) {
+      System.err.println("\n" + e.getMessage());
+      return false;
+    }
+  }
+
+  private boolean measure(Postgres database, ForkedNodes old, ForkedNodes next)
+      throws IOException, RunFailed {
+    old.ask(0, Step.ANSWER.name());
+    next.askAll(Step.FOUNDED.name());
+    old.ask(0, Step.OFFER + " " + rate);
+    Watch watch = new Watch(database, old, next);
+    next.ask(0, Step.START.name());
+    watch.print("start");
+    double same = next.ask(0, Step.VERIFY.name()).get(Figure.VERIFIED);
+    watch.print("verify, which has found %,.0f entities the same".formatted(same));
+    ResourceUse.during(5);
+    old.ask(0, Step.OFFER + " 0");
+
+    watch = new Watch(database, next);
+    old.killLast();
+    next.ask(0, Step.CUTOVER.name());
+    next.ask(0, Step.ANSWER.name());
+    watch.print("from the old cluster's stop to Troupe's first answer");
+
+    String news = "from event_journal where ordering > " + atCutover(database);
+    watch = new Watch(database, next);
+    next.askAll(Step.OFFER + " " + (double) rate / NODES);
+    ResourceUse.during(seconds);
+    Done load = Share.sum(next.askAll(Step.OFFER + " " + (double) rate / NODES));
+    watch.print(
+        "load, with %,d failed asks and a p99 of %.0f ms"
+            .formatted(load.failures(), load.latencies().getValueAtPercentile(99) / 1e6));
+    watch = new Watch(database, next);
+    next.ask(0, Step.ROLLBACK.name());
+    watch.print("rollback, under load");
+    Done last = Share.sum(next.askAll(Step.OFFER + " 0"));
+
+    System.out.println("lag of the database in s, p50, p99 and most: " + lags(database, news));
+    System.out.printf(
+        "most heap of a node after a collection: %.0f MiB%n",
+        next.askAll(Step.HEAP.name()).stream()
+            .mapToDouble(heap -> heap.get(Figure.PEAK_MEBIBYTES))
+            .max()
+            .orElseThrow());
+    long acknowledged = load.operations() + last.operations();
+    long stored = Long.parseLong(database.execute("select count(*) " + news));
+    System.out.printf("events acknowledged: %,d; in the database: %,d%n", acknowledged, stored);
+    return stored >= acknowledged && stored <= acknowledged + load.failures() + last.failures();
+  }
+
+  /** Returns the last ordering before the load, once the event of the first answer has arrived. */
+  private static String atCutover(Postgres database) {
+    ResourceUse.during(5);
+    return database.execute("select max(ordering) from event_journal");
+  }
+
+  private static String lags(Postgres database, String rows) {
+    return database.execute(
+        """
+        select percentile_disc(array[0.5, 0.99, 1]) within group (order by round(
+          extract(epoch from arrived)
+            - (convert_from(event_payload, 'UTF8')::json ->> 'note')::numeric / 1000, 2))
+        """
+            + rows);
+  }
+
+  private ForkedNodes start(Path scratch, Postgres database, String name, int count)
+      throws IOException, RunFailed {
+    ClusterSpec spec = new ClusterSpec(scratch, FreePorts.take(count));
+    String shared =
+        """
+        pekko.actor { provider = cluster, serialization-bindings { "%s" = jackson-json, "%s" = jackson-json } }
+        pekko.cluster.seed-nodes = %s
+        pekko.cluster.sharding.passivation { strategy = default-strategy, default-strategy.active-entity-limit = 5000 }
+        pekko.remote.artery.canonical.hostname = 127.0.0.1
+        pekko-persistence-jdbc.shared-databases.slick.db.url = "%s"
+        troupe.management.server = off
+        """
+                .formatted(
+                    Booked.class.getName(),
+                    Book.class.getName(),
+                    spec.addresses(MigrateMain.SYSTEM),
+                    database.url())
+            + ForkedNodes.SETTINGS
+            + Store.POSTGRESQL.settings();
+    return new ForkedNodes(
+        new ForkedJvm.Options(List.of(), scratch, Optional.empty()),
+        name,
+        ClusterSpec.NODE_OPTIONS,
+        MigrateMain.class,
+        count,
+        node ->
+            List.of(
+                String.valueOf(node),
+                String.valueOf(entities),
+                "%s%npekko.remote.artery.canonical.port = %d%n%s"
+                    .formatted(
+                        shared,
+                        spec.ports().get(node),
+                        count == NODES ? ON_TROUPE.formatted(node) : "")));
+  }
+
+  /** Times steps, and tells how much of the cores other programs have taken meanwhile. */
+  private static final class Watch {
+    private final Postgres database;
+    private final List<ForkedNodes> clusters;
+    private ResourceUse before = ResourceUse.now();
+    private long ownNanos;
+
+    Watch(Postgres database, ForkedNodes... clusters) {
+      this.database = database;
+      this.clusters = List.of(clusters);
+      this.ownNanos = ownNanos();
+    }
+
+    private long ownNanos() {
+      return Stream.concat(database.processes(), clusters.stream().flatMap(ForkedNodes::processes))
+          .flatMap(process -> process.info().totalCpuDuration().stream())
+          .mapToLong(time -> time.toNanos())
+          .sum();
+    }
+
+    void print(String step) {
+      ResourceUse used = ResourceUse.now().minus(before);
+      double cores = (double) used.wallNanos() * Runtime.getRuntime().availableProcessors();
+      double others = used.shareOfOthers() - (ownNanos() - ownNanos) / cores;
+      System.out.printf(
+          Locale.ROOT,
+          "%s: %.1f s (%.0f %% CPU of others)%n",
+          step,
+          used.wallNanos() / 1e9,
+          100 * Math.max(0, others));
+      before = ResourceUse.now();
+      ownNanos = ownNanos();
+    }
+  }
+}

@@ -1,0 +1,162 @@
+package io.troupe.bench.events;
+
+import com.typesafe.config.ConfigFactory;
+import io.troupe.bench.driver.Figure;
+import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.driver.HeapWatch;
+import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.OfferedLoad;
+import io.troupe.bench.driver.Share;
+import io.troupe.bench.events.OldJournal.Booked;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Migration;
+import io.troupe.sharding.ShardingAdmin;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
+import org.apache.pekko.persistence.typed.PersistenceId;
+import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventHandler;
+import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
+
+/** One node of the {@link MigrateBenchmark}, old or new. A request begins with a {@link Step}. */
+final class MigrateMain implements ForkedJvm.Program {
+  static final String SYSTEM = "migrate";
+
+  private static final EntityTypeKey<Book> TYPE = EntityTypeKey.create(Book.class, "Account");
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration PATIENCE = Duration.ofMinutes(3);
+  private static final MeasuredRun DONE = new MeasuredRun(Map.of(), "");
+
+  /** The requests, with the words that follow them. */
+  enum Step {
+    /** Is answered when an entity has stored an event. */
+    ANSWER,
+    /** PER_SECOND: offers events until the next such request; is answered with the load before. */
+    OFFER,
+    /** Is answered when the store is founded. */
+    FOUNDED,
+    START,
+    VERIFY,
+    CUTOVER,
+    ROLLBACK,
+    HEAP
+  }
+
+  /** Stores an event, and is answered with its number. */
+  public record Book(ActorRef<Long> replyTo) {}
+
+  private final HeapWatch heap = new HeapWatch();
+  private final ActorSystem<Void> system;
+  private final int entities;
+  private final OfferedLoad load;
+
+  private MigrateMain(Path directory, int node, int entities, String settings) {
+    String own = settings + "\ntroupe.data-dir = \"%s\"".formatted(directory);
+    this.system =
+        ActorSystem.create(
+            Behaviors.empty(), SYSTEM, ConfigFactory.load(ConfigFactory.parseString(own)));
+    this.entities = entities;
+    this.load = new OfferedLoad(node, this::book);
+    ClusterSharding.get(system).init(Entity.of(TYPE, it -> new Books(it.getEntityId())));
+  }
+
+  /** Arguments: the node's number, the number of entities, settings. */
+  public static void main(String[] arguments) {
+    ForkedJvm.shareTheCommonPool();
+    int node = Integer.parseInt(arguments[0]);
+    int entities = Integer.parseInt(arguments[1]);
+    System.exit(ForkedJvm.serve(it -> new MigrateMain(it, node, entities, arguments[2])) ? 0 : 1);
+  }
+
+  @Override
+  public MeasuredRun answer(String request) {
+    String[] words = request.split(" ", -1);
+    return switch (Step.valueOf(words[0])) {
+      case ANSWER -> {
+        Waiting.until("an answer", PATIENCE, this::tryBooking);
+        yield DONE;
+      }
+      case OFFER -> Share.of(load.change(Double.parseDouble(words[1])));
+      case FOUNDED -> {
+        admin().migration().toCompletableFuture().join();
+        yield DONE;
+      }
+      case START -> await(admin().startMigration(progress -> {}));
+      case VERIFY -> await(admin().verifyMigration(progress -> {}));
+      case CUTOVER -> await(admin().cutOver(Set.of(), progress -> {}));
+      case ROLLBACK -> await(admin().rollBack(Set.of(), progress -> {}));
+      case HEAP -> heap.take();
+    };
+  }
+
+  private ShardingAdmin admin() {
+    return ShardingAdmin.get(system);
+  }
+
+  private static MeasuredRun await(CompletionStage<AdminResult<Migration>> step) {
+    AdminResult<Migration> result = step.toCompletableFuture().join();
+    if (!(result instanceof AdminResult.Done<Migration> done)
+        || !done.value().refused().isEmpty()) {
+      throw new IllegalStateException("the step has ended with " + result);
+    }
+    long same = done.value().verification().map(found -> found.same()).orElse(0L);
+    return DONE.with(Figure.VERIFIED, same);
+  }
+
+  private Optional<Long> tryBooking() {
+    return book()
+        .handle((number, failure) -> Optional.ofNullable(number))
+        .toCompletableFuture()
+        .join();
+  }
+
+  private CompletionStage<Long> book() {
+    String id = String.valueOf(ThreadLocalRandom.current().nextInt(entities));
+    return ClusterSharding.get(system).entityRefFor(TYPE, id).ask(Book::new, TIMEOUT);
+  }
+
+  /** The note of a new event is the time of its command, in milliseconds. */
+  private static final class Books extends EventSourcedBehavior<Book, Booked, Long> {
+    private final int entity;
+
+    Books(String id) {
+      super(PersistenceId.of(TYPE.name(), id));
+      this.entity = Integer.parseInt(id);
+    }
+
+    @Override
+    public Long emptyState() {
+      return 0L;
+    }
+
+    @Override
+    public CommandHandler<Book, Booked, Long> commandHandler() {
+      return (count, book) ->
+          Effect()
+              .persist(new Booked(entity, count + 1, String.valueOf(System.currentTimeMillis())))
+              .thenReply(book.replyTo(), next -> next);
+    }
+
+    @Override
+    public EventHandler<Long, Booked> eventHandler() {
+      return (count, event) -> count + 1;
+    }
+
+    @Override
+    public Set<String> tagsFor(Booked event) {
+      return Set.of(OldJournal.TAG);
+    }
+  }
+}
