@@ -37,9 +37,11 @@ final class Total {
         ProjectionId.of("total", TAG),
         EventSourcedProvider.eventsByTag(system, JdbcReadJournal.Identifier(), TAG),
         () -> Database.open(url),
-        () ->
-            JdbcHandler.<EventEnvelope<Counter.Incremented>, Database>fromFunction(
-                (database, event) -> database.run("UPDATE total SET increments = increments + 1")),
+        () -> JdbcHandler.<EventEnvelope<Counter.Incremented>, Database>fromFunction(Total::add),
         system);
+  }
+
+  private static void add(Database database, EventEnvelope<Counter.Incremented> event) {
+    database.run("UPDATE total SET increments = increments + 1");
   }
 }

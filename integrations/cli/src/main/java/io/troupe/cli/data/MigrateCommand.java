@@ -34,8 +34,6 @@ import picocli.CommandLine.Spec;
       MigrateCommand.Cutover.class, MigrateCommand.Rollback.class, MigrateCommand.Complete.class
     })
 public final class MigrateCommand {
-  @Mixin ConnectionOptions connection = new ConnectionOptions();
-
   private static final String REFUSED_IDS =
       "Go on although the two sides differ for the ids that the status lists as refused.";
   private static final String PROJECTIONS = "Go on although projections have not caught up.";
