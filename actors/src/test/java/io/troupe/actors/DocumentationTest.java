@@ -190,8 +190,8 @@ class DocumentationTest {
               .replaceAll("(?m)^ +", "");
     }
 
-    assertThat(blocks("java", ROOT.resolve("docs/migrate/steps.md")))
-        .hasSizeGreaterThan(2)
+    assertThat(blocks("java", ROOT.resolve("docs/migrate/moving.md")))
+        .hasSize(2)
         .allSatisfy(
             block -> assertThat(example).contains(block.group(1).replaceAll("(?m)^ +", "")));
   }

@@ -118,10 +118,14 @@ public final class ShardingAdmin implements Extension {
    * a founding node, a seed node or a contact point does not answer within 15 seconds. Of two calls
    * at once, one is refused.
    *
+   * <p>With {@code troupe.sharding.switch.replaces}, it also opens a store that is closed and
+   * empty, so that the application begins without the data of the replaced plugins. It is refused
+   * once a {@link Migration} has begun.
+   *
    * @return the first placement
    */
   public CompletionStage<AdminResult<Placement>> init() {
-    return members.init();
+    return migration.keepsStoreClosed() ? migration.init() : members.init();
   }
 
   /** Returns this node's id. */
@@ -334,7 +338,8 @@ public final class ShardingAdmin implements Extension {
   /**
    * Copies the plugins that {@code troupe.sharding.switch.replaces} names into the closed store,
    * which then follows them. The old cluster may serve meanwhile. Done when the history is copied.
-   * Refused if the source is empty or cannot be reached, and if the store has other data.
+   * Refused if the source is empty or cannot be reached, and if the store has other data. With
+   * {@code troupe.sharding.bootstrap = command}, it begins the store in the place of {@link #init}.
    */
   public CompletionStage<AdminResult<Migration>> startMigration(Consumer<Progress> progress) {
     return startMigration(List.of(), Set.of(), progress);

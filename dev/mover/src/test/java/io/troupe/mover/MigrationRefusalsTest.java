@@ -22,6 +22,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -61,6 +62,43 @@ class MigrationRefusalsTest {
         ShopNode.switched(url, data, "troupe.sharding.switch.replaces = cassandra")) {
       assertThat(refusal(next.admin().startMigration(progress -> {})))
           .contains("has no journal", "cassandra");
+    }
+  }
+
+  @Test
+  void init_opens_a_store_without_data_and_only_before_a_migration() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+    }
+    for (String bootstrap : List.of("automatic", "command")) {
+      String keys = ShopNode.KEY + "troupe.sharding.bootstrap = " + bootstrap;
+      try (ShopNode next = ShopNode.switched(url, data.resolve("empty-" + bootstrap), keys)) {
+        Shop.startCarts(next.system());
+        done(next.admin().init());
+        assertThat(next.cents("anna")).isZero();
+        assertThat(refusal(next.admin().init())).contains("has a store already");
+        assertThat(refusal(next.admin().startMigration(progress -> {})))
+            .contains("has begun without a migration");
+      }
+      try (ShopNode next = ShopNode.switched(url, data.resolve("moved-" + bootstrap), keys)) {
+        Shop.startCarts(next.system());
+        assertThat(next.start().phase()).isEqualTo(Phase.FOLLOWING);
+        assertThat(refusal(next.admin().init())).contains("waits for its cutover");
+        done(next.cutOver(Option.UNVERIFIED));
+        assertThat(next.cents("anna")).isEqualTo(1);
+      }
+    }
+  }
+
+  @Test
+  void an_empty_source_begins_no_store() {
+    ShopNode.onDatabase(url).close();
+    try (ShopNode next =
+        ShopNode.switched(url, data, ShopNode.KEY + "troupe.sharding.bootstrap = command")) {
+      assertThat(refusal(next.admin().startMigration(progress -> {})))
+          .contains("has no event and no state");
+      assertThat(next.admin().readiness().reasons().toString())
+          .contains("has found no store", "troupe migrate start");
     }
   }
 

@@ -23,7 +23,10 @@ import picocli.CommandLine.Spec;
           + " run it once, at any node. It is refused if a node has a store.",
       "",
       "Do not run it in each deployment: it would begin an empty store when the volumes are not"
-          + " mounted. After a loss of all disks, use `troupe backup restore SOURCE` in its place."
+          + " mounted. After a loss of all disks, use `troupe backup restore SOURCE` in its place.",
+      "",
+      "With troupe.sharding.switch.replaces, it opens the store without the database's data. To"
+          + " keep that data, use `troupe migrate start` in its place."
     })
 public class InitCommand implements Callable<Integer> {
   @Spec private CommandSpec spec = CommandSpec.create();

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.admin.job.JobRunner;
 import io.troupe.sharding.internal.admin.job.Refusal;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.mover.copy.Copies;
 import io.troupe.sharding.internal.node.MigrationGate;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -23,6 +24,7 @@ import io.troupe.sharding.internal.proto.migration.MigrationSource;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.ring.Placement;
 import io.troupe.sharding.spi.Order;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -90,6 +93,7 @@ public final class MigrationJobs {
         "start the migration",
         options,
         progress,
+        job -> beginStoreIfAwaited(job, () -> checkedSource(tags, options, job)),
         (records, job) -> {
           boolean isNew = isEmpty(records) && records.read().getPhase() == Phase.WAITING;
           MigrationSource source =
@@ -248,21 +252,43 @@ public final class MigrationJobs {
         });
   }
 
-  /** Opens a store that is closed, and whose migration has not begun, without data. Blocks. */
-  public void openEmpty(Shards shards, Job job) {
-    if (!gate.isClosed()) {
-      return;
-    }
-    awaitLevel(shards);
-    new MigrationStore(gate, shards, store.run())
-        .update(
-            now -> {
-              if (now.getPhase() != Phase.WAITING && now.getPhase() != Phase.NONE) {
-                throw refusalIn(now.getPhase());
-              }
-              job.beginChanges();
-              now.setPhase(Phase.NONE);
-            });
+  /** Returns whether {@link #init} must be used, as only its word opens the store. */
+  public boolean keepsStoreClosed() {
+    return gate.isClosed() && !store.shards().restoreGate().isEnabled();
+  }
+
+  /** Opens a store without data, unless it has any, or its migration has begun. */
+  public CompletionStage<AdminResult<Placement>> init() {
+    return runner.runBlocking(
+        JobKind.MEMBERS,
+        Order.of("init", "begin an empty store"),
+        progress -> {},
+        job -> beginStoreIfAwaited(job, () -> true),
+        (job, shards) -> {
+          awaitLevel(shards);
+          MigrationStore records = new MigrationStore(gate, shards, store.run());
+          boolean isEmpty = isEmpty(records);
+          records.update(
+              now -> {
+                if (now.getPhase() != Phase.WAITING || !isEmpty) {
+                  throw refusalIn(now.getPhase() == Phase.WAITING ? Phase.NONE : now.getPhase());
+                }
+                job.beginChanges();
+                now.setPhase(Phase.NONE);
+              });
+          return store.ring().placement().orElseThrow();
+        });
+  }
+
+  /**
+   * @param check may block, and throws if no store shall begin
+   */
+  private CompletionStage<?> beginStoreIfAwaited(Job job, Callable<?> check) {
+    return gate.isEnabled() && store.bootstrap().awaitsCommand()
+        ? Steps.of(system)
+            .blocking(check)
+            .thenCompose(fits -> runner.beginStore(job, /* isForRestore= */ false))
+        : CompletableFuture.completedStage(true);
   }
 
   private static void awaitLevel(Shards shards) {
@@ -271,11 +297,23 @@ public final class MigrationJobs {
 
   private CompletionStage<AdminResult<Migration>> run(
       String verb, String action, Set<Option> options, Consumer<Progress> progress, Work work) {
+    return run(
+        verb, action, options, progress, job -> CompletableFuture.completedStage(true), work);
+  }
+
+  private CompletionStage<AdminResult<Migration>> run(
+      String verb,
+      String action,
+      Set<Option> options,
+      Consumer<Progress> progress,
+      JobRunner.FirstStep first,
+      Work work) {
     Order order = Order.of("migrate-" + verb, action);
     return runner.runBlocking(
         JobKind.MIGRATION,
         options.isEmpty() ? order : order.with("options", new TreeSet<>(options)),
         progress,
+        first,
         (job, shards) -> {
           if (!gate.isEnabled()) {
             throw new Refusal("this node replaces no plugins: name them in " + ReplacedPlugins.KEY);

@@ -151,7 +151,7 @@ public final class StoreNode implements Extension {
                 () -> maintenance.isRefilling() || !database.problems().isEmpty(),
                 database::isWhole,
                 engineChange::progress,
-                bootstrap::waitsFor,
+                this::waitsFor,
                 this::whyClosed,
                 new LeaderQuota(isCold())));
     LastResult<Placement, List<NodeId>> nodesOf = new LastResult<>(Survey::nodesOf);
@@ -237,6 +237,16 @@ public final class StoreNode implements Extension {
     return host.surroundings().isFirstInJvm()
         && self.holds()
         && !LocalNode.isAboutToFound(system, self);
+  }
+
+  /** The bootstrap advises {@code troupe init}, which would leave a database's data behind. */
+  private List<String> waitsFor() {
+    String more =
+        migrationGate.isEnabled() && bootstrap.awaitsCommand()
+            ? ". To keep the data of the plugins in troupe.sharding.switch.replaces, begin the"
+                + " store with `troupe migrate start`"
+            : "";
+    return bootstrap.waitsFor().stream().map(reason -> reason + more).toList();
   }
 
   private List<String> whyClosed() {

@@ -80,7 +80,8 @@ public final class MigrationRoutes {
                         503,
                         "Not known",
                         "This node has not read the state of the migration yet: see `troupe"
-                            + " status`.")
+                            + " status`. If the nodes wait for a command to begin their store, run"
+                            + " `troupe migrate start`.")
                     .toStage());
   }
 

@@ -14,7 +14,7 @@ const value = (text, note, className = '') => el('span', '', el('strong', classN
 
 function differences({verification, refusedCount}) {
   const found = refusedCount + (verification ? verification.different + verification.failed : 0);
-  const note = verification ? `differences, ${count(verification.same)} the same` : 'differences, not verified';
+  const note = verification || found > 0 ? 'differences' : 'not verified';
   return value(verification || found > 0 ? count(found) : '–', note, found > 0 ? 'bad' : '');
 }
 
@@ -25,8 +25,8 @@ function show(now) {
   const ids = Object.entries({...now.verification?.findings, ...now.refused}).slice(0, MAX_IDS);
   setChildren(byId('migration-state'),
     el('p', 'values',
-      value(now.phase.replace('-', ' '), now.node ? `phase, on ${now.node}` : 'phase'),
-      value(now.lagMillis === null ? '–' : age(now.lagMillis), `lag of the ${['copying', 'following'].includes(now.phase) ? 'store' : 'database'}`),
+      value(now.phase.replace('-', ' '), 'phase'),
+      value(now.lagMillis === null ? '–' : age(now.lagMillis), `${['copying', 'following'].includes(now.phase) ? 'store' : 'database'} lag`),
       differences(now)),
     ...(progress ? [el('p', 'busy', progress.step, progress.total > 0 ? `: ${count(progress.done)} of ${count(progress.total)}` : '')] : []),
     ...(now.problem ? [el('p', 'bad', now.problem)] : []),
