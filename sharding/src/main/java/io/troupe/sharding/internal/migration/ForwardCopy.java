@@ -22,7 +22,7 @@ final class ForwardCopy {
   private static final long LEAST_SEARCH_PAUSE_NANOS = Duration.ofSeconds(10).toNanos();
   private static final int MAX_WARNINGS = 20;
 
-  /** How much a round reads. */
+  /** The ids that a round reads. */
   enum Depth {
     /** The ids with new events. */
     EVENTS,

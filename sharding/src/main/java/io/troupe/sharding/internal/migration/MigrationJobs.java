@@ -385,7 +385,7 @@ public final class MigrationJobs {
   private static void requireNoRequest(MigrationRecord.Builder now) {
     if (now.getRequest().getIsOpen()) {
       throw new Refusal(
-          "`troupe migrate %s` is running: wait for its end"
+          "the step %s is running: wait for its end"
               .formatted(now.getRequest().getVerb().name().toLowerCase(Locale.ROOT)));
     }
   }
