@@ -15,6 +15,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.apache.pekko.cluster.sharding.typed.javadsl.EntityRef;
+import org.apache.pekko.persistence.jdbc.testkit.javadsl.SchemaUtils;
 import org.apache.pekko.projection.jdbc.javadsl.JdbcProjection;
 
 /**
@@ -30,7 +31,8 @@ public final class Node {
     System.setProperty("h2.bindAddress", "127.0.0.1");
     ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "counters");
     String url = system.settings().config().getString("counters.url");
-    Database.run(url, "RUNSCRIPT FROM 'classpath:tables.sql'");
+    Database.run(url, "CREATE TABLE IF NOT EXISTS total (increments BIGINT) AS SELECT 0");
+    SchemaUtils.createIfNotExists(system).toCompletableFuture().join();
     JdbcProjection.createTablesIfNotExists(() -> Database.open(url), system)
         .toCompletableFuture()
         .join();

@@ -40,10 +40,8 @@ final class Nodes implements AutoCloseable {
   static Nodes onTroupe(Path data) {
     Nodes nodes = new Nodes(3, "-Dconfig.file=on-troupe.conf", data);
     try {
-      Waiting.until(
-          "the store is founded",
-          Duration.ofMinutes(3),
-          () -> Waiting.get(nodes.send("GET", nodes.managementPorts.get(1), "/troupe/migration")));
+      nodes.awaitAnswer(nodes.httpPorts.get(1), "/");
+      nodes.awaitAnswer(nodes.managementPorts.get(1), "/troupe/migration");
     } catch (RuntimeException | AssertionError failed) {
       nodes.close();
       throw failed;
@@ -108,6 +106,11 @@ final class Nodes implements AutoCloseable {
                   .toList();
           return counts.size() == COUNTERS ? Optional.of(counts) : Optional.empty();
         });
+  }
+
+  private void awaitAnswer(int port, String path) {
+    Waiting.until(
+        "an answer at " + path, Duration.ofMinutes(3), () -> Waiting.get(send("GET", port, path)));
   }
 
   private CompletionStage<Optional<String>> send(String method, int port, String path) {
