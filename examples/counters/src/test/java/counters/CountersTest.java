@@ -34,7 +34,7 @@ class CountersTest {
 
   @AfterEach
   void closeDatabase() throws SQLException {
-    Database.run(url, "SET DB_CLOSE_DELAY 0");
+    database.run("SHUTDOWN");
     database.close();
   }
 
