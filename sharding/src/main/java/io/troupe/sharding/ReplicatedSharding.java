@@ -109,7 +109,7 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
    */
   public <Q, R> void serve(
       DurableCall<Q, R> call, DurableCall.Function<Q, R> function, CallPolicy policy) {
-    regions.serve(new ServedCall<>(call, function, policy, Optional.empty()));
+    regions.serve(ServedCall.of(call, function, policy));
   }
 
   /** Does the same as {@link #serve}, with a function that returns Scala's {@code Future}. */
@@ -146,15 +146,25 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     CallAsks.requireKeyToLast(call, policy, regions.keyRetention());
     Objects.requireNonNull(type, "type");
     Objects.requireNonNull(entityId, "entityId");
-    BiFunction<Q, String, EntityRef<M>> receiver =
-        (request, key) ->
-            regions.entityRefOnce(
-                type,
-                entityId.apply(request),
-                Optional.of(CommandComparison.none().with(key).ofCall(policy.longestPause())));
+    Objects.requireNonNull(command, "command");
     regions.serve(
         ServedCall.ofAsks(
-            call, CallAsks.function(receiver, command, policy), policy, type.name(), entityId));
+            call,
+            seed ->
+                CallAsks.<Q, R, M>function(
+                    (request, key) ->
+                        regions.entityRefOnce(
+                            type,
+                            entityId.apply(request),
+                            Optional.of(
+                                CommandComparison.none()
+                                    .with(key)
+                                    .ofCall(policy.longestPause(), seed))),
+                    command,
+                    policy),
+            policy,
+            type.name(),
+            entityId));
   }
 
   /**
@@ -185,9 +195,8 @@ public final class ReplicatedSharding extends ClusterSharding implements Extensi
     Objects.requireNonNull(entityId, "entityId");
     BiFunction<Q, String, EntityRef<M>> receiver =
         (request, key) -> entityRefFor(type, entityId.apply(request));
-    regions.serve(
-        ServedCall.ofAsks(
-            call, CallAsks.function(receiver, command, policy), policy, type.name(), entityId));
+    DurableCall.Function<Q, R> function = CallAsks.function(receiver, command, policy);
+    regions.serve(ServedCall.ofAsks(call, seed -> function, policy, type.name(), entityId));
   }
 
   /**

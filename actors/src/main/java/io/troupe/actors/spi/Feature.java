@@ -170,6 +170,8 @@ public enum Feature {
   LISTED_PERSISTENCE_IDS(7),
   /** The store keeps the state of a migration, and a rollback seals its shards. */
   MIGRATIONS(7),
+  /** A new chain of sends, timers and calls has seeds under which a write's effects are sorted. */
+  SORTED_EFFECTS(7),
   ;
 
   private final int level;

@@ -8,14 +8,20 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.CallPolicy;
+import io.troupe.sharding.DurableCall;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
 import io.troupe.simulator.actors.Payers.Order;
 import java.net.URI;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +30,11 @@ import org.junit.jupiter.api.Test;
 class CallKeysTest extends CallSteps {
   private static final CallPolicy POLICY =
       CallPolicy.backoff(ofSeconds(1), ofMinutes(10)).timeout(ofSeconds(2));
+
+  private static final DurableCall<String, String> BILL =
+      DurableCall.of("bill", String.class, String.class);
+  private static final DurableCall<String, Object> ASK_ALL =
+      DurableCall.of("ask-all", String.class, Object.class);
 
   /** A timer charges twice and sends. The send sets a timer, which asks an entity that charges. */
   private void beginChain() {
@@ -43,9 +54,19 @@ class CallKeysTest extends CallSteps {
   private void start() {
     payers.serveAsks(POLICY);
     payers.serve(0, POLICY);
+    world.sharding(0).serve(BILL, (id, key) -> CompletableFuture.completedFuture(id), POLICY);
+    world
+        .sharding(0)
+        .serveAsk(
+            ASK_ALL,
+            Payers.TYPE,
+            id -> id,
+            (String id, ActorRef<Object> replyTo) -> new Payers.Asked(mailsToAll("ask"), replyTo),
+            POLICY.giveUpAfter(Duration.ofHours(1)));
     payers.init(
         0,
         Payers.effects()
+            .onResult(BILL, (id, result) -> mailsToAll("outcome " + id), Payers.Outcome::new)
             .onResult(
                 CHARGE,
                 (request, result) -> (Order) out -> out.call(MAIL, "receipt"),
@@ -67,7 +88,7 @@ class CallKeysTest extends CallSteps {
     node.wipe();
     node.configure(
         ConfigFactory.parseString(
-            "troupe.compatibility.max-level = 6, troupe.sharding { await-restore = on, shards = "
+            "troupe.compatibility.max-level = 7, troupe.sharding { await-restore = on, shards = "
                 + shards
                 + " }"));
     node.restart();
@@ -125,6 +146,73 @@ class CallKeysTest extends CallSteps {
     restore(backup, 3);
 
     assertThat(keysOfChain()).isEqualTo(keys);
+  }
+
+  /** The customers, in the order that a {@code Set.of} has in this run. */
+  private static List<String> customers = List.of();
+
+  /** Each step of the chain charges all customers: a timer, a send, an outcome and an ask. */
+  private URI backUpChargesOfAll() {
+    start();
+    payers.order("anna", out -> out.schedule("renew", ofSeconds(8), CallKeysTest.renewal()));
+    world.pass(ofSeconds(1));
+    return backUp("backups");
+  }
+
+  private static Order renewal() {
+    return out -> {
+      for (String customer : customers) {
+        out.call(MAIL, "mail " + customer);
+        out.send(Payers.TYPE, customer, mailsToAll("send"));
+        out.schedule(customer, ofSeconds(1), mailsToAll("timer " + customer));
+        out.call(BILL, customer);
+        out.call(ASK_ALL, customer);
+        String payment = UUID.randomUUID().toString();
+        out.send(Payers.TYPE, payment, payment(payment, customer));
+      }
+    };
+  }
+
+  private static Order payment(String id, String customer) {
+    return out -> out.call(id, MAIL, "payment " + customer);
+  }
+
+  private static Order mailsToAll(String step) {
+    return out -> customers.forEach(it -> out.call(MAIL, step + " " + out.entityId() + " " + it));
+  }
+
+  private Map<String, String> keysByRequest() {
+    world.pass(ofSeconds(15));
+    Map<String, String> keys =
+        payers.attempts.stream().collect(Collectors.toMap(Attempt::request, Attempt::key));
+    payers.attempts.clear();
+    assertThat(keys.values()).hasSize(20).doesNotHaveDuplicates();
+    return keys;
+  }
+
+  @Test
+  void each_request_keeps_its_key_when_a_restored_write_lists_its_effects_in_another_order() {
+    customers = List.of("ben", "cleo");
+    URI backup = backUpChargesOfAll();
+    Map<String, String> keys = keysByRequest();
+
+    customers = List.of("cleo", "ben");
+    restore(backup, 3);
+
+    assertThat(keysByRequest()).isEqualTo(keys);
+  }
+
+  @Test
+  @Given(settings = "troupe.compatibility.max-level = 6")
+  void all_that_a_backup_of_level_6_causes_keeps_the_keys_that_it_had_at_that_level() {
+    customers = List.of("cleo", "ben");
+    URI backup = backUpChargesOfAll();
+    Map<String, String> keys = keysByRequest();
+
+    restore(backup, 3);
+
+    assertThat(world.shardsAt(0).get(0).supports(Feature.SORTED_EFFECTS)).isTrue();
+    assertThat(keysByRequest()).isEqualTo(keys);
   }
 
   private static Order monthly(int months) {

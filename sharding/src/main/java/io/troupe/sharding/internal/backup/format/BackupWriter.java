@@ -62,6 +62,7 @@ public final class BackupWriter {
             .setHasDigests(parent.filter(Manifest::getHasDigests).isPresent())
             .setHasCalls(parent.filter(Manifest::getHasCalls).isPresent())
             .setNeedsLevel6(parent.filter(Manifest::getNeedsLevel6).isPresent())
+            .setNeedsLevel7(parent.filter(Manifest::getNeedsLevel7).isPresent())
             .setHasRows(buildsOnRows)
             .setAttempt(attempt.name());
   }
@@ -220,6 +221,7 @@ public final class BackupWriter {
     private boolean hasDigests;
     private boolean hasCalls;
     private boolean needsLevel6;
+    private boolean needsLevel7;
 
     private Pending(boolean hasErasures) {
       this.hasErasures = hasErasures;
@@ -242,6 +244,7 @@ public final class BackupWriter {
       hasDigests |= RowRecords.needsLevel4(record);
       hasCalls |= RowRecords.isCall(record);
       needsLevel6 |= RowRecords.needsLevel6(record);
+      needsLevel7 |= RowRecords.needsLevel7(record);
     }
 
     private void store() throws IOException {
@@ -250,7 +253,9 @@ public final class BackupWriter {
       }
       int checksum =
           Envelope.writeAround(
-              object, bytes, Envelope.versionOf(hasRows, hasDigests, hasCalls, needsLevel6));
+              object,
+              bytes,
+              Envelope.versionOf(hasRows, hasDigests, hasCalls, needsLevel6, needsLevel7));
       int length = Envelope.OWN_BYTES + bytes;
       String name = attempt.piece(manifest.getPiecesCount());
       if (!create(name, object, length)) {
@@ -266,12 +271,14 @@ public final class BackupWriter {
       manifest.setHasDigests(manifest.getHasDigests() || hasDigests);
       manifest.setHasCalls(manifest.getHasCalls() || hasCalls);
       manifest.setNeedsLevel6(manifest.getNeedsLevel6() || needsLevel6);
+      manifest.setNeedsLevel7(manifest.getNeedsLevel7() || needsLevel7);
       bytes = 0;
       count = 0;
       hasRows = false;
       hasDigests = false;
       hasCalls = false;
       needsLevel6 = false;
+      needsLevel7 = false;
     }
   }
 }

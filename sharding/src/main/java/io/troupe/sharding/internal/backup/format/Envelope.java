@@ -31,14 +31,24 @@ final class Envelope {
   /** Likewise for the fields of compatibility level 6, which an earlier release would lose. */
   private static final int VERSION_OF_LEVEL_6 = 6;
 
+  /** Likewise for seeds of level 7, from which an earlier release would derive other keys. */
+  private static final int VERSION_OF_LEVEL_7 = 7;
+
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;
   static final int OWN_BYTES = HEADER_BYTES + Integer.BYTES;
 
   private Envelope() {}
 
-  static int versionOf(boolean hasRows, boolean hasDigests, boolean hasCalls, boolean needsLevel6) {
-    if (needsLevel6) {
+  static int versionOf(
+      boolean hasRows,
+      boolean hasDigests,
+      boolean hasCalls,
+      boolean needsLevel6,
+      boolean needsLevel7) {
+    if (needsLevel7) {
+      return VERSION_OF_LEVEL_7;
+    } else if (needsLevel6) {
       return VERSION_OF_LEVEL_6;
     } else if (hasCalls) {
       return VERSION_OF_CALLS;
@@ -53,7 +63,8 @@ final class Envelope {
             manifest.getHasRows(),
             manifest.getHasDigests(),
             manifest.getHasCalls(),
-            manifest.getNeedsLevel6()));
+            manifest.getNeedsLevel6(),
+            manifest.getNeedsLevel7()));
   }
 
   static byte[] wrap(MessageLite content, int version) throws IOException {
@@ -104,7 +115,7 @@ final class Envelope {
   }
 
   static void requireKnown(String name, int version) throws UnreadableBackupException {
-    if (version < FIRST_VERSION || version > VERSION_OF_LEVEL_6) {
+    if (version < FIRST_VERSION || version > VERSION_OF_LEVEL_7) {
       throw new UnreadableBackupException(
           name,
           "has format "
@@ -112,7 +123,7 @@ final class Envelope {
               + ", but this release reads formats "
               + FIRST_VERSION
               + " to "
-              + VERSION_OF_LEVEL_6
+              + VERSION_OF_LEVEL_7
               + ": use the release of Troupe that wrote it, or a later one");
     }
   }

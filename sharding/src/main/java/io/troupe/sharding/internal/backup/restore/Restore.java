@@ -121,6 +121,7 @@ public final class Restore {
     Feature needed = backup.getHasDigests() ? Feature.COMMAND_DIGESTS : Feature.ROWS;
     needed = backup.getHasCalls() ? Feature.CALLS : needed;
     needed = backup.getNeedsLevel6() ? Feature.LISTED_MENDS : needed;
+    needed = backup.getNeedsLevel7() ? Feature.SORTED_EFFECTS : needed;
     if (!needed.isIn(destination.level())) {
       throw new Refusal(
           needed.refusal(

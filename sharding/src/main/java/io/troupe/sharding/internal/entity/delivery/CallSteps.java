@@ -92,7 +92,7 @@ final class CallSteps implements CallAttempt.Steps {
       }
       CompletionStage<?> begun = null;
       try {
-        begun = served.begin(read, call.getCall().getKey());
+        begun = served.begin(read, call);
         forward(begun, hold, answer);
       } finally {
         hold.take(begun);

@@ -24,7 +24,6 @@ import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.CommandDigest;
 import io.troupe.sharding.internal.proto.rows.CommandKey;
-import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Optional;
@@ -100,11 +99,10 @@ public final class AskKeys {
                           CommandDigests.ofFields(
                               command, to.firstValues(), compatibility.level())));
       key.get()
-          .pauseOfCall()
+          .call()
           .filter(any -> compatibility.supports(Feature.SEEDS_AND_GROUPS))
           .ifPresent(
-              pause ->
-                  keying.setSeed(Seeds.ofAsk(key.get().key())).setPauseMillis(pause.toMillis()));
+              call -> keying.setSeed(call.seed()).setPauseMillis(call.longestPause().toMillis()));
     } else {
       byte[] fresh = ByteBuffer.allocate(16).putLong(run.id()).putLong(run.newRequest()).array();
       keying

@@ -49,7 +49,8 @@ final class CommandWrite implements WithRows.Source {
     this.seeds =
         new WriteSeeds(
             host.type().plugins().run(),
-            envelope == null ? ByteString.EMPTY : envelope.ticket.keyed.keying().getSeed());
+            envelope == null ? ByteString.EMPTY : envelope.ticket.keyed.keying().getSeed(),
+            host.shard().supports(Feature.SORTED_EFFECTS));
     this.persists = effect.kind() != CommandEffect.Kind.NONE;
     this.deletes = effect.kind() == CommandEffect.Kind.DELETE;
     ActorRef asker = asker();

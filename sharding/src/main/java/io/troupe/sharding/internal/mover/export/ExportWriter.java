@@ -29,7 +29,7 @@ final class ExportWriter {
    * That of a file with fields of compatibility level 6. Calls need version 4. Digests of commands
    * and mends need version 3, and other keys, sends or timers version 2.
    */
-  static final int VERSION = 5;
+  static final int VERSION = 6;
 
   static final String END = "end";
 
@@ -41,6 +41,7 @@ final class ExportWriter {
   private @Nullable String openHistory;
   private boolean needsLevel4;
   private boolean needsLevel6;
+  private boolean needsLevel7;
 
   /** Writes the first line. */
   ExportWriter(OutputStream out) throws IOException {
@@ -53,15 +54,17 @@ final class ExportWriter {
    * caller writes it over the one that the file has.
    */
   byte[] firstLine() {
-    JsonLine line =
-        new JsonLine()
-            .text("format", FORMAT)
-            .number(
-                "version",
-                needsLevel6
-                    ? VERSION
-                    : count(LineKind.CALL) > 0 ? 4 : needsLevel4 ? 3 : hasRows() ? 2 : 1);
+    JsonLine line = new JsonLine().text("format", FORMAT).number("version", lowestVersion());
     return (line + "\n").getBytes(UTF_8);
+  }
+
+  private int lowestVersion() {
+    if (needsLevel7) {
+      return VERSION;
+    } else if (needsLevel6) {
+      return 5;
+    }
+    return count(LineKind.CALL) > 0 ? 4 : needsLevel4 ? 3 : hasRows() ? 2 : 1;
   }
 
   private boolean hasRows() {
@@ -89,6 +92,7 @@ final class ExportWriter {
     }
     needsLevel4 |= RowRecords.needsLevel4(record);
     needsLevel6 |= RowRecords.needsLevel6(record);
+    needsLevel7 |= RowRecords.needsLevel7(record);
     openHistory = record.hasHistory() ? record.getHistory().getPersistenceId() : null;
   }
 

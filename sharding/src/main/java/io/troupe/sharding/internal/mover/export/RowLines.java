@@ -176,10 +176,13 @@ final class RowLines {
 
   private static ByteString seed(JsonFields fields) {
     String digits = fields.text("seed");
-    if (digits.length() != 2 * Seeds.BYTES || !digits.chars().allMatch(HexFormat::isHexDigit)) {
-      throw JsonFields.wrong("seed", "must have " + 2 * Seeds.BYTES + " hexadecimal digits");
+    boolean isHex = digits.length() % 2 == 0 && digits.chars().allMatch(HexFormat::isHexDigit);
+    ByteString seed = ByteString.copyFrom(HexFormat.of().parseHex(isHex ? digits : ""));
+    if (!Seeds.isWellFormed(seed)) {
+      throw JsonFields.wrong(
+          "seed", "must have " + 2 * Seeds.BYTES + " hexadecimal digits, which 01 may follow");
     }
-    return ByteString.copyFrom(HexFormat.of().parseHex(digits));
+    return seed;
   }
 
   private static String entity(JsonFields fields, String field) {

@@ -284,7 +284,7 @@ class BackupFormatTest {
   void a_later_format_is_named_and_neither_passed_over_nor_continued() throws IOException {
     Manifest full = backups.full(1);
     Path file = backups.manifest(backups.increment(full, 2));
-    ByteBuffer later = ByteBuffer.wrap(Files.readAllBytes(file)).putInt(8, 7);
+    ByteBuffer later = ByteBuffer.wrap(Files.readAllBytes(file)).putInt(8, 8);
     CRC32C crc = new CRC32C();
     crc.update(later.array(), 0, later.limit() - 4);
     Files.write(file, later.putInt(later.limit() - 4, (int) crc.getValue()).array());
@@ -294,7 +294,7 @@ class BackupFormatTest {
     assertThat(unreadable)
         .singleElement()
         .asString()
-        .contains("has format 7, but this release reads formats 1 to 6");
+        .contains("has format 8, but this release reads formats 1 to 7");
     assertThatThrownBy(() -> catalog.lastBefore(Instant.MAX)).hasMessage(unreadable.get(0));
     assertThat(WrittenBackups.newestIn(backups.target)).isEmpty();
   }

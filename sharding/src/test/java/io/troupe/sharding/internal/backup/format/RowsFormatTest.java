@@ -190,4 +190,16 @@ class RowsFormatTest {
     assertThat(formatOf(backups.piece(first))).isEqualTo(6);
     assertThat(formatOf(backups.piece(second))).isEqualTo(6);
   }
+
+  @Test
+  void a_chain_has_format_7_from_its_first_seed_of_sorted_effects_on() throws IOException {
+    BackupRecord.Builder send = waiting(SEND).toBuilder();
+    send.getDeliveryBuilder().setSeed(ByteString.copyFromUtf8("0123456789abcdef\1"));
+    Manifest first = increment(backups.full(1), List.of(send.build()));
+    Manifest later = backups.increment(first, 3);
+
+    assertObjectsAre(GOLDEN.resolveSibling("backup-7-seeds.txt"));
+    assertThat(formatOf(backups.piece(first))).isEqualTo(7);
+    assertThat(formatOf(backups.manifest(later))).isEqualTo(7);
+  }
 }

@@ -16,6 +16,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import troupe.shaded.protobuf.ByteString;
@@ -43,13 +45,13 @@ class SeedsFormatTest {
     Rows.Builder rows = Rows.newBuilder();
     rows.addSendsBuilder().setReceiver("A|b");
     rows.addTimersBuilder().setName("t").setCommand(Serialized.getDefaultInstance());
-    WriteSeeds write = new WriteSeeds(null, SEED); // with a cause, it needs no node
+    WriteSeeds write = new WriteSeeds(null, SEED, true); // with a cause, it needs no node
     write.addTo(rows);
     Stream<ByteString> seeds =
         Stream.of(
             Seeds.of(old.build()),
             Seeds.of(old.setCall(Call.newBuilder().setKey("k")).build()),
-            Seeds.ofAsk("k"),
+            Seeds.ofAsk(old.build()),
             rows.getSends(0).getSeed(),
             rows.getTimers(0).getSeed());
 
@@ -58,6 +60,59 @@ class SeedsFormatTest {
                 Stream.concat(fields, seeds).map(it -> HexFormat.of().formatHex(it.toByteArray())),
                 Stream.of(write.keyOfCall("charge"), write.keyOfCall("charge"))))
         .isEqualTo(Files.readAllLines(Path.of("src/test/resources/golden/deliveries-level-6.txt")));
+  }
+
+  @Test
+  void the_order_of_effects_and_all_that_a_seed_of_level_7_derives_keep_their_bytes()
+      throws IOException {
+    List<String> golden =
+        Files.readAllLines(Path.of("src/test/resources/golden/deliveries-level-7.txt"));
+
+    assertThat(effectsOf("b", "a", "c")).isEqualTo(golden);
+    assertThat(effectsOf("c", "b", "a")).isEqualTo(golden);
+  }
+
+  /** Each payload begins with a random UUID. */
+  private static List<String> effectsOf(String... customers) {
+    WriteSeeds write = new WriteSeeds(null, ByteString.copyFromUtf8("0123456789abcdef\1"), false);
+    Rows.Builder rows = Rows.newBuilder();
+    for (String customer : customers) {
+      Serialized command =
+          Serialized.newBuilder()
+              .setPayload(ByteString.copyFromUtf8(UUID.randomUUID() + " for " + customer))
+              .build();
+      String key = write.keyOfCall("charge");
+      rows.addSendsBuilder().setReceiver("A|" + UUID.randomUUID()).setCommand(command);
+      rows.addTimersBuilder().setName("t" + UUID.randomUUID()).setCommand(command);
+      rows.addTimersBuilder()
+          .setName(key)
+          .setCommand(command)
+          .setCall(Call.newBuilder().setKind("charge").setKey(key));
+    }
+    write.addTo(rows);
+    return Stream.concat(
+            rows.getSendsList().stream().map(it -> line("send", it.getCommand(), it.getSeed())),
+            rows.getTimersList().stream().map(SeedsFormatTest::line))
+        .sorted()
+        .toList();
+  }
+
+  private static String line(TimerChange timer) {
+    if (!timer.hasCall()) {
+      return line("timer", timer.getCommand(), timer.getSeed());
+    }
+    assertThat(timer.getName()).isEqualTo(timer.getCall().getKey());
+    Delivery row = Delivery.newBuilder().setCall(timer.getCall()).setSeed(timer.getSeed()).build();
+    return "%s %s %s"
+        .formatted(
+            line("call", timer.getCommand(), Seeds.of(row)),
+            timer.getName(),
+            HexFormat.of().formatHex(Seeds.ofAsk(row).toByteArray()));
+  }
+
+  private static String line(String kind, Serialized command, ByteString seed) {
+    String customer = command.getPayload().toStringUtf8().replaceFirst("\\S+", "");
+    return kind + customer + " " + HexFormat.of().formatHex(seed.toByteArray());
   }
 
   @Test

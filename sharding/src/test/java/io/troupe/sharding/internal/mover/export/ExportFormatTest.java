@@ -174,7 +174,7 @@ class ExportFormatTest {
       delimiter = ';',
       textBlock =
           """
-          "version":1; "version":6; line 1: version 6 is of a later release
+          "version":1; "version":7; line 1: version 7 is of a later release
           troupe-export; other; line 1: this is not how an export
           "deletedTo":2; "deletedTo":7; line 2: the field "deletedTo" must be a whole number from 0 to 6
           "tags":["carts","red"]; "tag":["carts"]; line 3: the field "tag" is not known here
@@ -232,5 +232,13 @@ class ExportFormatTest {
     assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
     requireRefusal(file.replace("0e0f", "0e").getBytes(UTF_8), "32 hexadecimal digits");
     requireRefusal(file.replace("acme", "").getBytes(UTF_8), "must have 1 to 1024 bytes");
+  }
+
+  @Test
+  void seeds_of_sorted_effects_need_version_6() throws IOException {
+    String file = Files.readString(WITH_ROWS.resolveSibling("export-6-seeds.jsonl"));
+
+    assertThat(write(read(file.getBytes(UTF_8)))).isEqualTo(file);
+    requireRefusal(file.replace("0e0f01", "0e0f02").getBytes(UTF_8), "which 01 may follow");
   }
 }

@@ -94,6 +94,7 @@ public final class RowImport implements Closeable {
   private boolean needsLevel4;
   private boolean hasCalls;
   private boolean needsLevel6;
+  private boolean needsLevel7;
 
   /** The file's tally for the id whose sends and timers are being held. */
   private Tally inFile = new Tally();
@@ -116,6 +117,7 @@ public final class RowImport implements Closeable {
     needsLevel4 |= RowRecords.needsLevel4(record);
     hasCalls |= RowRecords.isCall(record);
     needsLevel6 |= RowRecords.needsLevel6(record);
+    needsLevel7 |= RowRecords.needsLevel7(record);
     if (record.hasReceipt()) {
       keys.add(record);
 
@@ -132,7 +134,9 @@ public final class RowImport implements Closeable {
 
   /** Refuses rows that some nodes would not understand. */
   public void requireLevel() {
-    if (needsLevel6) {
+    if (needsLevel7) {
+      store.require(Feature.SORTED_EFFECTS, hasCalls);
+    } else if (needsLevel6) {
       store.require(Feature.LISTED_MENDS, hasCalls);
     } else if (hasCalls) {
       store.require(Feature.CALLS, hasCalls);

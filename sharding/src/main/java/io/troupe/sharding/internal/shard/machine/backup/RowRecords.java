@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
+import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import io.troupe.sharding.internal.shard.machine.storage.RowKeys;
 
 /** The records of a backup that stand for receipts, sends and timers. */
@@ -34,6 +35,11 @@ public final class RowRecords {
     return record.getSnapshot().getSnapshot().getMendsCount() > 0
         || !record.getDelivery().getSeed().isEmpty()
         || !record.getDelivery().getCall().getGroup().isEmpty();
+  }
+
+  /** Returns whether a record needs format 7 of backups, version 6 of exports, and level 7. */
+  public static boolean needsLevel7(BackupRecord record) {
+    return Seeds.isSorted(record.getDelivery().getSeed());
   }
 
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */

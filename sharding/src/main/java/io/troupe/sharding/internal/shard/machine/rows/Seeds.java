@@ -14,11 +14,36 @@ import troupe.shaded.protobuf.ByteString;
 /**
  * Derives the seeds of sends and timers, and the keys of calls, from the seed of their cause. So a
  * restored row causes the same keys again (I81). Every release must derive the same values. Pure.
+ *
+ * <p>A seed of level 7 ends with a mark, which says that the effects of a write are sorted before
+ * they are counted. All that follows from a seed inherits its mark, or the lack of it: a chain that
+ * an earlier release began may have run there already, with its effects counted as listed.
  */
 public final class Seeds {
   public static final int BYTES = 16;
 
+  /** The seventeenth byte of a seed whose effects are sorted. */
+  private static final ByteString SORTED = ByteString.copyFrom(new byte[] {1});
+
   private Seeds() {}
+
+  /** Returns whether the effects that follow from a seed are sorted before they are counted. */
+  public static boolean isSorted(ByteString seed) {
+    return seed.size() == BYTES + SORTED.size() && seed.endsWith(SORTED);
+  }
+
+  public static boolean isWellFormed(ByteString seed) {
+    return seed.size() == BYTES || isSorted(seed);
+  }
+
+  private static ByteString marked(ByteString seed, boolean isSorted) {
+    return isSorted ? seed.concat(SORTED) : seed;
+  }
+
+  /** Returns the seed of the command that gives an entity the outcome of a call. */
+  public static ByteString ofOutcome(String key, boolean isSorted) {
+    return marked(derive(ByteString.EMPTY, "outcome " + key, 0), isSorted);
+  }
 
   /** Returns the seed of a delivery's command. An older row's follows from what a backup keeps. */
   public static ByteString of(Delivery delivery) {
@@ -26,7 +51,7 @@ public final class Seeds {
     if (!delivery.getSeed().isEmpty()) {
       return delivery.getSeed();
     } else if (delivery.hasCall()) {
-      return derive(ByteString.EMPTY, "outcome " + delivery.getCall().getKey(), 0);
+      return ofOutcome(delivery.getCall().getKey(), false);
     } else if (id.hasTimer()) {
       // An import changes the number. An entity has one timer of a name, and its next has a seed.
       String entity = id.getPersistenceId();
@@ -39,13 +64,14 @@ public final class Seeds {
   }
 
   /** Returns the seed of the command with which a call asks an entity. */
-  public static ByteString ofAsk(String key) {
-    return derive(ByteString.EMPTY, "ask " + key, 0);
+  public static ByteString ofAsk(Delivery call) {
+    ByteString seed = derive(ByteString.EMPTY, "ask " + call.getCall().getKey(), 0);
+    return marked(seed, isSorted(call.getSeed()));
   }
 
   /** Returns a seed that no other row has. */
-  public static ByteString fresh(NodeRun run) {
-    return pair(run.id(), run.newRequest());
+  public static ByteString fresh(NodeRun run, boolean isSorted) {
+    return marked(pair(run.id(), run.newRequest()), isSorted);
   }
 
   private static ByteString pair(long first, long second) {
@@ -61,7 +87,8 @@ public final class Seeds {
     try {
       MessageDigest hash = MessageDigest.getInstance("SHA-256");
       hash.update(cause.toByteArray());
-      return ByteString.copyFrom(hash.digest((place + " " + name).getBytes(UTF_8)), 0, BYTES);
+      byte[] digest = hash.digest((place + " " + name).getBytes(UTF_8));
+      return marked(ByteString.copyFrom(digest, 0, BYTES), isSorted(cause));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JVM has SHA-256", e);
     }
