@@ -10,6 +10,7 @@ import io.troupe.sharding.internal.migration.MigrationJobs;
 import io.troupe.sharding.internal.mover.export.Scope;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.operator.DeliveryDrop;
+import io.troupe.sharding.internal.operator.LoadOptions;
 import io.troupe.sharding.internal.operator.OperatorJobs;
 import io.troupe.sharding.ring.Health;
 import io.troupe.sharding.ring.Placement;
@@ -69,7 +70,7 @@ public final class ShardingAdmin implements Extension {
   private final MemberJobs members;
   private final OperatorJobs data;
   private final MigrationJobs migration;
-  private final boolean pausesCalls;
+  private final LoadOptions options;
 
   private ShardingAdmin(ActorSystem<?> system) {
     this.store = StoreNode.get(system);
@@ -77,15 +78,15 @@ public final class ShardingAdmin implements Extension {
     this.members = new MemberJobs(system, store, runner);
     this.data = new OperatorJobs(system, runner);
     this.migration = new MigrationJobs(system, runner);
-    this.pausesCalls = false;
+    this.options = LoadOptions.NONE;
   }
 
-  private ShardingAdmin(ShardingAdmin other, boolean pausesCalls) {
+  private ShardingAdmin(ShardingAdmin other, LoadOptions options) {
     this.store = other.store;
     this.members = other.members;
     this.data = other.data;
     this.migration = other.migration;
-    this.pausesCalls = pausesCalls;
+    this.options = options;
   }
 
   /**
@@ -282,7 +283,7 @@ public final class ShardingAdmin implements Extension {
   private CompletionStage<AdminResult<Backup>> restore(
       URI source, BackupChoice choice, Consumer<Progress> progress) {
     return data.restore(
-        Objects.requireNonNull(source), choice, pausesCalls, Objects.requireNonNull(progress));
+        Objects.requireNonNull(source), choice, options, Objects.requireNonNull(progress));
   }
 
   /**
@@ -496,7 +497,7 @@ public final class ShardingAdmin implements Extension {
    * delivered only once all entities are written.
    */
   public CompletionStage<AdminResult<Copied>> importFrom(Path file, Consumer<Progress> progress) {
-    return data.importFrom(file, pausesCalls, progress);
+    return data.importFrom(file, options, progress);
   }
 
   /**
@@ -518,7 +519,8 @@ public final class ShardingAdmin implements Extension {
    */
   public CompletionStage<AdminResult<Copied>> copyFrom(
       CopySource source, Consumer<Progress> progress) {
-    return data.copyFrom(Objects.requireNonNull(source), Objects.requireNonNull(progress));
+    return data.copyFrom(
+        Objects.requireNonNull(source), options.withoutErased(), Objects.requireNonNull(progress));
   }
 
   /** Serves {@link EventCopy}. */
@@ -685,9 +687,9 @@ public final class ShardingAdmin implements Extension {
   /**
    * Lets a view be read without an entity whose rows cannot be made. <b>Pages then lack that
    * entity's rows</b>, and only {@code troupe views} says so. The build tries the entity again each
-   * minute, and gives it its rows when it can. If the entity's data changes and its rows still
-   * cannot be made, the view is closed again. Refused if the view does not wait for this entity,
-   * and below compatibility level 5.
+   * minute, and gives it its rows when it can. Until then the entity stays left out, also after its
+   * writes and after a restore. Refused if the view does not wait for this entity, and below
+   * compatibility level 5.
    *
    * @param view with {@code @} and the version, unless that is 1
    */
@@ -768,7 +770,20 @@ public final class ShardingAdmin implements Extension {
    * that is refused pauses nothing. Its other methods are those of this admin.
    */
   public ShardingAdmin pausingCalls() {
-    return new ShardingAdmin(this, /* pausesCalls= */ true);
+    return new ShardingAdmin(
+        this, new LoadOptions(/* pausesCalls= */ true, options.withoutErased()));
+  }
+
+  /**
+   * Returns an admin whose jobs bring back no {@linkplain #erase erased} entity. Its {@code
+   * restore} leaves out the ids that later backups of the same cluster in the source know as
+   * erased. Its {@link #importFrom} and {@link #copyFrom} leave out the ids that this store has
+   * erased, and of which it has nothing now. Without this, those jobs load such ids, and warn of
+   * them. Its other methods are those of this admin.
+   */
+  public ShardingAdmin withoutErased() {
+    return new ShardingAdmin(
+        this, new LoadOptions(options.pausesCalls(), /* withoutErased= */ true));
   }
 
   /**

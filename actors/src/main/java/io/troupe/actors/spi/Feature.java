@@ -172,6 +172,8 @@ public enum Feature {
   MIGRATIONS(7),
   /** A new chain of sends, timers and calls has seeds under which a write's effects are sorted. */
   SORTED_EFFECTS(7),
+  /** An entity stays left out of a view when it changes. Backups have that, and all erasures. */
+  LASTING_DECISIONS(7),
   ;
 
   private final int level;

@@ -117,7 +117,8 @@ class ArchitectureTest {
             "offsetsOfCopy",
             "offsetAfterCopy",
             "onBehalfOf",
-            "pausingCalls");
+            "pausingCalls",
+            "withoutErased");
   }
 
   private static boolean reachesJobRunner(JavaMethod method, int depth) {

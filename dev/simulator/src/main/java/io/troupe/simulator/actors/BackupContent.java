@@ -103,6 +103,7 @@ final class BackupContent {
       case RECEIPT -> rows.add(record.getReceipt());
       case DELIVERY -> rows.add(record.getDelivery());
       case ENDED_DELIVERIES -> rows.remove(record.getEndedDeliveries());
+      case LEFT_OUT -> {} // it concerns views, which are built anew
       case ERASED -> {} // it concerns earlier backups, and has been carried out
       default ->
           throw new InvariantViolation(

@@ -44,6 +44,9 @@ final class Diaries {
 
   boolean isBroken;
 
+  /** Whether the function of the view throws for a state that has {@link #BAD}. */
+  boolean isViewBroken;
+
   private final StoreWorld world;
   private final List<String> stored = new ArrayList<>();
   private int lastNumber;
@@ -66,7 +69,9 @@ final class Diaries {
                     .view(
                         VIEW,
                         (state, rows) -> {
-                          if (!state.isEmpty()) {
+                          if (isViewBroken && state.contains(BAD)) {
+                            throw new IllegalStateException("this release has no row for it");
+                          } else if (!state.isEmpty()) {
                             rows.put(ViewKey.of("all"), state);
                           }
                         }));

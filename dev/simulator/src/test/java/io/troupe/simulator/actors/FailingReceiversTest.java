@@ -106,12 +106,23 @@ class FailingReceiversTest extends StoreSteps {
     assertThat(world.problemsAt(0))
         .singleElement()
         .asString()
-        .contains(
-            "send "
-                + world.stuck(DeliveryFilter.ALL).get(0).number()
-                + " from an entity of type Teller")
+        .contains("an entity of type Teller in shard " + world.shards(0).numberOf("Teller|door"))
         .contains("has stashed it", "this pair cannot go on")
         .doesNotContain("anna", "door");
+  }
+
+  @Test
+  @Given(nodes = 3, settings = "troupe.sharding.shards = 5")
+  void a_receiver_that_stashes_the_sends_of_all_shards_is_one_finding() {
+    tellers.init(world.system(1));
+    tellers.init(world.system(2));
+    world.awaitSpreadLeaders(0);
+    for (int i = 0; i < SENDERS; i++) {
+      tell("sender" + i, new Send("door", new Gated()));
+    }
+    world.pass(ofSeconds(15));
+
+    assertThat(world.problemsAt(0)).singleElement().asString().contains("has stashed it");
   }
 
   private void poison(String receiver) {

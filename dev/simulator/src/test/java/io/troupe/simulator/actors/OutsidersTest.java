@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ViewNotReadyException;
 import io.troupe.sharding.spi.StoredViews;
 import io.troupe.simulator.Loss;
@@ -21,6 +20,8 @@ import org.apache.pekko.persistence.SnapshotSelectionCriteria;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entities and their view, beside unusual ids and other actors with the same persistence ids. */
 @Tag("ci")
@@ -114,8 +115,11 @@ class OutsidersTest extends StoreSteps {
     diaries.fromOutside(1, "anna", Diaries.Outsider::deleteAll);
     assertThat(diaries.rows()).isEmpty();
     diaries.write("anna", "x");
-    ShardingAdmin admin = world.admin(0);
-    requireDone(admin.backup(backups, true, progress -> {}));
+    requireDone(world.admin(0).backup(backups, true, progress -> {}));
+    restore(backups);
+  }
+
+  private void restore(URI backups) {
 
     world.all().forEach(node -> node.crash(Loss.EVERYTHING));
     world.pass(Duration.ofSeconds(10));
@@ -219,6 +223,68 @@ class OutsidersTest extends StoreSteps {
     assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a", "ben", Diaries.BAD));
     assertThat(summary().leftOut()).isZero();
     assertThat(problems()).doesNotContain("the view texts");
+  }
+
+  /** Leaves the view with the row of anna, and with a function that throws for ben. */
+  private void breakViewForBen() {
+    diaries.start(false).write("anna", "a");
+    diaries.write("ben", Diaries.BAD);
+    diaries.isViewBroken = true;
+    diaries.upgrade();
+  }
+
+  @Test
+  void an_entity_that_is_left_out_goes_on_writing_until_its_rows_can_be_made_again() {
+    breakViewForBen();
+    assertThat(leaveOut("ben")).isInstanceOf(AdminResult.Done.class);
+    diaries.upgrade();
+
+    for (String text : List.of("b", "c")) {
+      assertThat(diaries.write("ben", text)).isTrue();
+      assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
+    }
+    assertThat(diaries.write("anna", Diaries.BAD)).as("nobody has left anna out").isFalse();
+
+    diaries.isViewBroken = false;
+    assertThat(diaries.write("ben", "d")).isTrue();
+    assertThat(diaries.rows()).containsEntry("ben", "!bcd");
+    diaries.isViewBroken = true;
+    assertThat(diaries.write("ben", "e")).as("its rows have ended the decision").isFalse();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("full")
+  void an_entity_stays_left_out_after_a_restore(boolean isFull, @TempDir Path directory) {
+    URI backups = directory.toUri();
+    breakViewForBen();
+    requireDone(world.admin(0).backup(backups, true, progress -> {}));
+    assertThat(leaveOut("ben")).isInstanceOf(AdminResult.Done.class);
+    requireDone(world.admin(0).backup(backups, isFull, progress -> {}));
+
+    restore(backups);
+
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
+    assertThat(summary().leftOutIds()).containsExactly("Diary|ben");
+    assertThat(diaries.write("ben", "b")).isTrue();
+  }
+
+  @Test
+  @Tag("full")
+  @Given(settings = "troupe.compatibility.max-level = 6")
+  void an_entity_that_was_left_out_at_level_6_stays_so_and_its_erasure_ends_that() {
+    breakViewForBen();
+    assertThat(leaveOut("ben")).isInstanceOf(AdminResult.Done.class);
+    Config raised = ConfigFactory.parseString("troupe.compatibility.max-level = 7");
+    world.all().forEach(node -> node.configure(raised));
+    diaries.upgrade();
+    world.pass(Duration.ofSeconds(70));
+
+    assertThat(diaries.write("ben", "b")).isTrue();
+    assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a"));
+
+    requireDone(world.admin(0).erase("Diary", "ben", progress -> {}));
+    assertThat(diaries.write("ben", Diaries.BAD)).isFalse();
   }
 
   private String problems() {

@@ -3,6 +3,8 @@ package io.troupe.simulator.actors;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +29,10 @@ final class Warnings {
           @Override
           protected void append(ILoggingEvent event) {
             if (own.equals(Thread.currentThread())) {
-              lines.add(event.getFormattedMessage());
+              IThrowableProxy thrown = event.getThrowableProxy();
+              lines.add(
+                  event.getFormattedMessage()
+                      + (thrown == null ? "" : "\n" + ThrowableProxyUtil.asString(thrown)));
             }
           }
         };

@@ -6,6 +6,7 @@ import java.io.InvalidObjectException;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +38,9 @@ final class Diaries {
 
   /** The ids whose event handler no longer accepts the line "!". */
   final Set<String> strict = ConcurrentHashMap.newKeySet();
+
+  /** The ids whose event handler has a bug: it adds each line in capitals. */
+  final Set<String> shouting = ConcurrentHashMap.newKeySet();
 
   final Map<String, Integer> recoveries = new ConcurrentHashMap<>();
 
@@ -106,7 +110,7 @@ final class Diaries {
         if (line.equals("!") && strict.contains(id)) {
           throw new IllegalStateException("unknown currency");
         }
-        return state + line;
+        return state + (shouting.contains(id) ? line.toUpperCase(Locale.ROOT) : line);
       };
     }
 

@@ -167,6 +167,27 @@ class LastingMendTest {
     }
   }
 
+  @Test
+  void wrong_snapshots_are_dropped_after_retention_has_deleted_the_snapshot_of_a_mend() {
+    String id = "retained";
+    write(id, "a", "b", "!");
+    node.mend(Mend.toEvent("diary", 2), id);
+    diaries.shouting.add(id);
+    write(id, "c", "s", "d");
+    Waiting.until("it has a snapshot", () -> node.snapshots("diary|" + id).contains(5L));
+    node.deleteSnapshots("diary|" + id, 4);
+    diaries.shouting.remove(id);
+    Mend drop = Mend.dropSnapshots("diary", Instant.EPOCH);
+
+    assertThat(node.mend(drop, id).after()).isEqualTo("abcsd");
+
+    assertThat(write(id)).isEqualTo("abcsd");
+    assertThat(node.plan(drop, id).unchanged()).containsOnlyKeys(id);
+    assertThat(node.mend(Mend.undo("diary"), id).after()).isEqualTo("abCSd");
+    assertThat(node.mend(drop, id).after()).isEqualTo("abcsd");
+    assertThat(node.mend(Mend.toEvent("diary", 4), id).after()).isEqualTo("abc");
+  }
+
   /** Writes two good lines and a bad one in each round, and takes the bad one back. */
   private void mendInRounds(String id, int rounds) {
     for (int round = 0; round < rounds; round++) {

@@ -133,7 +133,7 @@ class MendTest {
                 .unchanged())
         .containsOnlyKeys("twice");
     assertThat(node.snapshots("account|twice")).containsExactly(6L);
-    assertThat(node.refusal(DROP, "twice")).contains("a mend at event 3");
+    assertThat(node.plan(DROP, "twice").unchanged()).containsOnlyKeys("twice");
     assertThat(node.plan(Mend.toEvent("account", 5), "twice").changes().get(0).after())
         .isEqualTo("ade");
     assertThat(node.read("twice")).isEqualTo("adef");
@@ -339,7 +339,7 @@ class MendTest {
       for (String id : List.of("restored", "imported")) {
         other.write(id, "def");
         assertThat(other.read(id)).isEqualTo("adef");
-        assertThat(other.refusal(DROP, id)).contains("a mend at event 3");
+        assertThat(other.plan(DROP, id).unchanged()).containsOnlyKeys(id);
       }
       assertThat(other.refusal(Mend.fromBackup("account", target, Instant.MAX), "restored"))
           .contains("another store");

@@ -24,11 +24,19 @@ public final class ImportCommand extends JobCommand {
       description = "Pause all calls of the cluster first, until `troupe calls resume`.")
   private boolean pausesCalls;
 
+  @Option(
+      names = "--without-erased",
+      description = "Leave out the entities that this cluster has erased.")
+  private boolean withoutErased;
+
   @Override
   Request request() throws CommandFailure {
     Map<String, Object> body = new HashMap<>(Map.of("source", Arguments.onNode(source)));
     if (pausesCalls) {
       body.put("pauseCalls", true);
+    }
+    if (withoutErased) {
+      body.put("withoutErased", true);
     }
     return Request.post("/import", body);
   }

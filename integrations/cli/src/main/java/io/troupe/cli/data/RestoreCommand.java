@@ -43,6 +43,11 @@ public class RestoreCommand extends JobCommand {
       description = "Pause all calls of the cluster first, until `troupe calls resume`.")
   private boolean pausesCalls;
 
+  @Option(
+      names = "--without-erased",
+      description = "Leave out the entities that later backups in SOURCE know as erased.")
+  private boolean withoutErased;
+
   @Override
   Request request() throws CommandFailure {
     Map<String, Object> body = new HashMap<>(Map.of("source", Arguments.onNode(source)));
@@ -55,6 +60,9 @@ public class RestoreCommand extends JobCommand {
     }
     if (pausesCalls) {
       body.put("pauseCalls", true);
+    }
+    if (withoutErased) {
+      body.put("withoutErased", true);
     }
     return Request.post("/restore", body);
   }

@@ -180,8 +180,7 @@ final class BackupTask {
       this.isFull = base.isEmpty();
       this.unfinished =
           IntStream.range(0, cut.shards())
-              .mapToObj(
-                  it -> isFull ? cut.records(it) : cut.changes(it, Cut.baseOf(base.get(), it)))
+              .mapToObj(it -> cut.forBackup(it, base.map(position -> Cut.baseOf(position, it))))
               .collect(Collectors.toCollection(ArrayList::new));
       this.writer =
           isFull

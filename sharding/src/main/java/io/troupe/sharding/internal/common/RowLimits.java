@@ -15,12 +15,6 @@ public final class RowLimits {
   public static final String NO_DELIVERIES_BELOW_LEVEL =
       Feature.ROWS.refusal("this store has no sends or timers, as they need");
 
-  /** Nodes recognise a stashed send or timer by this text, in answers and in stored failures. */
-  public static final String WHY_STASHED = "the entity has stashed it";
-
-  /** A part of the last failure of a call that its leader does not serve. */
-  public static final String WHY_NOT_SERVED = "is not served on node";
-
   /** The longest key, name of a timer, or {@code TYPE|id}, in bytes of UTF-8. */
   public static final int MAX_NAME_BYTES = 1 << 10;
 

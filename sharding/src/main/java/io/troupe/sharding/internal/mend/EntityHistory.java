@@ -150,7 +150,7 @@ public final class EntityHistory {
     }
     MendList mends = stored.mends().upTo(event - 1);
     return trials
-        .startOfReplay(latestStart, mends)
+        .startOfReplay(latestStart, Long.MAX_VALUE, mends)
         .thenCompose(
             start -> {
               long from = start.getSequenceNr();

@@ -195,13 +195,40 @@ final class EntityPlan {
   private CompletionStage<Snapshot> keptBy(Snapshot present, Instant since) {
     long mendedAt = present.getMendedAt();
     return stored
-        .snapshot(
-            present.getSequenceNr(), since.isAfter(Instant.EPOCH) ? since.toEpochMilli() - 1 : -1)
+        .snapshot(present.getSequenceNr(), lastMillisBefore(since))
         .thenCompose(
             older ->
                 older.getMendedAt() < mendedAt
                     ? stored.snapshot(mendedAt, Long.MAX_VALUE)
                     : completedStage(older));
+  }
+
+  private static long lastMillisBefore(Instant time) {
+    return time.isAfter(Instant.EPOCH) ? time.toEpochMilli() - 1 : -1;
+  }
+
+  /**
+   * Retention has deleted the snapshot of the last mend, and only the snapshots that are to go hold
+   * that mend. So the events that count give that snapshot again (I113).
+   */
+  private CompletionStage<Outcome> mendAgain(Snapshot present, Instant since) {
+    if (mends.lastUnknown() > 0) {
+      throw new Refusal(
+          "its snapshots hold a mend at event %d, and its data does not tell which events that mend has taken back: choose a later time, or mend it with --to-event and --taken-back"
+              .formatted(mends.lastUnknown()));
+    }
+    long last = mends.lastCounted(mends.end());
+    String note =
+        "its snapshots from event %d on are dropped; its mends stay in force"
+            .formatted(mends.end());
+    return stateFrom(trials.startOfReplay(last, lastMillisBefore(since), mends), mends)
+        .thenCompose(
+            state -> {
+              Snapshot next = snapshotOf(state, mends);
+              requireEvents(next, stored.newest());
+              return replaceSnapshot(changeTo(next), present, next, note);
+            })
+        .thenApply(Outcome.class::cast);
   }
 
   private CompletionStage<Outcome> dropSnapshots(Snapshot present, Instant since) {
@@ -212,9 +239,7 @@ final class EntityPlan {
                 return keepSnapshotOfMend(present);
               }
               if (kept.getMendedAt() < mends.end()) {
-                throw new Refusal(
-                    "its snapshots hold a mend at event %d, and without them the bad events would count again: choose a later time, or undo that mend"
-                        .formatted(mends.end()));
+                return mendAgain(present, since);
               }
               requireEvents(kept, stored.newest());
               long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
@@ -319,13 +344,18 @@ final class EntityPlan {
     long last = list.lastCounted(list.end());
     CompletionStage<Snapshot> first =
         rewind.backedUp().isEmpty()
-            ? trials.startOfReplay(Math.max(last, rewind.to()), list)
+            ? trials.startOfReplay(Math.max(last, rewind.to()), Long.MAX_VALUE, list)
             : trials
                 .of(rewind.backedUp().get())
                 .thenApplyAsync(trials::asSnapshot, usersCode)
                 .thenApply(
                     state ->
                         Snapshot.newBuilder().setSequenceNr(rewind.to()).setState(state).build());
+    return stateFrom(first, list);
+  }
+
+  private CompletionStage<Serialized> stateFrom(CompletionStage<Snapshot> first, MendList list) {
+    long last = list.lastCounted(list.end());
     return first
         .thenCompose(
             start -> {
@@ -336,7 +366,16 @@ final class EntityPlan {
               return trials.load(start, start.getSequenceNr(), last, list);
             })
         .thenCompose(trials::of)
-        .thenApplyAsync(trials::asSnapshot, usersCode);
+        .thenApplyAsync(trials::asSnapshot, trials.setup().usersCode());
+  }
+
+  private static Snapshot snapshotOf(Serialized state, MendList list) {
+    return Snapshot.newBuilder()
+        .setSequenceNr(list.end())
+        .setMendedAt(list.end())
+        .addAllMends(list.all())
+        .setState(state)
+        .build();
   }
 
   private static String eventsAfter(long number, long last) {
@@ -382,13 +421,7 @@ final class EntityPlan {
     return stateWith(list, rewind)
         .thenCompose(
             state -> {
-              Snapshot next =
-                  Snapshot.newBuilder()
-                      .setSequenceNr(list.end())
-                      .setMendedAt(list.end())
-                      .addAllMends(list.all())
-                      .setState(state)
-                      .build();
+              Snapshot next = snapshotOf(state, list);
               return replaceSnapshot(changeTo(next), present, next, note);
             })
         .thenApply(planned -> isAgain ? planned : planned.as(rewind));

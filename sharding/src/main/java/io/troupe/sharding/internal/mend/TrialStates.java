@@ -133,16 +133,16 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
   }
 
   /**
-   * Returns the newest snapshot up to an event in which no event counts that is taken back, if it
-   * is readable.
+   * Returns the newest snapshot up to an event and a time in which no event counts that is taken
+   * back, if it is readable.
    */
-  CompletionStage<Snapshot> startOfReplay(long upTo, MendList list) {
+  CompletionStage<Snapshot> startOfReplay(long upTo, long maxMillis, MendList list) {
     return stored
-        .snapshot(upTo, Long.MAX_VALUE)
+        .snapshot(upTo, maxMillis)
         .thenCompose(
             start ->
                 list.firstMissingIn(MendList.of(start), start.getSequenceNr())
-                    .map(missing -> startOfReplay(missing.getTo(), list))
+                    .map(missing -> startOfReplay(missing.getTo(), maxMillis, list))
                     .orElseGet(
                         () ->
                             reads(start)

@@ -2,17 +2,18 @@ package io.troupe.sharding.internal.node;
 
 import io.troupe.persistence.Printable;
 import io.troupe.sharding.internal.common.FindingCode;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import io.troupe.sharding.ring.Finding;
 import java.time.Duration;
 
 /**
  * Says in health whom a send or a timer waits for, and why. Health is open to callers without
- * credentials, so the text has neither ids nor the messages of exceptions.
+ * credentials, so the text has neither ids nor the messages of exceptions. It names no sender, so
+ * that all shards and nodes word one cause alike, and health shows it once.
  */
 final class OverdueReceivers {
   private OverdueReceivers() {}
@@ -33,15 +34,15 @@ final class OverdueReceivers {
   private static String receiverOf(Delivery delivery, Shards shards) {
     DeliveryId id = delivery.getId();
     String receiver = entity(id.hasReceiver() ? id.getReceiver() : id.getPersistenceId(), shards);
-    if (!delivery.getLastFailure().equals(RowLimits.WHY_STASHED)) {
+    if (WaitCause.of(delivery) != WaitCause.STASHED) {
       return receiver;
     } else if (!id.hasReceiver()) {
       return receiver + ", and has stashed it";
     }
-    return ("%s, and has stashed it: the send %s from %s. Later sends of that sender wait behind"
-            + " it. If the receiver waits for one of them, this pair cannot go on: give the"
-            + " receiver that command in another way, or drop the send")
-        .formatted(receiver, id.getNumber(), entity(id.getPersistenceId(), shards));
+    return receiver
+        + ", and has stashed it. Later sends of the same sender wait behind it. If the receiver"
+        + " waits for one of them, this pair cannot go on: give the receiver that command in"
+        + " another way, or drop the send";
   }
 
   private static String entity(String persistenceId, Shards shards) {

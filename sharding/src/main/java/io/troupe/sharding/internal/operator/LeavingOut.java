@@ -95,7 +95,10 @@ record LeavingOut(String view, String type, String entityId) {
   }
 
   private CompletionStage<AdminResult<Done>> leaveOut(Job job, Shard shard, String persistenceId) {
-    RebuildRows.Builder rows = RebuildRows.newBuilder().setLastMark(Long.MAX_VALUE);
+    RebuildRows.Builder rows =
+        RebuildRows.newBuilder()
+            .setLastMark(Long.MAX_VALUE)
+            .setKeepsLeftOut(shard.supports(Feature.LASTING_DECISIONS));
     rows.addEntitiesBuilder()
         .setPersistenceId(persistenceId)
         .addViewsBuilder()

@@ -188,8 +188,8 @@ public final class OperatorJobs {
     return job;
   }
 
-  private static Order noting(boolean pausesCalls, Order order) {
-    return pausesCalls ? order.with("pauseCalls", true) : order;
+  private Copies copies(boolean withoutErased) {
+    return withoutErased ? new Copies(system, /* leavesOutErased= */ true) : copies;
   }
 
   private CompletionStage<AdminResult<List<DeliveryName>>> change(
@@ -308,13 +308,19 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<Backup>> restore(
-      URI source, BackupChoice choice, boolean pausesCalls, Consumer<Progress> progress) {
+      URI source, BackupChoice choice, LoadOptions options, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.RESTORE,
-        noting(pausesCalls, Order.of("restore", "restore").on(source)),
+        options.notedIn(Order.of("restore", "restore").on(source)),
         progress,
         job -> beginStoreIfAwaited(source, choice, job),
-        (job, shards) -> restore(source, choice, pausingCalls(pausesCalls, job, shards), shards));
+        (job, shards) ->
+            restore(
+                source,
+                choice,
+                options.withoutErased(),
+                pausingCalls(options.pausesCalls(), job, shards),
+                shards));
   }
 
   /** A source that has no such backup begins no store. */
@@ -332,7 +338,8 @@ public final class OperatorJobs {
         .thenCompose(found -> runner.beginStore(job, /* isForRestore= */ true));
   }
 
-  private Backup restore(URI source, BackupChoice choice, Job job, Shards shards)
+  private Backup restore(
+      URI source, BackupChoice choice, boolean withoutErased, Job job, Shards shards)
       throws IOException, InterruptedException {
     ShardAccess access = store.shards();
     LongSupplier nowMillis = ReplicaHost.get(system).surroundings()::currentTimeMillis;
@@ -340,6 +347,7 @@ public final class OperatorJobs {
     try {
       Backup restored =
           new Restore(new ClusterShards(shards, access.maxObjectBytes()), target, nowMillis, job)
+              .withoutErased(withoutErased)
               .run(choice, access.restoreGate().isEnabled() || access.migrationGate().isClosed());
       Blocking.await(steps.atMost(MAX_OPEN_WAIT, access.open()));
       return restored;
@@ -389,13 +397,15 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<Copied>> importFrom(
-      Path file, boolean pausesCalls, Consumer<Progress> progress) {
+      Path file, LoadOptions options, Consumer<Progress> progress) {
     Path absolute = file.toAbsolutePath();
     return runner.runBlocking(
         JobKind.COPY,
-        noting(pausesCalls, Order.of("import", "import " + absolute).on(absolute)),
+        options.notedIn(Order.of("import", "import " + absolute).on(absolute)),
         progress,
-        (job, shards) -> copies.importFrom(absolute, pausingCalls(pausesCalls, job, shards)));
+        (job, shards) ->
+            copies(options.withoutErased())
+                .importFrom(absolute, pausingCalls(options.pausesCalls(), job, shards)));
   }
 
   public CompletionStage<AdminResult<Copied>> copyTo(
@@ -409,15 +419,18 @@ public final class OperatorJobs {
   }
 
   public CompletionStage<AdminResult<Copied>> copyFrom(
-      CopySource source, Consumer<Progress> progress) {
+      CopySource source, boolean withoutErased, Consumer<Progress> progress) {
     return runner.runBlocking(
         JobKind.COPY,
-        copyOrder(
-            "copy-from", Stream.of(source.journal(), source.snapshotStore(), source.stateStore())),
+        new LoadOptions(/* pausesCalls= */ false, withoutErased)
+            .notedIn(
+                copyOrder(
+                    "copy-from",
+                    Stream.of(source.journal(), source.snapshotStore(), source.stateStore()))),
         progress,
         (job, shards) -> {
           requireOpen();
-          return copies.copyFrom(source, job);
+          return copies(withoutErased).copyFrom(source, job);
         });
   }
 

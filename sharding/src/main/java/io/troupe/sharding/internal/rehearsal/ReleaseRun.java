@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.backup.restore.ChainReader;
+import io.troupe.sharding.internal.backup.restore.LaterErasures;
 import io.troupe.sharding.internal.backup.saved.SavedEntities;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
 import io.troupe.sharding.internal.common.OwnStates;
@@ -106,7 +107,8 @@ public final class ReleaseRun {
       Catalog catalog = new Catalog(target);
       Manifest backup =
           part.id().isPresent() ? catalog.find(part.id().get()) : catalog.lastBefore(Instant.MAX);
-      ChainReader chain = ChainReader.of(catalog, backup, progress);
+      ChainReader chain =
+          ChainReader.of(catalog, backup, LaterErasures.after(backup, catalog), progress);
       try (SavedEntities saved =
               new SavedEntities(ScratchSpace.read(config), new SampleOrder(part.seed()));
           IsolatedSystem isolated = new IsolatedSystem(release)) {

@@ -3,13 +3,13 @@ package io.troupe.sharding.internal.testclock;
 import static io.troupe.sharding.internal.testclock.Restless.await;
 
 import io.troupe.sharding.internal.cluster.maintenance.Rest;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.ReadStuck;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -136,7 +136,7 @@ final class DeliveryWatch {
     boolean isUpToOtherSystem =
         CallRows.isOpen(delivery)
             && !delivery.getCall().getPause().hasUnusableInRun()
-            && !delivery.getLastFailure().contains(RowLimits.WHY_NOT_SERVED);
+            && WaitCause.of(delivery) != WaitCause.NOT_SERVED;
     return isUpToOtherSystem ? MAX_FAILURES_OF_CALL : MAX_FAILURES;
   }
 
@@ -147,7 +147,7 @@ final class DeliveryWatch {
     Query.Builder query =
         Query.newBuilder().setStuck(ReadStuck.newBuilder().setLimit(FAILING_IN_READ));
     return await(shard.readRows(query)).getDeliveries().getDeliveriesList().stream()
-        .filter(it -> it.getFailures() > 0 && !it.getLastFailure().equals(RowLimits.WHY_STASHED))
+        .filter(it -> it.getFailures() > 0 && WaitCause.of(it) != WaitCause.STASHED)
         .toList();
   }
 

@@ -168,7 +168,7 @@ class OnceDataTest {
     Path file = directory.resolve("all.jsonl");
     Copied exported = done(ShardingAdmin.get(old).export(file, UNSEEN));
     assertThat(rowsOf(exported)).containsExactly(2L, 1L, 2L);
-    assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":5}\n");
+    assertThat(Files.readString(file)).startsWith("{\"format\":\"troupe-export\",\"version\":6}\n");
 
     try (Rig cluster = newCluster("").start()) {
       ActorSystem<?> node = cluster.system("node-1");
@@ -341,6 +341,6 @@ class OnceDataTest {
     assertThat(get(job))
         .isInstanceOf(AdminResult.Refused.class)
         .asString()
-        .contains("has keys, sends or timers, which need compatibility level 6");
+        .contains("has keys, sends or timers, which need compatibility level 7");
   }
 }

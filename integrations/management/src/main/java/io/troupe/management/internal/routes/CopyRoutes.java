@@ -47,8 +47,9 @@ public final class CopyRoutes {
     // docs/migrate/export.md.
     router.post("/troupe/copy", this::copyTo);
     // Takes `{journal?, snapshotStore?, stateStore?, readJournal?, types?[], splitTags?[], tags?[],
-    // ids?[], idList?, leaveUnlistedIds?, changes?}`, which are the options of `troupe copy`. An
-    // empty `tags` says that there are none. Starts a job with the result of an export.
+    // ids?[], idList?, leaveUnlistedIds?, changes?, withoutErased?}`, which are the options of
+    // `troupe copy`. An empty `tags` says that there are none. Starts a job with the result of an
+    // export.
     router.post("/troupe/copy-from", this::copyFrom);
     // Collects more ids than one request holds, up to 128 MiB of memory. Takes `{ids[], idList?}`,
     // and answers `{idList, ids}`: a name and a count. Send the name with each further part, and
@@ -137,7 +138,8 @@ public final class CopyRoutes {
             "leaveUnlistedIds",
             "types",
             "splitTags",
-            "changes");
+            "changes",
+            "withoutErased");
     CopySource source = sourceOf(body);
     if (source.journal().isEmpty() && source.stateStore().isEmpty()) {
       return Problem.badRequest("Name a \"journal\", a \"stateStore\" or both.").toStage();
@@ -146,7 +148,8 @@ public final class CopyRoutes {
     plugins.forEach(rules::requireSource);
     source.readJournal().ifPresent(rules::requireSource);
     List<String> ids = new ArrayList<>(body.optionalTexts("ids").orElse(List.of()));
-    ShardingAdmin admin = store.admin();
+    ShardingAdmin admin =
+        body.flag("withoutErased") ? store.admin().withoutErased() : store.admin();
     body.optionalText("idList").map(idList::take).ifPresent(ids::addAll);
     return JobRoutes.begun(
         call,

@@ -59,16 +59,15 @@ public final class DataRoutes {
     // Takes `{target, full?}`. Starts a job with the result `{id, full, time, shards, records,
     // bytes, warnings[]}`.
     router.post("/troupe/backup", this::backup);
-    // Takes `{source, backup?, before?, pauseCalls?}`: `backup` is an id, and `before` a time such
-    // as
-    // `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
+    // Takes `{source, backup?, before?, pauseCalls?, withoutErased?}`: `backup` is an id, and
+    // `before` a time such as `2030-01-31T10:00:00Z`. Starts a job with the result of a backup.
     router.post("/troupe/restore", this::restore);
     // Takes `{target, type?, id?, persistenceId?, prefix?, tables?}`. Starts a job with the result
     // `{ids, events, snapshots,
     // states, refused{id: why}, sends, timers, keys, warnings[]}`, or for tables `{events, states,
     // gaps, warnings[]}`.
     router.post("/troupe/export", this::export);
-    // Takes `{source, pauseCalls?}`. Starts a job with the result of an export.
+    // Takes `{source, pauseCalls?, withoutErased?}`. Starts a job with the result of an export.
     router.post("/troupe/import", this::importFile);
     // Takes `{type, id, persistenceIds?[]}`. Starts a job with the result `{away[]}`: the nodes
     // that erase when they return. See docs/operate/erasure.md.
@@ -90,7 +89,7 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> restore(Call call) {
-    Body body = Body.of(call, "source", "backup", "before", "pauseCalls");
+    Body body = Body.of(call, "source", "backup", "before", "pauseCalls", "withoutErased");
     URI source = locations.require(body.text("source"));
     Optional<String> id = body.optionalText("backup");
     Optional<Instant> before = body.time("before");
@@ -117,7 +116,9 @@ public final class DataRoutes {
   }
 
   private ShardingAdmin adminFor(Body body) {
-    return body.flag("pauseCalls") ? store.admin().pausingCalls() : store.admin();
+    ShardingAdmin admin =
+        body.flag("withoutErased") ? store.admin().withoutErased() : store.admin();
+    return body.flag("pauseCalls") ? admin.pausingCalls() : admin;
   }
 
   private static void addWarning(Progress now, List<String> warnings) {
@@ -172,7 +173,7 @@ public final class DataRoutes {
   }
 
   private CompletionStage<HttpResponse> importFile(Call call) {
-    Body body = Body.of(call, "source", "pauseCalls");
+    Body body = Body.of(call, "source", "pauseCalls", "withoutErased");
     Path file = file(body.text("source"));
     ShardingAdmin admin = adminFor(body);
     return startCopy(call, "import", file.toString(), progress -> admin.importFrom(file, progress));

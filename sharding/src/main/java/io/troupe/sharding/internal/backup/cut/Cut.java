@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.backup.cut;
 
 import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
@@ -96,6 +97,15 @@ public final class Cut implements AutoCloseable {
   /** Returns what has changed in a shard since a base that its {@link #summary} has confirmed. */
   public Pages changes(int shard, BaseCut base) {
     return new Pages(request(shard, Optional.of(base)));
+  }
+
+  /**
+   * Returns the {@link #records} of a shard, or its {@link #changes} since a base, and after them
+   * the decisions of operators that only a backup has.
+   */
+  public Pages forBackup(int shard, Optional<BaseCut> base) {
+    boolean withDecisions = shards.get(shard).supports(Feature.LASTING_DECISIONS);
+    return new Pages(request(shard, base).toBuilder().setWithDecisions(withDecisions).build());
   }
 
   /** Describes a shard, and says whether it knows its changes since a base. Fails as pages do. */

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.backup.format;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.BackupRecords;
+import io.troupe.sharding.internal.proto.backup.Erased;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Piece;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
@@ -301,6 +302,41 @@ public final class Catalog {
     return List.copyOf(ofStores.values());
   }
 
+  /**
+   * Returns the backups of a backup's store that were taken after it.
+   *
+   * @param unreadable is told why a manifest is left out
+   */
+  public List<Manifest> laterOfStore(Manifest backup, Consumer<String> unreadable)
+      throws IOException {
+    List<Manifest> later = new ArrayList<>();
+    for (BackupId id : takenAfter(backup, ids(BackupId.prefixOf(backup.getStore())))) {
+      try {
+        later.add(manifest(id));
+      } catch (UnreadableBackupException e) {
+        unreadable.accept(e.getMessage());
+      }
+    }
+    later.removeIf(
+        it ->
+            it.getChain() != backup.getChain()
+                && it.getMoment().getMillis() < backup.getMoment().getMillis());
+    return later;
+  }
+
+  /** Returns the erasures that a backup lists. Reads none of its other pieces. */
+  public List<Erased> erasures(Manifest backup) throws IOException {
+    List<Erased> erasures = new ArrayList<>();
+    for (int index = 0; index < backup.getPiecesCount(); index++) {
+      if (backup.getPieces(index).getHasErasures()) {
+        records(backup, index).stream()
+            .filter(BackupRecord::hasErased)
+            .forEach(record -> erasures.add(record.getErased()));
+      }
+    }
+    return erasures;
+  }
+
   /** Returns the manifests that a restore of a backup needs, from the full backup to that one. */
   public List<Manifest> chainTo(Manifest last) throws IOException {
     List<Manifest> chain = new ArrayList<>(List.of(last));
@@ -311,7 +347,7 @@ public final class Catalog {
     return chain;
   }
 
-  Manifest parentOf(Manifest increment) throws IOException {
+  public Manifest parentOf(Manifest increment) throws IOException {
     Manifest parent = manifest(BackupId.of(increment).withNumber(increment.getNumber() - 1));
     requireParent(parent, increment);
     return parent;

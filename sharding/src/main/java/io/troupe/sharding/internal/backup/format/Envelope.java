@@ -31,7 +31,7 @@ final class Envelope {
   /** Likewise for the fields of compatibility level 6, which an earlier release would lose. */
   private static final int VERSION_OF_LEVEL_6 = 6;
 
-  /** Likewise for seeds of level 7, from which an earlier release would derive other keys. */
+  /** Likewise for level 7. From its seeds an earlier release would derive other keys. */
   private static final int VERSION_OF_LEVEL_7 = 7;
 
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);

@@ -5,7 +5,7 @@ import java.io.IOException;
 /**
  * An object of a backup is missing, damaged, foreign or too new. Reading it again does not help.
  */
-sealed class UnreadableBackupException extends IOException {
+public sealed class UnreadableBackupException extends IOException {
   private static final long serialVersionUID = 1;
 
   /**

@@ -4,6 +4,7 @@ import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.Erased;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -21,7 +22,7 @@ import troupe.shaded.protobuf.ByteString;
  * pieces in memory, and the hashes of the erased ids. Blocks.
  *
  * <p>An interrupted restore goes on by counting records, so their order must depend on nothing but
- * the chain.
+ * the chain, and on the ids that are left out as erased later.
  */
 public final class ChainReader {
   /** Histories are split, because a larger command would be sent in pieces, which is slow. */
@@ -46,10 +47,21 @@ public final class ChainReader {
   private final Map<ByteString, Integer> erasedIn = new HashMap<>();
 
   private final int piecesAhead;
+  private final LaterErasures later;
+
+  /** The number of the last backup with a record that was erased later, by the hash of its id. */
+  private final Map<ByteString, Integer> erasedLater = new HashMap<>();
+
+  private boolean leavesOutErasedLater;
   private int largestBytes;
 
   private ChainReader(
-      Catalog catalog, List<Manifest> chain, int piecesAhead, Consumer<Progress> progress) {
+      Catalog catalog,
+      List<Manifest> chain,
+      LaterErasures later,
+      int piecesAhead,
+      Consumer<Progress> progress) {
+    this.later = later;
     this.piecesAhead = piecesAhead;
     this.catalog = catalog;
     this.chain = chain;
@@ -58,31 +70,59 @@ public final class ChainReader {
 
   /** Reads and checks all that a backup needs, so that damage shows before anything is written. */
   static ChainReader verified(
-      Catalog catalog, Manifest last, int piecesAhead, Consumer<Progress> progress)
+      Catalog catalog,
+      Manifest last,
+      LaterErasures later,
+      int piecesAhead,
+      Consumer<Progress> progress)
       throws IOException, InterruptedException {
-    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), piecesAhead, progress);
+    ChainReader reader =
+        new ChainReader(catalog, catalog.chainTo(last), later, piecesAhead, progress);
     reader.verify();
     return reader;
   }
 
-  /** Reads only the erasures of a chain. Damage in another piece shows in {@link #readInto}. */
-  public static ChainReader of(Catalog catalog, Manifest last, Consumer<Progress> progress)
+  /**
+   * Reads only the erasures of a chain, and leaves out what was erased later, too. Damage in
+   * another piece shows in {@link #readInto}.
+   */
+  public static ChainReader of(
+      Catalog catalog, Manifest last, LaterErasures later, Consumer<Progress> progress)
       throws IOException {
-    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), 0, progress);
+    ChainReader reader = new ChainReader(catalog, catalog.chainTo(last), later, 0, progress);
+    reader.leaveOutErasedLater();
     for (Manifest manifest : reader.chain) {
-      for (int index = 0; index < manifest.getPiecesCount(); index++) {
-        if (manifest.getPieces(index).getHasErasures()) {
-          catalog.records(manifest, index).forEach(it -> reader.noteErasure(it, manifest));
-        }
-      }
+      catalog.erasures(manifest).forEach(it -> reader.noteErasure(it, manifest));
     }
     return reader;
   }
 
-  private void noteErasure(BackupRecord record, Manifest backup) {
-    if (record.hasErased()) {
-      erasedIn.put(record.getErased().getHash(), backup.getNumber());
+  /** The erasures that a full backup lists cancel nothing of its own chain. */
+  private void noteErasure(Erased erased, Manifest backup) {
+    if (backup.getNumber() > 0) {
+      erasedIn.put(erased.getHash(), backup.getNumber());
     }
+  }
+
+  private boolean isErasedLater(BackupRecord record) {
+    return !later.isEmpty()
+        && (later.includes(hashOf(record))
+            || (record.hasRemembered() && later.includes(IdHashes.of(keyOf(record)))));
+  }
+
+  /**
+   * Returns the hashes of the ids that a verified chain has, and that were erased later; sorted.
+   */
+  List<ByteString> erasedLater() {
+    return erasedLater.entrySet().stream()
+        .filter(last -> erasedIn.getOrDefault(last.getKey(), 0) <= last.getValue())
+        .map(Map.Entry::getKey)
+        .sorted(ByteString.unsignedLexicographicalComparator())
+        .toList();
+  }
+
+  void leaveOutErasedLater() {
+    leavesOutErasedLater = true;
   }
 
   private void verify() throws IOException, InterruptedException {
@@ -92,7 +132,11 @@ public final class ChainReader {
       for (Manifest manifest : chain) {
         for (int index = 0; index < manifest.getPiecesCount(); index++) {
           for (BackupRecord record : pieces.next()) {
-            noteErasure(record, manifest);
+            if (record.hasErased()) {
+              noteErasure(record.getErased(), manifest);
+            } else if (isErasedLater(record)) {
+              erasedLater.put(IdHashes.of(keyOf(record)), manifest.getNumber());
+            }
             for (BackupRecord part : split(record)) {
               largestBytes = Math.max(largestBytes, part.getSerializedSize());
             }
@@ -128,6 +172,7 @@ public final class ChainReader {
   private void pass(BackupRecord record, int backup, Sink sink)
       throws IOException, InterruptedException {
     if (record.hasErased()
+        || (leavesOutErasedLater && isErasedLater(record))
         || (!erasedIn.isEmpty() && erasedIn.getOrDefault(hashOf(record), 0) > backup)) {
       return;
     }
@@ -157,6 +202,7 @@ public final class ChainReader {
       case RECEIPT -> record.getReceipt().getPersistenceId();
       case DELIVERY -> record.getDelivery().getId().getPersistenceId();
       case ENDED_DELIVERIES -> record.getEndedDeliveries().getPersistenceId();
+      case LEFT_OUT -> record.getLeftOut().getPersistenceId();
       case ERASED, BODY_NOT_SET -> throw new IllegalArgumentException("a record without an id");
     };
   }

@@ -18,10 +18,12 @@ import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.LoadStatus.Stage;
 import io.troupe.sharding.internal.proto.restore.Opening;
 import io.troupe.sharding.internal.shard.machine.backup.RestoredOffsets;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.sharding.spi.JobSummary;
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -32,6 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * One call of a restore. It verifies the backup, closes all shards, loads them, compares what they
@@ -41,6 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class Restore {
   private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
 
+  private static final String ERASURES = "Erased entities";
   private static final String START_AGAIN =
       "start a new cluster, with empty data directories and %s on all nodes (or else %s = on), and restore in the place of `troupe init`"
           .formatted(FoundingRule.BY_COMMAND, RestoreGate.KEY);
@@ -49,6 +53,7 @@ public final class Restore {
   private final Catalog catalog;
   private final LongSupplier nowMillis;
   private final Job job;
+  private boolean leavesOutErased;
 
   /**
    * Prepares the call.
@@ -60,6 +65,12 @@ public final class Restore {
     this.catalog = new Catalog(source);
     this.nowMillis = nowMillis;
     this.job = job;
+  }
+
+  /** Sets whether the ids are left out that later backups know as erased. */
+  public Restore withoutErased(boolean isWanted) {
+    leavesOutErased = isWanted;
+    return this;
   }
 
   /**
@@ -80,22 +91,25 @@ public final class Restore {
     }
     BackupChoice.Chosen chosen = choice.choose(catalog, begun.map(LoadStatus::getBackupId));
     chosen.requireNoneThat(it -> it.wasWhole() && begun.isEmpty());
-    chosen.notice().ifPresent(this::warn);
+    chosen.notice().ifPresent(it -> warn("The restore passes over a backup", it));
     Manifest backup = chosen.backup();
-    if (begun.isPresent()) {
-      requireSame(backup, begun.get());
+    if (begun.isPresent() && !begun.get().getBackupId().equals(Manifests.describe(backup).id())) {
+      requireSame(backup, Manifests.hash(backup), begun.get());
     }
-    if (backup.getHasRows() || backup.getHasDigests()) {
+    if (backup.getHasRows() || backup.getHasDigests() || backup.getNeedsLevel7()) {
       requireRows(backup);
     }
     List<Manifest> later = catalog.lastSince(backup);
     opening(backup, later); // refuses now what could not be opened
+    LaterErasures erasures = LaterErasures.after(backup, catalog);
     ChainReader records =
-        ChainReader.verified(catalog, backup, destination.piecesAhead(), job::report);
+        ChainReader.verified(catalog, backup, erasures, destination.piecesAhead(), job::report);
+    ByteString content = chooseContent(backup, records, erasures);
+    begun.ifPresent(status -> requireSame(backup, content, status));
     requireRoom(backup, records.largestBytes());
 
     job.beginChanges();
-    Batches batches = new Batches(destination, Manifests.hash(backup), close(backup));
+    Batches batches = new Batches(destination, content, close(backup, content));
     records.readInto(batches);
     batches.finish();
     List<LoadStatus> loaded = statuses();
@@ -108,12 +122,39 @@ public final class Restore {
                 + START_AGAIN);
       }
     }
-    open(backup, opening(backup, later));
+    open(content, opening(backup, later));
     return Manifests.describe(backup);
   }
 
-  private void warn(String notice) {
-    LOG.warn("The restore passes over a backup: {}", notice);
+  /**
+   * Says what becomes of the ids that were erased after the backup. Returns a hash of all that is
+   * loaded, by which the shards refuse a restore that goes on with other records.
+   */
+  private ByteString chooseContent(Manifest backup, ChainReader records, LaterErasures erasures) {
+    erasures
+        .whyIncomplete()
+        .ifPresent(
+            why -> warn(ERASURES, "the erasures that a later backup knows cannot be read: " + why));
+    List<ByteString> erased = records.erasedLater();
+    if (erased.isEmpty()) {
+      return Manifests.hash(backup);
+    } else if (!leavesOutErased) {
+      warn(
+          ERASURES,
+          "the restore brings back ids that were erased after this backup: %d. Erase them again, or restore into another empty cluster with --without-erased"
+              .formatted(erased.size()));
+      return Manifests.hash(backup);
+    }
+    warn(
+        ERASURES,
+        "the restore leaves out the ids that were erased after this backup: " + erased.size());
+    records.leaveOutErasedLater();
+    String all = HexFormat.of().formatHex(ByteString.copyFrom(erased).toByteArray());
+    return Manifests.hash(backup).concat(IdHashes.of(all));
+  }
+
+  private void warn(String topic, String notice) {
+    LOG.warn("{}: {}", topic, notice);
     job.report(new Progress(JobSummary.WARNING + notice, 0, 0));
   }
 
@@ -173,32 +214,35 @@ public final class Restore {
         : CompletableFuture.completedStage(status);
   }
 
-  private static void requireSame(Manifest backup, LoadStatus status) {
-    if (status.getStage() != Stage.IN_USE && !status.getBackup().equals(Manifests.hash(backup))) {
+  private static void requireSame(Manifest backup, ByteString content, LoadStatus status) {
+    if (status.getStage() == Stage.IN_USE || status.getBackup().equals(content)) {
+      return;
+    } else if (status.getBackup().startsWith(Manifests.hash(backup))) {
       throw new Refusal(
-          "the restore of another backup, "
-              + status.getBackupId()
-              + ", has begun in this cluster: restore that one from the same source, or "
+          "the restore of this backup has begun with other erased ids left out: repeat it with or"
+              + " without --without-erased, as it began, or "
               + START_AGAIN);
     }
+    throw new Refusal(
+        "the restore of another backup, "
+            + status.getBackupId()
+            + ", has begun in this cluster: restore that one from the same source, or "
+            + START_AGAIN);
   }
 
   /** The first shard decides between two restores of different backups. */
-  private List<LoadStatus> close(Manifest backup) {
+  private List<LoadStatus> close(Manifest backup, ByteString content) {
     Load begin =
-        Load.newBuilder()
-            .setBackup(Manifests.hash(backup))
-            .setBegin(Manifests.describe(backup).id())
-            .build();
-    requireSame(backup, Blocking.await(destination.load(0, begin)));
+        Load.newBuilder().setBackup(content).setBegin(Manifests.describe(backup).id()).build();
+    requireSame(backup, content, Blocking.await(destination.load(0, begin)));
     List<LoadStatus> closed = askAll(shard -> destination.load(shard, begin));
     requireUnused(closed);
     return closed;
   }
 
   /** The first shard decides the offsets for all. */
-  private void open(Manifest backup, Opening opening) throws IOException {
-    Load.Builder open = Load.newBuilder().setBackup(Manifests.hash(backup));
+  private void open(ByteString content, Opening opening) throws IOException {
+    Load.Builder open = Load.newBuilder().setBackup(content);
     LoadStatus first = Blocking.await(destination.load(0, open.setOpen(opening).build()));
     Load same = open.setOpen(first.getOpening()).build();
     if (!first.hasOpening()

@@ -41,9 +41,9 @@ public final class SavedEntities implements Closeable {
     }
   }
 
-  /** Takes the next record of a {@link ChainReader}. Ignores receipts and remembered entities. */
+  /** Takes the next record of a {@link ChainReader}. Ignores those that no recovery reads. */
   public void add(BackupRecord record) throws IOException {
-    if (record.hasReceipt() || record.hasRemembered()) {
+    if (record.hasReceipt() || record.hasRemembered() || record.hasLeftOut()) {
       return;
     }
     try {

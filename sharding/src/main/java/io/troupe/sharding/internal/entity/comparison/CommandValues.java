@@ -190,6 +190,12 @@ final class CommandValues {
   }
 
   private long hashParts(Object value, int depth) {
+    if (value instanceof Collection<?>
+        || value instanceof Map<?, ?>
+        || value instanceof Map.Entry<?, ?>
+        || value instanceof scala.collection.Iterable<?>) {
+      leftOut.addAll(ComparedFields.besideElementsOf(value.getClass()));
+    }
     if (value.getClass().isArray()) {
       return inOrder(
           IN_ORDER,

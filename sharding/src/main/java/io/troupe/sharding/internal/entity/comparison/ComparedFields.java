@@ -53,7 +53,38 @@ final class ComparedFields {
         }
       };
 
+  private static final ClassValue<List<String>> BESIDE_ELEMENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<String> computeValue(Class<?> type) {
+          List<Field> own = new ArrayList<>();
+          Class<?> parent = type;
+          for (; !CommandFields.isOfLibrary(parent); parent = parent.getSuperclass()) {
+            own.addAll(List.of(parent.getDeclaredFields()));
+          }
+          boolean parentHasElements =
+              parent != Object.class && !Modifier.isAbstract(parent.getModifiers());
+          return own.stream()
+              .filter(it -> (it.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+              .filter(it -> !it.isSynthetic() && !isActor(it.getType()))
+              .filter(it -> parentHasElements || !mayHoldElements(it.getType()))
+              .map(ComparedFields::nameOf)
+              .toList();
+        }
+      };
+
   private ComparedFields() {}
+
+  /** Returns the fields that a user's collection or map has, but for those with its elements. */
+  static List<String> besideElementsOf(Class<?> collection) {
+    return BESIDE_ELEMENTS.get(collection);
+  }
+
+  private static boolean mayHoldElements(Class<?> type) {
+    return type.isArray()
+        || Stream.of(Iterable.class, Map.class, scala.collection.Iterable.class)
+            .anyMatch(it -> it.isAssignableFrom(type));
+  }
 
   /** Returns the fields of a class that never count, whatever their values are. */
   static List<String> leftOutOf(Class<?> type) {

@@ -4,7 +4,6 @@ import io.troupe.actors.spi.Feature;
 import io.troupe.persistence.Printable;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.entity.once.Tickets;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.node.ShardAccess;
@@ -20,6 +19,7 @@ import io.troupe.sharding.internal.proto.rows.TimerKey;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.Seeds;
+import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -162,7 +162,7 @@ final class Attempts implements LimitedEntityRef.Keys, LimitedEntityRef.Limit {
   private static Result resultOf(KeyOutcome outcome) {
     if (outcome.getKind() == KeyOutcome.Kind.HANDLED) {
       return new Result(End.HANDLED, "");
-    } else if (outcome.getWhy().equals(Tickets.WHY_STASHED)) {
+    } else if (WaitCause.of(outcome.getWhy()) == WaitCause.STASHED) {
       return new Result(End.STASHED, outcome.getWhy());
     }
     return new Result(outcome.getIsOwnFailure() ? End.FAILED : End.OTHER_FAILURE, outcome.getWhy());

@@ -9,12 +9,15 @@ import io.troupe.sharding.internal.entity.once.WriteOutbox;
 import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
+import java.io.IOException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +36,7 @@ final class CallSteps implements CallAttempt.Steps {
 
   private final BooleanSupplier hasLease;
   private final CallStages.Hold hold;
+  private final FirstStackTraces traces;
   private @Nullable Object request;
 
   /**
@@ -47,7 +51,9 @@ final class CallSteps implements CallAttempt.Steps {
       PayloadCodec codec,
       LongSupplier timeOfDay,
       BooleanSupplier hasLease,
-      CallStages.Hold hold) {
+      CallStages.Hold hold,
+      FirstStackTraces traces) {
+    this.traces = traces;
     this.hold = hold;
     this.hasLease = hasLease;
     this.call = call;
@@ -136,7 +142,7 @@ final class CallSteps implements CallAttempt.Steps {
   private CallResult ofFailure(Throwable cause) {
     long now = timeOfDay.getAsLong();
     if (request == null) {
-      return retrySoon(call, UNREADABLE + textOf(cause), false, now);
+      return retrySoon(call, UNREADABLE + logged(cause), false, now);
     } else if (cause instanceof DurableCall.FinalFailure last) {
       String message = String.valueOf(last.getMessage());
       String key = call.getCall().getKey();
@@ -148,7 +154,7 @@ final class CallSteps implements CallAttempt.Steps {
       long next = CallTimes.afterNamedPause(call, policy, named.pause(), now);
       return new CallResult.Retry(cut(textOf(cause)), next, CallResult.Pause.NAMED, false);
     }
-    return retryByPolicy(call, policy, textOf(cause), now);
+    return retryByPolicy(call, policy, logged(cause), now);
   }
 
   static CallResult.Retry retryByPolicy(
@@ -175,10 +181,18 @@ final class CallSteps implements CallAttempt.Steps {
       return retrySoon(
           call,
           "its %s has come, but onResult makes no command of it: %s"
-              .formatted(failure == null ? "result" : "failure", textOf(thrown)),
+              .formatted(failure == null ? "result" : "failure", logged(thrown)),
           true,
           timeOfDay.getAsLong());
     }
+  }
+
+  /** Returns the text of a failure. An outage of the other system needs no stack trace. */
+  private String logged(Throwable thrown) {
+    if (!(thrown instanceof IOException || thrown instanceof TimeoutException || thrown instanceof CancellationException)) {
+      traces.log(call.getCall().getKind(), thrown);
+    }
+    return textOf(thrown);
   }
 
   private static Throwable unwrapped(Throwable failure) {

@@ -1,11 +1,11 @@
 package io.troupe.sharding.internal.entity.delivery;
 
-import io.troupe.sharding.internal.entity.once.Tickets;
 import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DueOrder;
 import io.troupe.sharding.internal.shard.machine.rows.CallRows;
 import io.troupe.sharding.internal.shard.machine.rows.DuePlace;
+import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 
 /** A receiver has a queue for each kind, so that no kind of delivery waits behind another. */
 enum DueKind {
@@ -79,6 +79,6 @@ enum DueKind {
     } else if (delivery.getId().hasTimer() && delivery.getNextAttempt() == 0) {
       return TIMERS;
     }
-    return delivery.getLastFailure().equals(Tickets.WHY_STASHED) ? STASHED : FAILED;
+    return WaitCause.of(delivery) == WaitCause.STASHED ? STASHED : FAILED;
   }
 }

@@ -6,7 +6,6 @@ import io.troupe.persistence.internal.tracing.Trace;
 import io.troupe.sharding.CallPolicy;
 import io.troupe.sharding.internal.cluster.maintenance.LeaderWork;
 import io.troupe.sharding.internal.common.NodeRun;
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.entity.once.CallOutcomes;
 import io.troupe.sharding.internal.entity.once.DeclaredEffects;
@@ -15,6 +14,7 @@ import io.troupe.sharding.internal.plugins.journal.PayloadCodec;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
+import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -60,6 +60,7 @@ public final class NodeCalls {
   private final Set<Long> running = new HashSet<>();
 
   private final Set<ShardCalls> led = new LinkedHashSet<>();
+  private final FirstStackTraces traces = new FirstStackTraces();
   private final CallStages stages;
   private final CallDrain drain;
 
@@ -135,7 +136,8 @@ public final class NodeCalls {
             codec,
             run::currentMillis,
             () -> false,
-            stages.newHold(call));
+            stages.newHold(call),
+            traces);
     CompletableFuture<@Nullable Object> answer = new CompletableFuture<>();
     trial.begin(answer);
     return trial.finish(answer) instanceof CallResult.Retry retry
@@ -261,10 +263,7 @@ public final class NodeCalls {
     String type = EntityTypes.of(call.getId().getPersistenceId());
     if (!isEnding && !served.containsKey(kind)) {
       access.usedTypes().of(asType(kind)).asked();
-      return Optional.of(
-          ("the call %s %s %s: call ReplicatedSharding.serve for it on every"
-                  + " node that holds shards")
-              .formatted(kind, RowLimits.WHY_NOT_SERVED, run.self()));
+      return Optional.of(WaitCause.notServed(kind, run.self()));
     } else if (call.getCall().getAwaitsOutcome() && outcomesOf(call).isEmpty()) {
       access.usedTypes().of(type).asked();
       return Optional.of(whyNoOnResult(call));
@@ -314,7 +313,8 @@ public final class NodeCalls {
                   codec,
                   run::currentMillis,
                   lease::isHeld,
-                  hold),
+                  hold,
+                  traces),
               Trace.fromBytes(call.getCall().getTrace().toByteArray()),
               threads,
               result -> work.execute(() -> onEnd(result)),

@@ -97,7 +97,8 @@ final class CommandWrite implements WithRows.Source {
     if (persists && host.shard().supports(Feature.VIEWS)) { // until then, no shard keeps a view
       TypeViews type = host.type().views();
       for (View<?> view : type.views()) {
-        builder.addViews(type.rowsOf(view, entityId, deletes ? null : state));
+        type.rowsOf(view, entityId, deletes ? null : state, host.shard().link()::isLeftOut)
+            .ifPresent(builder::addViews);
       }
     }
     if (envelope != null) {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.entity.once;
 import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
 import io.troupe.sharding.internal.entity.routing.RegionMessage.ToHost;
+import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.ActorRef;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * or {@link Trials} if the command may throw.
  */
 abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTicket {
-  static final KeyedAnswer STASHED = KeyedAnswer.failed(Tickets.WHY_STASHED);
+  static final KeyedAnswer STASHED = KeyedAnswer.failed(WaitCause.stashed());
   private static final KeyedAnswer LOST =
       KeyedAnswer.interrupted(
           "the entity has not got to it: its mailbox or its stash is full, or it is blocked");

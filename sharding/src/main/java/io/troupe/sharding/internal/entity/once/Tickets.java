@@ -1,6 +1,5 @@
 package io.troupe.sharding.internal.entity.once;
 
-import io.troupe.sharding.internal.common.RowLimits;
 import io.troupe.sharding.internal.entity.once.Ticket.Stage;
 import io.troupe.sharding.internal.entity.routing.Keyed;
 import io.troupe.sharding.internal.entity.routing.KeyedAnswer;
@@ -25,9 +24,6 @@ import java.util.function.LongSupplier;
  * runs users' code. Thread-safe.
  */
 public final class Tickets {
-  /** The reason that an attempt hears if the entity has stashed its command. */
-  public static final String WHY_STASHED = RowLimits.WHY_STASHED;
-
   private final Map<String, EntityTickets> entities = new HashMap<>();
   private final EntityTickets.Setup setup;
 

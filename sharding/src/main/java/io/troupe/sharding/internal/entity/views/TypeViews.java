@@ -12,7 +12,9 @@ import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.proto.views.RowsOfView;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -37,15 +39,25 @@ public record TypeViews(
   }
 
   /**
-   * Returns an entity's rows in a view.
+   * Returns an entity's rows in a view; empty if they cannot be made, and it is left out.
    *
    * @param state null for one that has no rows
+   * @param isLeftOut takes a persistence id and the name of a view
    * @throws IllegalStateException if the function throws, or its rows cannot be stored
    */
-  public RowsOfView rowsOf(View<?> view, String entityId, @Nullable Object state) {
+  public Optional<RowsOfView> rowsOf(
+      View<?> view,
+      String entityId,
+      @Nullable Object state,
+      BiPredicate<String, String> isLeftOut) {
     try {
-      return encode(view, state);
-    } catch (Exception e) { // Scala code and serializers throw checked exceptions, too
+      return Optional.of(encode(view, state));
+    } catch (Throwable e) { // Scala code and serializers throw checked exceptions, too
+      if (isLeftOut.test(type() + "|" + entityId, ViewNames.of(view))) {
+        return Optional.empty();
+      } else if (e instanceof Error error) {
+        throw error;
+      }
       throw new IllegalStateException(
           "nothing is written for %s, as its rows in the view %s cannot be made: %s"
               .formatted(

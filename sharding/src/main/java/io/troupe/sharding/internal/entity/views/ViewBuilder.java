@@ -391,6 +391,7 @@ final class ViewBuilder implements LeaderWork.Duty {
         RebuildRows.newBuilder()
             .setLastMark(lastMark)
             .setNamesLongIds(isAtLevelOfAllIds())
+            .setKeepsLeftOut(shard.supports(Feature.LASTING_DECISIONS))
             .addAllEntities(entities.subList(0, count));
     return write(Command.newBuilder().setRebuildRows(rows))
         .thenCompose(done -> store(rest, lastMark));

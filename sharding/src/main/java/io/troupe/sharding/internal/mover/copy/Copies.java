@@ -22,6 +22,7 @@ import io.troupe.sharding.internal.mover.copy.from.PluginSource;
 import io.troupe.sharding.internal.mover.copy.from.ReadJournalEvents;
 import io.troupe.sharding.internal.mover.copy.from.SourceEvents;
 import io.troupe.sharding.internal.mover.copy.store.CopyNotes;
+import io.troupe.sharding.internal.mover.copy.store.ErasedEntities;
 import io.troupe.sharding.internal.mover.copy.store.StoreDestination;
 import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.mover.copy.store.StoreRows;
@@ -48,6 +49,7 @@ import io.troupe.sharding.internal.plugins.query.CopiedOffsets;
 import io.troupe.sharding.internal.proto.copy.CopiedJournal;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.client.Shards;
+import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -75,7 +77,17 @@ public final class Copies {
   private final StoreReader reader;
   private final ScratchSpace scratch;
 
+  private final boolean leavesOutErased;
+
   public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system) {
+    this(system, false);
+  }
+
+  /**
+   * @param leavesOutErased whether the store takes nothing of an id that it has erased
+   */
+  public Copies(org.apache.pekko.actor.typed.ActorSystem<?> system, boolean leavesOutErased) {
+    this.leavesOutErased = leavesOutErased;
     this.system = Adapter.toClassic(system);
     this.store = StoreNode.get(system);
     this.reader = new StoreReader(system);
@@ -88,10 +100,12 @@ public final class Copies {
       throw new IOException("it is a directory; " + ExportReader.NO_TABLES);
     }
     StoreRows storeRows = new StoreRows(store.run(), reader.shards());
+    Refusals refusals = new Refusals();
+    ErasedEntities erased =
+        new ErasedEntities(new StoreRecords(storeRows.shards()), refusals, leavesOutErased);
     StoreDestination destination =
         new StoreDestination(
-            system, store.run(), storeRows.shards(), "", "", /* comparesBytes= */ false);
-    Refusals refusals = new Refusals();
+            system, store.run(), storeRows.shards(), "", "", /* comparesBytes= */ false, erased);
     ProjectionImport projections =
         new ProjectionImport(
             destination.records(),
@@ -108,7 +122,9 @@ public final class Copies {
             in,
             store.shards().maxObjectBytes(),
             record -> {
-              if (!projections.takes(record)) {
+              boolean isLeftOut =
+                  RowRecords.includes(record) && erased.leavesOut(Scope.idOf(record));
+              if (!isLeftOut && !projections.takes(record)) {
                 staging.add(record);
                 rows.add(record);
               }
@@ -121,6 +137,7 @@ public final class Copies {
       store.bootstrap().strangers().noteRestored();
       projections.hold();
       Copied copied = rows.run(() -> copy.write(projections), job::report);
+      copied = withWarnings(copied, erased.warnings());
       return withWarnings(copied, projections.release(copied.events() + copied.states() > 0));
     }
   }
@@ -198,14 +215,20 @@ public final class Copies {
       throws IOException {
     String journal = source.journal().orElse("");
     boolean comparesBytes = events.isEmpty() && !source.isOnlyChanges();
+    Refusals refusals = new Refusals();
     StoreDestination destination =
         new StoreDestination(
-            system, store.run(), shards, journal, source.stateStore().orElse(""), comparesBytes);
+            system,
+            store.run(),
+            shards,
+            journal,
+            source.stateStore().orElse(""),
+            comparesBytes,
+            new ErasedEntities(new StoreRecords(shards), refusals, leavesOutErased));
     StoreRecords records = destination.records();
     TypeFilter types = new TypeFilter(source);
     types.requireLevel(records.level());
     CopyNotes notes = new CopyNotes(records, journal, types);
-    Refusals refusals = new Refusals();
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace())) {
       EntityReads reads =

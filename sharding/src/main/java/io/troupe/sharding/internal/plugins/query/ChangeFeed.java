@@ -85,6 +85,9 @@ final class ChangeFeed {
     /** Whether the last page was not the end, or none was read yet. */
     private boolean hasMore = true;
 
+    /** Whether any page was the end, so that all further items are younger than the query. */
+    private boolean hasCaughtUp;
+
     Cursor(Subscription query, long after) {
       this.query = query;
       this.readTo = after;
@@ -141,15 +144,18 @@ final class ChangeFeed {
 
     /**
      * Reads the next page: from this node's replica, unless that lacks what the feed has heard of.
+     * A deletion passes no offset, so what is older than the query is read linearizably (I111).
      */
     @Override
     public CompletionStage<Page> read(Query next) {
       long wanted;
+      boolean mayBeStale;
       synchronized (ChangeFeed.this) {
         wanted = changedTo;
+        mayBeStale = hasCaughtUp;
       }
       CompletionStage<Page> page =
-          !shard.isHere()
+          !mayBeStale || !shard.isHere()
               ? shard.read(next)
               : shard
                   .readHere(next)
@@ -164,6 +170,7 @@ final class ChangeFeed {
     private Page advance(Page page, long wanted, boolean isByOffset) {
       synchronized (ChangeFeed.this) {
         hasMore = !page.getIsEnd();
+        hasCaughtUp |= !hasMore;
         if (isByOffset) {
           readTo = Math.max(readTo, page.getCompleteTo());
         } else if (!hasMore) {

@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -73,6 +74,7 @@ public final class ReplicaLink {
   private final DueFeed dueFeed = new DueFeed();
   private volatile @Nullable Runnable viewWatcher;
   private volatile boolean hasAnnouncedViews;
+  private volatile BiPredicate<String, String> leftOut = (id, view) -> false;
   private volatile DiskRoom room = DiskRoom.AMPLE;
   private volatile StoredReceipts receipts = StoredReceipts.NONE;
 
@@ -164,6 +166,17 @@ public final class ReplicaLink {
     if (hasAnnouncedViews) {
       watcher.run();
     }
+  }
+
+  /**
+   * Returns whether this node's replica knows that an operator has left an entity out of a view.
+   */
+  public boolean isLeftOut(String persistenceId, String view) {
+    return leftOut.test(persistenceId, view);
+  }
+
+  void publishLeftOut(BiPredicate<String, String> now) {
+    leftOut = now;
   }
 
   void announceViews() {

@@ -27,6 +27,7 @@ import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.views.LeftOutDecisions;
 import io.troupe.sharding.internal.shard.machine.views.ShardViews;
 
 /** Makes the parts of a shard's state, and connects them. Belongs to the replica's thread. */
@@ -98,7 +99,8 @@ final class ShardParts {
             changes,
             link.leases()::onStored);
     this.mends = new Mends(keys, overlay, digest, events, snapshots, states, link.entityHolds());
-    this.views = new ShardViews(keys, overlay, digest, streams);
+    LeftOutDecisions leftOut = new LeftOutDecisions(keys, overlay, digest, link::publishLeftOut);
+    this.views = new ShardViews(keys, overlay, digest, streams, leftOut);
     this.filters = new RowFilters(database, overlay, memory.filters());
     this.rows =
         new ShardRows(
@@ -133,7 +135,8 @@ final class ShardParts {
                 stateIndex,
                 purge,
                 streams,
-                rows));
+                rows,
+                leftOut));
     this.erasedEvents = new ErasedEventsPurge(keys, database, overlay, offsetIndex);
     this.erasedIds =
         new ErasedIds(

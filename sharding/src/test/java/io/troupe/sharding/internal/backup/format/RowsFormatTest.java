@@ -13,6 +13,7 @@ import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
 import io.troupe.sharding.internal.proto.rows.Receipt;
 import io.troupe.sharding.internal.proto.rows.SendKey;
+import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -189,6 +190,20 @@ class RowsFormatTest {
     assertObjectsAre(GOLDEN.resolveSibling("backup-6-seeds.txt"));
     assertThat(formatOf(backups.piece(first))).isEqualTo(6);
     assertThat(formatOf(backups.piece(second))).isEqualTo(6);
+  }
+
+  @Test
+  void an_entity_that_is_left_out_and_a_listed_erasure_each_need_format_7() throws IOException {
+    BackupRecord.Builder leftOut = BackupRecord.newBuilder();
+    leftOut.getLeftOutBuilder().setPersistenceId("a|1").addViews("texts@2");
+    BackupRecord.Builder erased = BackupRecord.newBuilder();
+    erased.getErasedBuilder().setHash(IdHashes.of("a|2")).setShard(3).setGeneration(4);
+    Manifest first = increment(backups.full(1), List.of(leftOut.build()));
+    Manifest second = increment(backups.full(2), List.of(erased.build()));
+
+    assertObjectsAre(GOLDEN.resolveSibling("backup-7-decisions.txt"));
+    assertThat(formatOf(backups.piece(first))).isEqualTo(7);
+    assertThat(formatOf(backups.piece(second))).isEqualTo(7);
   }
 
   @Test

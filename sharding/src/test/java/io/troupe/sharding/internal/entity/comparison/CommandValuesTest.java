@@ -13,11 +13,13 @@ import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.AbstractList;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Calendar;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.LinkedList;
@@ -297,6 +299,44 @@ class CommandValuesTest {
         .containsExactly(
             Stay.class.getName() + ".millis", Stay.class.getName() + ".nights$delegate");
     assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", 7))).isEmpty();
+  }
+
+  @SuppressWarnings({"serial", "unused"})
+  private static final class Basket extends ArrayList<String> {
+    private final String currency = "EUR";
+    private final List<String> coupons = List.of();
+  }
+
+  @SuppressWarnings({"serial", "unused"})
+  private static final class Prices extends HashMap<String, Integer> {
+    private final String currency = "EUR";
+  }
+
+  @SuppressWarnings("unused")
+  private static final class Lines extends AbstractList<String> {
+    private final List<String> content = List.of();
+    private final int page = 1;
+
+    @Override
+    public String get(int index) {
+      return content.get(index);
+    }
+
+    @Override
+    public int size() {
+      return content.size();
+    }
+  }
+
+  @Test
+  void the_fields_that_a_collection_has_beside_its_elements_are_named_as_left_out() {
+    assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", new Basket())))
+        .containsExactly(Basket.class.getName() + ".coupons", Basket.class.getName() + ".currency");
+    assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", new Prices())))
+        .containsExactly(Prices.class.getName() + ".currency");
+    assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", new Lines())))
+        .containsExactly(Lines.class.getName() + ".page");
+    assertThat(CommandComparison.fieldsLeftOut(new Booking("anna", new ArrayList<>()))).isEmpty();
   }
 
   private static boolean isRefused(Object first, Runnable between, Object later) {

@@ -3,7 +3,6 @@ package io.troupe.sharding.internal.entity.delivery;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.troupe.sharding.internal.entity.once.Tickets;
 import io.troupe.sharding.internal.proto.entity.KeyOutcome;
 import io.troupe.sharding.internal.proto.entity.Keying;
 import io.troupe.sharding.internal.proto.rows.DeliveryId;
@@ -13,6 +12,7 @@ import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.KeyState;
 import io.troupe.sharding.internal.proto.rows.ReadDue;
 import io.troupe.sharding.internal.proto.rows.SendSeen;
+import io.troupe.sharding.internal.shard.machine.rows.WaitCause;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HexFormat;
@@ -48,7 +48,7 @@ class DeliveryFormatTest {
             .map(it -> HexFormat.of().formatHex(it.build().toByteArray()));
 
     try (InputStream golden = getClass().getResourceAsStream("/golden/deliveries-level-4.txt")) {
-      assertThat(Stream.concat(fields, Stream.of(Tickets.WHY_STASHED)))
+      assertThat(Stream.concat(fields, Stream.of(WaitCause.stashed())))
           .containsExactlyElementsOf(new String(golden.readAllBytes(), UTF_8).lines().toList());
     }
   }

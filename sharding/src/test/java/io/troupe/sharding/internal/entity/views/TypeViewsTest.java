@@ -28,7 +28,8 @@ class TypeViewsTest {
             (view, state) -> Map.of(ViewKey.of("key"), state),
             value -> object((String) value),
             () -> level)
-        .rowsOf(VIEW, "id", "x".repeat(bytes))
+        .rowsOf(VIEW, "id", "x".repeat(bytes), (id, view) -> false)
+        .orElseThrow()
         .getRowsCount();
   }
 }

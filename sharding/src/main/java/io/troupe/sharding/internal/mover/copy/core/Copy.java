@@ -87,6 +87,9 @@ public final class Copy implements Closeable {
 
   private void check(Entity entity) {
     long stored = destination.check(entity);
+    if (refusals.has(entity.id())) {
+      return;
+    }
     History history = entity.history();
     EventRows rows = new EventRows(entity.staged());
     long[] previous = {Math.max(stored, history.getDeletedTo())};

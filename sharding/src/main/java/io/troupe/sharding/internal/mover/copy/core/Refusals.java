@@ -1,7 +1,9 @@
 package io.troupe.sharding.internal.mover.copy.core;
 
 import io.troupe.sharding.internal.mover.export.JsonLine;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -11,6 +13,7 @@ public final class Refusals {
   private static final int MAX_IDS = 1_000;
 
   private final TreeMap<String, String> reasons = new TreeMap<>();
+  private final Set<String> leftOut = new HashSet<>();
   private final String adviceIfTooMany;
 
   public Refusals() {
@@ -37,7 +40,12 @@ public final class Refusals {
   }
 
   public synchronized boolean has(String id) {
-    return reasons.containsKey(id);
+    return reasons.containsKey(id) || leftOut.contains(id);
+  }
+
+  /** Has an id left alone as the operator wishes. That is no refusal, and has no limit. */
+  public synchronized void leaveOut(String id) {
+    leftOut.add(id);
   }
 
   public synchronized void add(String id, String why) {

@@ -25,6 +25,7 @@ import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.ActorSystem;
 
 /**
@@ -43,6 +44,7 @@ public final class StoreDestination implements Destination {
   private final long source;
   private final boolean isImport;
   private final ChangedBytes changed;
+  private final ErasedEntities erased;
   private final boolean comparesBytes;
 
   /**
@@ -56,7 +58,9 @@ public final class StoreDestination implements Destination {
       Shards shards,
       String journal,
       String stateStore,
-      boolean comparesBytes) {
+      boolean comparesBytes,
+      ErasedEntities erased) {
+    this.erased = erased;
     this.run = run;
     this.store = new StoreRecords(shards);
     this.objects = new StoredObjects(system);
@@ -70,7 +74,7 @@ public final class StoreDestination implements Destination {
 
   /** Returns sentences that say what the checks have found, and what no copy can change. */
   public List<String> warnings() {
-    return changed.warnings();
+    return Stream.concat(changed.warnings().stream(), erased.warnings().stream()).toList();
   }
 
   public StoreRecords records() {
@@ -84,6 +88,9 @@ public final class StoreDestination implements Destination {
 
   @Override
   public long check(Entity entity) {
+    if (erased.leavesOut(entity)) {
+      return 0;
+    }
     StagedId.Builder staged = entity.staged();
     boolean asks =
         staged.hasHistory() || staged.getSnapshotsCount() > 0 || staged.getIsJournalRead();

@@ -50,7 +50,13 @@ public record StoreRecords(Shards shards) {
   public Done describe(String id) {
     Reply reply =
         Blocking.await(
-            shards.of(id).newest(ReadNewest.newBuilder().setPersistenceId(id).setIsForCopy(true)));
+            shards
+                .of(id)
+                .newest(
+                    ReadNewest.newBuilder()
+                        .setPersistenceId(id)
+                        .setIsForCopy(true)
+                        .setAsksForErasures(true)));
     return reply.getDone().toBuilder().setNewest(Results.newest(reply)).build();
   }
 

@@ -56,12 +56,18 @@ final class FrozenShard {
     CutPage.Builder page = CutPage.newBuilder();
     if (request.hasFrom()) {
       RecordPage records = new RecordPage(keys, this, page);
-      if (!request.hasBase()) {
+      DecisionPage decisions = new DecisionPage(keys, this, records, request);
+      if (DecisionPage.includes(request.getFrom().getSection())) {
+        decisions.addAll();
+      } else if (!request.hasBase()) {
         records.addAll(request.getFrom());
       } else {
         long generation = request.getBase().getGeneration();
         new ChangePage(keys, this, records, generation, baseOffset.orElseThrow())
             .addAll(request.getFrom());
+      }
+      if (request.getWithDecisions() && !page.hasNext()) {
+        decisions.next().ifPresent(page::setNext);
       }
     }
     for (EntityKey wanted : request.getReceiptsList()) {

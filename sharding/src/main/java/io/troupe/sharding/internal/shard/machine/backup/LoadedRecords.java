@@ -24,6 +24,7 @@ import io.troupe.sharding.internal.shard.machine.rows.ShardRows;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import io.troupe.sharding.internal.shard.machine.views.LeftOutDecisions;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -44,6 +45,7 @@ public final class LoadedRecords {
   private final DeletedEventsPurge purge;
   private final Streams streams;
   private final ShardRows rows;
+  private final LeftOutDecisions leftOut;
 
   public LoadedRecords(
       ShardKeys keys,
@@ -55,7 +57,9 @@ public final class LoadedRecords {
       StateIndex stateIndex,
       DeletedEventsPurge purge,
       Streams streams,
-      ShardRows rows) {
+      ShardRows rows,
+      LeftOutDecisions leftOut) {
+    this.leftOut = leftOut;
     this.keys = keys;
     this.overlay = overlay;
     this.counters = counters;
@@ -80,6 +84,8 @@ public final class LoadedRecords {
       case RECEIPT -> rows.load(record.getReceipt());
       case DELIVERY -> rows.load(record.getDelivery());
       case ENDED_DELIVERIES -> rows.load(record.getEndedDeliveries());
+      case LEFT_OUT ->
+          leftOut.set(record.getLeftOut().getPersistenceId(), record.getLeftOut().getViewsList());
       case ERASED, BODY_NOT_SET ->
           throw new IllegalStateException(
               "a record of a later release of Troupe: upgrade this node");

@@ -55,7 +55,7 @@ final class RecordPage {
           case REMEMBERED -> addEach(from, keys.allRemembered(), this::addRemembered);
           case RECEIPTS -> addEach(from, rowKeys.allReceipts(), this::addReceipt);
           case DELIVERIES -> addEach(from, rowKeys.allDeliveries(), this::addDelivery);
-          case UNRECOGNIZED ->
+          case LEFT_OUT, ERASED, UNRECOGNIZED ->
               throw new IllegalArgumentException(
                   "a query of a later release of Troupe: upgrade this node");
         };
@@ -87,7 +87,7 @@ final class RecordPage {
   }
 
   /** Does what {@link #addEntries} does, for entries that give one record at most. */
-  private boolean addEach(CutCursor from, byte[] prefix, Consumer<Entry> add) {
+  boolean addEach(CutCursor from, byte[] prefix, Consumer<Entry> add) {
     return addEntries(
         from,
         prefix,

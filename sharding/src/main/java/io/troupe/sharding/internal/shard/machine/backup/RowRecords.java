@@ -39,7 +39,9 @@ public final class RowRecords {
 
   /** Returns whether a record needs format 7 of backups, version 6 of exports, and level 7. */
   public static boolean needsLevel7(BackupRecord record) {
-    return Seeds.isSorted(record.getDelivery().getSeed());
+    return Seeds.isSorted(record.getDelivery().getSeed())
+        || record.hasLeftOut()
+        || record.getErased().getGeneration() > 0;
   }
 
   /** Returns whether a shard can store a record. Any record that is not of rows passes. */

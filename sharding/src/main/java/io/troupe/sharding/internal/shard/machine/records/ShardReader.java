@@ -132,7 +132,8 @@ public final class ShardReader {
     if (query.getIsForCopy()) {
       done.setDeletedTo(stream.getDeletedTo())
           .setCopiedFrom(stream.getCopiedFrom())
-          .setWasErased(events.erasedNumber(id).isPresent());
+          .setWasErased(events.erasedNumber(id).isPresent())
+          .setHasNoErasedIds(query.getAsksForErasures() && !events.hasErasedIds());
     }
     return Reply.newBuilder().setDone(done).build();
   }

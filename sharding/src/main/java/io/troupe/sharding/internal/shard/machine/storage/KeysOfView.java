@@ -1,5 +1,6 @@
 package io.troupe.sharding.internal.shard.machine.storage;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -12,6 +13,12 @@ public record KeysOfView(ShardKeys shard, int number) {
   /** The KeptViews of a shard; there are none before its first view. */
   public static byte[] keptViews(ShardKeys shard) {
     return shard.of('V', 0).array();
+  }
+
+  /** The LeftOutOf of a persistence id. */
+  public static byte[] leftOut(ShardKeys shard, String persistenceId) {
+    byte[] id = persistenceId.getBytes(StandardCharsets.UTF_8);
+    return shard.of('O', id.length).put(id).array();
   }
 
   /** The Serialized value of a row. */

@@ -172,7 +172,10 @@ public record ShardKeys(int shard) {
     return ofText('d', persistenceId);
   }
 
-  /** Returns the persistence id that a {@link #state} or {@link #stream} key stands for. */
+  /**
+   * Returns the persistence id that a {@link #state}, {@link #stream} or {@link KeysOfView#leftOut}
+   * key stands for.
+   */
   public static String idInState(byte[] key) {
     return new String(key, PREFIX_BYTES, key.length - PREFIX_BYTES, UTF_8);
   }
@@ -291,6 +294,11 @@ public record ShardKeys(int shard) {
   public byte[] erasedId(String persistenceId) {
     byte[] hash = IdHashes.of(persistenceId).toByteArray();
     return of('z', hash.length).put(hash).array();
+  }
+
+  /** Returns the hash in an {@link #erasedId} key. */
+  public static byte[] hashInErasedId(byte[] key) {
+    return Arrays.copyOfRange(key, PREFIX_BYTES, key.length);
   }
 
   /** The Uploads that are not complete. */

@@ -24,6 +24,7 @@ import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.KeysOfView;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -50,13 +51,16 @@ public final class ShardViews {
   private final Digest digest;
   private final Streams streams;
   private final EntityList entities;
+  private final LeftOutDecisions decisions;
   private final List<StoredView> views = new ArrayList<>();
   private final Overlay.Entry stored;
   private int lastNumber;
   private long lastMark;
   private boolean hasNewWork;
 
-  public ShardViews(ShardKeys keys, Overlay overlay, Digest digest, Streams streams) {
+  public ShardViews(
+      ShardKeys keys, Overlay overlay, Digest digest, Streams streams, LeftOutDecisions decisions) {
+    this.decisions = decisions;
     this.keys = keys;
     this.overlay = overlay;
     this.digest = digest;
@@ -80,6 +84,7 @@ public final class ShardViews {
   public void read() {
     KeptViews kept =
         overlay.get(stored.key(), KeptViews.parser()).orElse(KeptViews.getDefaultInstance());
+    decisions.read();
     views.clear();
     kept.getViewsList()
         .forEach(view -> views.add(new StoredView(view, keys, overlay, digest, streams)));
@@ -136,7 +141,7 @@ public final class ShardViews {
         id,
         view ->
             rowsFor(view, rows)
-                .ifPresentOrElse(own -> view.replace(id, own.getRowsList()), () -> mark(view, id)));
+                .ifPresentOrElse(own -> replace(view, id, own), () -> mark(view, id)));
   }
 
   private static Optional<RowsOfView> rowsFor(StoredView view, List<RowsOfView> rows) {
@@ -163,12 +168,28 @@ public final class ShardViews {
   }
 
   private void mark(StoredView view, String id) {
-    view.mark(EntityList.idIn(id), ++lastMark);
+    mark(view, EntityList.idIn(id));
     hasNewWork = true;
+  }
+
+  private void mark(StoredView view, byte[] entityId) {
+    view.mark(entityId, ++lastMark);
+    if (!decisions.isEmpty()) {
+      String id = view.record.getType() + "|" + new String(entityId, StandardCharsets.UTF_8);
+      if (decisions.has(id, view.record.getName())) {
+        view.leaveOut(id);
+      }
+    }
+  }
+
+  private void replace(StoredView view, String id, RowsOfView rows) {
+    view.replace(id, rows.getRowsList());
+    decisions.end(id, view.record.getName());
   }
 
   /** Removes an id from all views, also from those that are being dropped. */
   public void erase(String id) {
+    decisions.erase(id);
     for (StoredView view : views) {
       if (isOfType(id, view)) {
         change(view, it -> it.erase(id));
@@ -230,7 +251,7 @@ public final class ShardViews {
     Listing.Builder next =
         entities.read(view.record.getType(), view.record.getNextId(), overlay.limit(MARKS_IN_STEP));
     for (KeyedValue entity : next.getRowsList()) {
-      view.mark(entity.getKey().toByteArray(), ++lastMark);
+      mark(view, entity.getKey().toByteArray());
     }
     if (next.hasCompleteTo()) {
       view.record.setNextId(ViewKeys.after(next.getCompleteTo()));
@@ -273,22 +294,27 @@ public final class ShardViews {
             long mark = view.markOf(id);
             if (mark > 0 && mark <= rebuild.getLastMark()) {
               rowsFor(view, entity.getViewsList())
-                  .ifPresent(rows -> rebuild(view, id, rows, rebuild.getNamesLongIds()));
+                  .ifPresent(rows -> rebuild(view, id, rows, rebuild));
             }
           });
     }
     return Replies.DONE;
   }
 
-  private void rebuild(StoredView view, String id, RowsOfView rows, boolean namesLongIds) {
+  private void rebuild(StoredView view, String id, RowsOfView rows, RebuildRows command) {
     if (!entities.exists(id)) {
       view.replace(id, List.of());
     } else if (rows.getIsLeftOut()) {
       view.leaveOut(id);
     } else if (rows.getFailure().isEmpty()) {
-      view.replace(id, rows.getRowsList());
-    } else if (namesLongIds || id.length() <= RowLimits.MAX_NAME_BYTES) {
+      replace(view, id, rows);
+    } else if (command.getNamesLongIds() || id.length() <= RowLimits.MAX_NAME_BYTES) {
       view.noteFailure(id, rows.getFailure());
+    }
+    if (command.getKeepsLeftOut()
+        && view.isLeftOut(EntityList.idIn(id))
+        && ByteString.copyFromUtf8(id).size() <= RowLimits.MAX_NAME_BYTES) {
+      decisions.add(id, view.record.getName());
     }
   }
 

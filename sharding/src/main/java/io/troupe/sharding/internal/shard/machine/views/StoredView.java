@@ -120,7 +120,7 @@ final class StoredView {
         : overlay.get(keys.mark(id)).map(ByteBuffer::getLong).orElse(0L);
   }
 
-  private boolean isLeftOut(byte[] id) {
+  boolean isLeftOut(byte[] id) {
     return record.getLeftOut() > 0
         && overlay.get(keys.mark(id)).filter(StoredView::leavesOut).isPresent();
   }

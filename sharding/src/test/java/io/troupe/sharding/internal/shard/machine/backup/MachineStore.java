@@ -20,6 +20,7 @@ import io.troupe.sharding.internal.backup.format.NewestChain;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.backup.restore.ChainReader;
 import io.troupe.sharding.internal.backup.restore.Destination;
+import io.troupe.sharding.internal.backup.restore.LaterErasures;
 import io.troupe.sharding.internal.backup.restore.Restore;
 import io.troupe.sharding.internal.backup.saved.SavedEntities;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
@@ -272,7 +273,7 @@ final class MachineStore implements Destination, AutoCloseable {
       throws IOException {
     Map<String, T> all = new TreeMap<>();
     try (SavedEntities saved = new SavedEntities(new ScratchSpace(scratch), new SampleOrder(0))) {
-      ChainReader.of(new Catalog(target), backup, step -> {})
+      ChainReader.of(new Catalog(target), backup, LaterErasures.NONE, step -> {})
           .readInto((id, record, isOfFullBackup) -> saved.add(record));
       saved.drain(entity -> assertThat(all.put(entity.id(), value.apply(entity))).isNull());
     } catch (InterruptedException e) {

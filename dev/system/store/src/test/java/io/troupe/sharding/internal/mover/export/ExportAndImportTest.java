@@ -84,6 +84,27 @@ class ExportAndImportTest {
   }
 
   @Test
+  void an_import_says_that_it_brings_erased_entities_back_and_can_leave_them_out()
+      throws IOException {
+    Path in = golden("Erased");
+    done(store.admin().importFrom(in, UNSEEN));
+    for (String id : List.of("änna", "kept")) {
+      assertThat(await(store.admin().erase("Erased", id, UNSEEN)))
+          .isInstanceOf(AdminResult.Done.class);
+    }
+
+    Copied without = done(store.admin().withoutErased().importFrom(in, UNSEEN));
+    assertThat(without.warnings()).singleElement().asString().contains("are left out: 2");
+    assertThat(without.events() + without.snapshots() + without.states()).isZero();
+    assertThat(store.highest(JOURNAL, "Erased|änna")).isZero();
+
+    assertThat(done(store.admin().importFrom(in, UNSEEN)).warnings())
+        .singleElement()
+        .asString()
+        .contains("are back: 2", "Erased|kept");
+  }
+
+  @Test
   void entities_go_on_from_their_imported_numbers_and_revisions() throws IOException {
     done(store.admin().importFrom(golden("Next"), UNSEEN));
 
