@@ -11,7 +11,7 @@ import scala.Option;
  * TLS between nodes whose certificates are renewed while they run. Name this class in {@code
  * pekko.remote.artery.ssl.ssl-engine-provider}. It has the settings of Pekko's {@code
  * config-ssl-engine}, and each new connection uses the key store and the trust store as they are
- * then. Stores that cannot be used leave the old ones in use. Thread-safe.
+ * then. Stores with which the node cannot connect to itself leave the old ones in use. Thread-safe.
  */
 public final class ReloadingSSLEngineProvider implements SSLEngineProvider {
   private final ReloadedEngines engines;

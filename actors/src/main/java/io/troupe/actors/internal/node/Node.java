@@ -14,7 +14,6 @@ import io.troupe.actors.internal.pekko.NodeContract;
 import io.troupe.actors.internal.transport.MetNode;
 import io.troupe.actors.internal.transport.direct.DirectPort;
 import io.troupe.actors.internal.transport.direct.DirectSettings;
-import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Contact;
@@ -29,6 +28,7 @@ import io.troupe.actors.spi.RealTime;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.actors.spi.SurroundingsSetup;
+import io.troupe.actors.spi.TlsPorts;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import java.nio.file.Path;
@@ -286,7 +286,7 @@ public final class Node implements ReplicaHost, Extension {
     return new Connections(
         met.values().stream().flatMap(peer -> peer.blockedPort().stream()).toList(),
         node.direct().map(DirectPort::failedHandshakes).orElse(Map.of()),
-        node.certificate().flatMap(OwnCertificate::firstToExpire));
+        TlsPorts.get(system).states());
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.DebuggedClock;
 import io.troupe.actors.internal.common.TroupeDispatcher;
 import io.troupe.actors.internal.group.replica.ReplicaIncarnations;
+import io.troupe.actors.internal.pekko.ArteryShutdown;
 import io.troupe.actors.internal.pekko.ArteryStreams;
 import io.troupe.actors.internal.pekko.SerializationCheck;
 import io.troupe.actors.internal.transport.ArteryReconnection;
@@ -166,8 +167,12 @@ final class NodeStart {
     onEnd(system, journal::close);
     PaxosStart paxos =
         new PaxosStart(self, settings, journal, surroundings, actor, requests, careFor);
-    Optional<OwnCertificate> certificate =
-        system.address().hasGlobalScope() ? OwnCertificate.of(system) : Optional.empty();
+    if (system.address().hasGlobalScope()) {
+      OwnCertificate.watch(system);
+    }
+    if (artery.isPresent()) {
+      ArteryShutdown.bound(system.classicSystem());
+    }
     return new RunningNode(
         self,
         isGuest,
@@ -178,7 +183,6 @@ final class NodeStart {
         support,
         level,
         port,
-        certificate,
         witness,
         duplicates,
         new ReplicaIncarnations(incarnation));

@@ -3,7 +3,6 @@ package io.troupe.actors.internal.node;
 import io.troupe.actors.internal.group.replica.ReplicaIncarnations;
 import io.troupe.actors.internal.transport.Duplicates;
 import io.troupe.actors.internal.transport.direct.DirectPort;
-import io.troupe.actors.internal.transport.direct.OwnCertificate;
 import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.DataDirectory;
@@ -27,7 +26,6 @@ record RunningNode(
     SupportTable support,
     Compatibility compatibility,
     Optional<DirectPort> direct,
-    Optional<OwnCertificate> certificate,
     Witness witness,
     Duplicates duplicates,
     ReplicaIncarnations incarnations) {}

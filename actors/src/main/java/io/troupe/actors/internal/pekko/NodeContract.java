@@ -24,7 +24,7 @@ public final class NodeContract {
       new PekkoFeature(
           "to replace Artery's silent connections",
           NodeContract.class,
-          "ArteryStreams",
+          "ArteryShutdown ArteryStreams",
           system -> ArteryStreams.check());
 
   private NodeContract() {}

@@ -37,7 +37,9 @@ class DeletedEventsTest extends StoreSteps {
     List<Long> byTag = seen(late, world.journal(late).eventsByTag("carts", Offset.noOffset()));
     world.pass(Duration.ofMillis(100));
     mend.run();
-    world.await("a query lacks the last event", () -> byId.contains(DELETED + 1L) && byTag.contains(DELETED + 1L));
+    world.await(
+        "a query lacks the last event",
+        () -> byId.contains(DELETED + 1L) && byTag.contains(DELETED + 1L));
 
     assertThat(byId).containsExactly(DELETED + 1L);
     assertThat(byTag).containsExactly(DELETED + 1L);

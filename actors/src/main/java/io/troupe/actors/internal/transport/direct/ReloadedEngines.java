@@ -1,11 +1,14 @@
 package io.troupe.actors.internal.transport.direct;
 
+import io.troupe.actors.spi.TrialHandshake;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import javax.net.ssl.SSLException;
 import org.apache.pekko.actor.AbstractExtensionId;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;
@@ -13,10 +16,14 @@ import org.apache.pekko.actor.Extension;
 import org.apache.pekko.remote.artery.tcp.ConfigSSLEngineProvider;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProvider;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Pekko's provider of TLS for key stores, made anew whenever the stores change. Thread-safe. */
+/**
+ * Pekko's provider of TLS for key stores, made anew whenever the stores change and work (I114).
+ * Thread-safe.
+ */
 public final class ReloadedEngines implements Extension {
   private static final AbstractExtensionId<ReloadedEngines> ID =
       new AbstractExtensionId<>() {
@@ -33,6 +40,7 @@ public final class ReloadedEngines implements Extension {
   private List<ByteString> lastRead = List.of();
   private SSLEngineProvider engines;
   private boolean hasLoaded;
+  private @Nullable String whyUnusable;
 
   private ReloadedEngines(ActorSystem system) {
     this.system = system;
@@ -55,24 +63,67 @@ public final class ReloadedEngines implements Extension {
     return engines;
   }
 
+  /**
+   * Returns why the files cannot be used; empty if they are in use and work. Tries them again, as a
+   * certificate may have become valid.
+   */
+  synchronized Optional<String> whyUnusable() {
+    if (whyUnusable != null) {
+      lastRead = List.of();
+    }
+    current();
+    return Optional.ofNullable(whyUnusable);
+  }
+
   private void load() {
-    try {
-      if (hasLoaded) {
-        TlsCheck.checkStores(system.settings().config());
-      }
-      SSLEngineProvider next = new ConfigSSLEngineProvider(system);
+    SSLEngineProvider next = new ConfigSSLEngineProvider(system);
+    if (!hasLoaded) {
       next.createServerSSLEngine("", 0).closeOutbound(); // Pekko reads the files at the first use
       engines = next;
-      if (hasLoaded) {
-        LOG.info("New connections between nodes use the renewed key store and trust store");
-      }
       hasLoaded = true;
-    } catch (RuntimeException unusable) {
-      if (!hasLoaded) {
-        throw unusable;
-      }
-      LOG.warn("This node keeps its old certificates: {}", unusable.getMessage());
+      whyUnusable = whyNotReadable().orElse(null);
+      return;
     }
+    String before = whyUnusable;
+    whyUnusable = whyNotReadable().or(() -> whyWorse(next)).orElse(null);
+    if (whyUnusable == null) {
+      engines = next;
+      LOG.info("The renewed key store and trust store for connections between nodes are accepted");
+    } else if (!whyUnusable.equals(before)) {
+      LOG.warn("This node keeps its old certificates: {}", whyUnusable);
+    }
+  }
+
+  private Optional<String> whyNotReadable() {
+    try {
+      return TlsCheck.checkStores(system.settings().config());
+    } catch (RuntimeException unreadable) {
+      return Optional.of(String.valueOf(unreadable.getMessage()));
+    }
+  }
+
+  /**
+   * The node connects to itself, and so tries both sides of the stores. A node need not trust its
+   * own certificate, so a failure counts only where the stores in use succeed.
+   */
+  private Optional<String> whyWorse(SSLEngineProvider next) {
+    String host =
+        ((ExtendedActorSystem) system).provider().getDefaultAddress().getHost().orElse("");
+    try {
+      return failureOf(next, host)
+          .filter(failure -> failureOf(engines, host).isEmpty())
+          .map(
+              failure ->
+                  "no handshake succeeds with the key store and the trust store of %s*: %s"
+                      .formatted(TlsCheck.SECTION, Tls.describe(failure)));
+    } catch (RuntimeException unusable) {
+      return Optional.of(String.valueOf(unusable.getMessage()));
+    }
+  }
+
+  private static Optional<SSLException> failureOf(SSLEngineProvider stores, String host) {
+    return TrialHandshake.failureOf(
+        stores.createClientSSLEngine(host, 0), stores.createServerSSLEngine(host, 0));
   }
 
   private ByteString bytesOf(String store) {

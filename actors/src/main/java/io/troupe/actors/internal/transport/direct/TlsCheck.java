@@ -2,6 +2,7 @@ package io.troupe.actors.internal.transport.direct;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.TroupeConfigurationException;
+import io.troupe.actors.spi.TrialHandshake;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -11,11 +12,13 @@ import java.security.KeyStore;
 import java.security.UnrecoverableKeyException;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.remote.artery.tcp.ConfigSSLEngineProvider;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
+import org.slf4j.LoggerFactory;
 
 /**
  * Loads the keys of TLS when a node starts. Artery does so with its first connection, and then only
@@ -41,9 +44,8 @@ public final class TlsCheck {
     if (!Tls.isOn(config)) {
       return;
     }
-    if (WITH_STORES.contains(config.getString(Tls.PROVIDER))
-        && system.settings().setup().get(SSLEngineProviderSetup.class).isEmpty()) {
-      checkStores(config);
+    if (usesStores(system)) {
+      checkStores(config).ifPresent(LoggerFactory.getLogger(TlsCheck.class)::error);
     }
     try {
       Tls.of((ExtendedActorSystem) Adapter.toClassic(system))
@@ -59,9 +61,22 @@ public final class TlsCheck {
     }
   }
 
-  static void checkStores(Config config) {
+  /** Returns whether the provider of TLS reads Pekko's key store and trust store. */
+  static boolean usesStores(ActorSystem<?> system) {
+    return WITH_STORES.contains(system.settings().config().getString(Tls.PROVIDER))
+        && system.settings().setup().get(SSLEngineProviderSetup.class).isEmpty();
+  }
+
+  /** Throws unless both stores open. Returns why the trust store is of no use all the same. */
+  static Optional<String> checkStores(Config config) {
     requireKey(config, load(config, "key-store"));
-    KeyStore unused = load(config, "trust-store");
+    String setting = SECTION + "trust-store = " + config.getString(SECTION + "trust-store");
+    try {
+      return TrialHandshake.whyTrustsNobody(load(config, "trust-store"))
+          .map(why -> setting + ": " + why);
+    } catch (GeneralSecurityException unreadable) {
+      throw new TroupeConfigurationException(setting + " cannot be read", unreadable);
+    }
   }
 
   private static KeyStore load(Config config, String name) {

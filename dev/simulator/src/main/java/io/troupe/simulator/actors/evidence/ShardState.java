@@ -28,7 +28,8 @@ import java.util.Optional;
 record ShardState(int shard, NavigableMap<byte[], byte[]> entries) {
   /**
    * The kinds of key that give no record of their own: events, which their stream gives; indexes,
-   * counts and views, which a restore makes anew; and what concerns only this cluster. The entities that are left out of views are not compared.
+   * counts and views, which a restore makes anew; and what concerns only this cluster. The entities
+   * that are left out of views are not compared.
    */
   private static final String WITHOUT_RECORD = "e" + "ABCDEMNPVXijknopt" + "HLOQTUabcfghlmuvwxyz";
 

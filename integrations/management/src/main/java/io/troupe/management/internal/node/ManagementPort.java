@@ -2,6 +2,7 @@ package io.troupe.management.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.SurroundingsSetup;
+import io.troupe.actors.spi.TlsPorts;
 import io.troupe.management.internal.audit.AuditedRequests;
 import io.troupe.management.internal.security.Endpoints;
 import io.troupe.management.internal.security.Guard;
@@ -195,6 +196,9 @@ public final class ManagementPort {
             && Stream.of("port", "bind-port")
                 .noneMatch(
                     key -> ManagementSettings.isSetByApplication(section.config(), HTTP + key));
+    if (tls != null) {
+      TlsPorts.get(system).watch("management port", tls::state);
+    }
     InetSocketAddress anyPort = new InetSocketAddress(address.getAddress(), 0);
     return bind(mayTakeAnyPort && isTaken(address) ? anyPort : address, handler)
         .exceptionallyCompose(

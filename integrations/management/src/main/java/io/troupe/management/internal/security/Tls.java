@@ -1,5 +1,7 @@
 package io.troupe.management.internal.security;
 
+import io.troupe.actors.spi.TlsPorts;
+import io.troupe.actors.spi.TrialHandshake;
 import io.troupe.persistence.internal.settings.Section;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -14,8 +18,10 @@ import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import org.apache.pekko.util.ByteString;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -32,19 +38,27 @@ public final class Tls {
   private final boolean asksForCertificates;
 
   private List<ByteString> lastRead;
-  private SSLContext context;
+  private Loaded inUse;
+  private @Nullable String whyUnusable;
 
-  private Tls(Section section, List<ByteString> stores, SSLContext context) {
+  /**
+   * @param whyNoClients why the trust store is of no use
+   */
+  private record Loaded(
+      SSLContext context, List<X509Certificate> chain, Optional<String> whyNoClients) {}
+
+  private Tls(Section section, List<ByteString> stores, Loaded first) {
     this.section = section;
     this.asksForCertificates = section.file("tls.trust-store").isPresent();
     this.lastRead = stores;
-    this.context = context;
+    this.inUse = first;
+    this.whyUnusable = first.whyNoClients().orElse(null);
   }
 
   /** Loads the stores; empty if no key store is configured. */
   public static Optional<Tls> read(Section section) {
     List<ByteString> stores = bytesOfStores(section);
-    return loadContext(section).map(context -> new Tls(section, stores, context));
+    return loadContext(section).map(first -> new Tls(section, stores, first));
   }
 
   /**
@@ -55,14 +69,66 @@ public final class Tls {
     List<ByteString> stores = bytesOfStores(section);
     if (!stores.equals(lastRead)) {
       lastRead = stores;
-      try {
-        context = loadContext(section).orElseThrow();
-        LOG.info("The management port uses its renewed key store and trust store");
-      } catch (RuntimeException e) {
-        LOG.warn("The management port keeps its old certificates: {}", e.getMessage());
-      }
+      renew();
     }
-    return context;
+    return inUse.context();
+  }
+
+  /** Reads the files. Tries unusable ones again, as a certificate may have become valid. */
+  public synchronized TlsPorts.State state() {
+    if (whyUnusable != null) {
+      lastRead = List.of();
+    }
+    context();
+    return new TlsPorts.State(inUse.chain(), Optional.ofNullable(whyUnusable));
+  }
+
+  private void renew() {
+    String before = whyUnusable;
+    try {
+      Loaded next = loadContext(section).orElseThrow();
+      whyUnusable = next.whyNoClients().or(() -> whyNoHandshake(next)).orElse(null);
+      if (whyUnusable == null) {
+        inUse = next;
+        LOG.info("The management port uses its renewed key store and trust store");
+      }
+    } catch (RuntimeException e) {
+      whyUnusable = String.valueOf(e.getMessage());
+    }
+    if (whyUnusable != null && !whyUnusable.equals(before)) {
+      LOG.warn("The management port keeps its old certificates: {}", whyUnusable);
+    }
+  }
+
+  /**
+   * The port does not know whom its clients trust, so the trial's client trusts the port's chain.
+   */
+  private Optional<String> whyNoHandshake(Loaded next) {
+    String failure = "no handshake succeeds with " + section.pathOf("tls.key-store") + ": ";
+    try {
+      KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
+      trusted.load(null, null);
+      for (X509Certificate certificate : next.chain()) {
+        trusted.setCertificateEntry("own-" + trusted.size(), certificate);
+      }
+      next.chain().get(0).checkValidity();
+      SSLContext client = SSLContext.getInstance("TLS");
+      client.init(null, trustManagersOf(trusted), null);
+      SSLEngine caller = client.createSSLEngine();
+      caller.setUseClientMode(true);
+      return TrialHandshake.failureOf(caller, serverOf(next.context()))
+          .map(why -> failure + why.getMessage());
+    } catch (IOException | GeneralSecurityException invalid) {
+      return Optional.of(
+          failure + "its certificate is not valid now (" + invalid.getMessage() + ")");
+    }
+  }
+
+  private static TrustManager[] trustManagersOf(KeyStore trusted) throws GeneralSecurityException {
+    TrustManagerFactory others =
+        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+    others.init(trusted);
+    return others.getTrustManagers();
   }
 
   /** Compares bytes, as a renewed file may have the time and the size of the old one. */
@@ -81,7 +147,7 @@ public final class Tls {
     }
   }
 
-  private static Optional<SSLContext> loadContext(Section section) {
+  private static Optional<Loaded> loadContext(Section section) {
     Optional<KeyStore> keys = load(section, "tls.key-store");
     Optional<KeyStore> trusted = load(section, "tls.trust-store");
     if (keys.isEmpty() && trusted.isPresent()) {
@@ -100,29 +166,38 @@ public final class Tls {
   }
 
   public SSLEngine newEngine() {
-    SSLEngine engine = context().createSSLEngine();
+    return serverOf(context());
+  }
+
+  private SSLEngine serverOf(SSLContext stores) {
+    SSLEngine engine = stores.createSSLEngine();
     engine.setUseClientMode(false);
     engine.setWantClientAuth(asksForCertificates);
     return engine;
   }
 
-  private static SSLContext newContext(Section section, KeyStore keys, Optional<KeyStore> trusted)
+  private static Loaded newContext(Section section, KeyStore keys, Optional<KeyStore> trusted)
       throws GeneralSecurityException {
-    boolean hasKey = false;
+    List<X509Certificate> chain = new ArrayList<>();
     for (String alias : Collections.list(keys.aliases())) {
-      hasKey |= keys.isKeyEntry(alias);
+      if (keys.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class)) {
+        Stream.of(keys.getCertificateChain(alias))
+            .map(X509Certificate.class::cast)
+            .forEach(chain::add);
+      }
     }
-    if (!hasKey) {
+    if (chain.isEmpty()) {
       throw section.invalid("tls.key-store", "it has no private key");
     }
     KeyManagerFactory own = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
     own.init(keys, section.text("tls.key-store-password").toCharArray());
-    TrustManagerFactory others =
-        TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-    others.init(trusted.orElse(keys));
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(own.getKeyManagers(), others.getTrustManagers(), null);
-    return context;
+    context.init(own.getKeyManagers(), trustManagersOf(trusted.orElse(keys)), null);
+    return new Loaded(
+        context,
+        List.copyOf(chain),
+        TrialHandshake.whyTrustsNobody(trusted.orElse(keys))
+            .map(why -> section.pathOf("tls.trust-store") + ": " + why));
   }
 
   private static Optional<KeyStore> load(Section section, String key) {

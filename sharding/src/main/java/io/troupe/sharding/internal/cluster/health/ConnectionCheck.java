@@ -1,6 +1,7 @@
 package io.troupe.sharding.internal.cluster.health;
 
 import io.troupe.actors.spi.Connections;
+import io.troupe.actors.spi.TlsPorts;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.common.FindingCode;
 import io.troupe.sharding.ring.Finding;
@@ -44,18 +45,36 @@ final class ConnectionCheck {
                         "the TLS handshake with the node at %s fails: %s".formatted(address, why),
                         "check the certificates, their host names and the trust stores of both"
                             + " nodes")));
-    connections.certificate().flatMap(it -> ofCertificate(self, it, now)).ifPresent(findings::add);
+    connections
+        .tls()
+        .forEach(
+            (port, tls) -> {
+              String user =
+                  port.equals(TlsPorts.BETWEEN_NODES)
+                      ? "node " + self
+                      : "the " + port + " of node " + self;
+              tls.firstToExpire()
+                  .flatMap(it -> ofCertificate(user, it, now))
+                  .ifPresent(findings::add);
+              tls.whyUnusable().map(why -> unusable(user, why)).ifPresent(findings::add);
+            });
     return findings;
   }
 
+  private static Finding unusable(String user, String why) {
+    return FindingCode.CERTIFICATE_UNUSABLE.of(
+        user + " keeps its old certificates, if it has any, as its files cannot work: " + why,
+        "correct the files, and do not restart the node before that");
+  }
+
   private static Optional<Finding> ofCertificate(
-      NodeId self, X509Certificate certificate, Instant now) {
+      String user, X509Certificate certificate, Instant now) {
     Instant end = certificate.getNotAfter().toInstant();
     Duration left = Duration.between(now, end);
     Duration whole = Duration.between(certificate.getNotBefore().toInstant(), end);
     String which =
-        "the certificate %s that node %s uses"
-            .formatted(certificate.getSubjectX500Principal().getName(), self);
+        "the certificate %s that %s uses"
+            .formatted(certificate.getSubjectX500Principal().getName(), user);
     if (left.isNegative()) {
       return Optional.of(
           FindingCode.CERTIFICATE_EXPIRED.of(

@@ -189,7 +189,9 @@ final class CallSteps implements CallAttempt.Steps {
 
   /** Returns the text of a failure. An outage of the other system needs no stack trace. */
   private String logged(Throwable thrown) {
-    if (!(thrown instanceof IOException || thrown instanceof TimeoutException || thrown instanceof CancellationException)) {
+    if (!(thrown instanceof IOException
+        || thrown instanceof TimeoutException
+        || thrown instanceof CancellationException)) {
       traces.log(call.getCall().getKind(), thrown);
     }
     return textOf(thrown);
