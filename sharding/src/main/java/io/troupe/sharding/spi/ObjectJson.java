@@ -2,6 +2,8 @@ package io.troupe.sharding.spi;
 
 import io.troupe.sharding.internal.common.json.HiddenFields;
 import io.troupe.sharding.internal.common.json.JsonForms;
+import io.troupe.sharding.internal.common.json.JsonText;
+import io.troupe.sharding.internal.common.json.LinkedJackson;
 import java.io.IOException;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -22,13 +24,27 @@ public final class ObjectJson {
     return HiddenFields.areIn(value);
   }
 
-  /**
-   * Returns the fields of an object as JSON, for a class without a {@code toString}. Needs Jackson.
-   *
-   * @throws IOException if the fields cannot be written
-   */
-  public static String ofFields(Object value) throws IOException {
-    return JsonForms.ofFields(value);
+  /** Shows objects whose classes have no {@code toString}. Thread-safe. */
+  public static final class Fields {
+    private final LinkedJackson writer;
+
+    /**
+     * @param jackson a class loader that has jackson-databind
+     */
+    public Fields(ClassLoader jackson) {
+      this.writer = LinkedJackson.ofFields(jackson);
+    }
+
+    /**
+     * Returns the fields of an object as JSON, without calling its getters.
+     *
+     * @throws IOException if the fields cannot be written
+     */
+    public String of(Object value) throws IOException {
+      JsonText out = new JsonText(Integer.MAX_VALUE);
+      writer.write(value, out);
+      return out.toString();
+    }
   }
 
   /**

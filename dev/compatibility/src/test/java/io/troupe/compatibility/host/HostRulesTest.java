@@ -183,6 +183,7 @@ class HostRulesTest {
             "ComparedFields",
             "HiddenFields",
             "JacksonJson",
+            "LinkedJackson",
             "NodeExtension",
             "NodeModules",
             "OpenTelemetryAgent",

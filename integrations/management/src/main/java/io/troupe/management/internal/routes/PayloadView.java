@@ -28,6 +28,9 @@ record PayloadView(
     @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String jsonProblem) {
   static final int MAX_CHARACTERS = 16 << 10;
 
+  private static final ObjectJson.Fields FIELDS =
+      new ObjectJson.Fields(PayloadView.class.getClassLoader());
+
   /** Runs the application's code. Whatever that throws is shown, and spoils no other value. */
   static PayloadView of(int serializerId, String manifest, int bytes, Supplier<Object> source) {
     String type = null;
@@ -66,7 +69,7 @@ record PayloadView(
   }
 
   private static String textOf(Object value) throws IOException, NoSuchMethodException {
-    return lacksToString(value) ? ObjectJson.ofFields(value) : value.toString();
+    return lacksToString(value) ? FIELDS.of(value) : value.toString();
   }
 
   private static String shortened(String text) {

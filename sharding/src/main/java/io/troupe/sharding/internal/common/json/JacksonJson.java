@@ -17,7 +17,7 @@ final class JacksonJson {
   private static final String PEKKO = "org.apache.pekko.serialization.jackson.";
 
   private final ExtendedActorSystem system;
-  private final JacksonWriter writer;
+  private final LinkedJackson writer;
 
   private JacksonJson(ExtendedActorSystem system, String binding)
       throws ReflectiveOperationException {
@@ -26,7 +26,7 @@ final class JacksonJson {
         system.dynamicAccess().classLoader().loadClass(PEKKO + "JacksonObjectMapperProvider");
     // The serializer has made its mapper already.
     this.writer =
-        new JacksonWriter(
+        LinkedJackson.of(
             provider
                 .getMethod("getOrCreate", String.class, Optional.class)
                 .invoke(

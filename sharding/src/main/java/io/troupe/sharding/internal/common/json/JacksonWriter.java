@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.ser.BasicSerializerFactory;
 import com.fasterxml.jackson.databind.ser.Serializers;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import java.io.IOException;
+import java.io.Writer;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
 import java.util.Map;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Writes JSON as a mapper of the application does, with the names of classes, and with protobuf's
- * form for messages. Jackson is optional: use this class only where it is known to be there.
+ * form for messages. Jackson is optional: use this class only through {@link LinkedJackson}.
  * Thread-safe.
  */
 final class JacksonWriter {
@@ -35,14 +36,16 @@ final class JacksonWriter {
   private final ObjectMapper naming;
   private final Map<Class<?>, Boolean> hasFixedFields = new ConcurrentHashMap<>();
 
-  /**
-   * @param mapper an {@link ObjectMapper}
-   */
-  JacksonWriter(Object mapper) {
-    this.plain = (ObjectMapper) mapper;
+  private JacksonWriter(ObjectMapper mapper) {
+    this.plain = mapper;
     this.naming = ClassNaming.addTo(plain);
     naming.setSerializerFactory(
         naming.getSerializerFactory().withAdditionalSerializers(new Messages()));
+  }
+
+  /** Returns the writer for an {@link ObjectMapper}. */
+  static JacksonWriter of(Object mapper) {
+    return new JacksonWriter((ObjectMapper) mapper);
   }
 
   /** Returns a writer of objects' fields, which calls no getter. */
@@ -59,7 +62,7 @@ final class JacksonWriter {
                     .addSerializer(Optional.class, ToStringSerializer.instance)));
   }
 
-  void write(Object value, JsonText out) throws IOException {
+  void write(Object value, Writer out) throws IOException {
     try (JsonGenerator generator =
         new ClassNamingGenerator(naming.getFactory().createGenerator(out), this::hasFixedFields)) {
       naming.writeValue(generator, value);

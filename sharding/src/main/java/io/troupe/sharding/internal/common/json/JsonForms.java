@@ -110,15 +110,4 @@ public final class JsonForms {
   private Optional<JacksonJson> writerOf(String binding) {
     return writers.computeIfAbsent(binding, it -> JacksonJson.named(system.classicSystem(), it));
   }
-
-  /** Returns the fields of an object as JSON, without calling its getters. Needs Jackson. */
-  public static String ofFields(Object value) throws IOException {
-    JsonText out = new JsonText(Integer.MAX_VALUE);
-    Fields.WRITER.write(value, out);
-    return out.toString();
-  }
-
-  private static final class Fields {
-    private static final JacksonWriter WRITER = JacksonWriter.ofFields();
-  }
 }
