@@ -16,6 +16,7 @@ import io.troupe.sharding.internal.proto.views.KeptViews;
 import io.troupe.sharding.internal.proto.views.KeyedValue;
 import io.troupe.sharding.internal.shard.client.Shards;
 import io.troupe.sharding.spi.EntityReader.Stored;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -95,9 +96,16 @@ public final class StoredViews {
   private final int level;
 
   private StoredViews(ActorSystem<?> system, int level) {
+    this(
+        new ViewReads(system, StoreNode.get(system).shards()),
+        new PayloadCodec(system.classicSystem()),
+        level);
+  }
+
+  private StoredViews(ViewReads reads, PayloadCodec codec, int level) {
+    this.reads = reads;
+    this.codec = codec;
     this.level = level;
-    this.reads = new ViewReads(system, StoreNode.get(system).shards());
-    this.codec = new PayloadCodec(system.classicSystem());
   }
 
   /**
@@ -114,6 +122,19 @@ public final class StoredViews {
     return shards == null
         ? Optional.empty()
         : Optional.of(new StoredViews(system, shards.all().get(0).level()));
+  }
+
+  /**
+   * Returns views without the shards that do not answer in time. Show {@link #silentShards} with
+   * each of their results. The stage fails if no shard answers.
+   */
+  public CompletionStage<StoredViews> ofAnsweringShards(Duration patience) {
+    return reads.ofAnsweringShards(patience).thenApply(some -> new StoredViews(some, codec, level));
+  }
+
+  /** Returns the numbers of the shards whose rows and entities are missing here, in order. */
+  public List<Integer> silentShards() {
+    return reads.silentShards();
   }
 
   /** Returns the views that any shard keeps, by name. */

@@ -15,6 +15,7 @@ import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.View;
 import io.troupe.sharding.ViewKey;
 import io.troupe.sharding.Views;
+import io.troupe.sharding.spi.EntityReader;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
@@ -26,9 +27,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
@@ -93,8 +96,12 @@ class SearchTest {
   }
 
   private static void order(String id, String text) {
+    order(node.system(), id, text);
+  }
+
+  private static void order(ActorSystem<?> system, String id, String text) {
     Waiting.get(
-        ReplicatedSharding.get(node.system())
+        ReplicatedSharding.get(system)
             .entityRefFor(ORDER, id)
             .<String>ask(replyTo -> new Write(text, replyTo), Waiting.PATIENCE));
   }
@@ -278,6 +285,71 @@ class SearchTest {
   }
 
   @Test
+  void a_summary_is_not_complete_if_there_are_too_many_deliveries_to_look_through() {
+    EntityTypeKey<Write> type = EntityTypeKey.create(Write.class, "Busy");
+    Write large = new Write("x".repeat(60_000), node.system().ignoreRef());
+    ReplicatedSharding sharding = ReplicatedSharding.get(node.system());
+    sharding.init(
+        Entity.of(type, it -> new Note(PersistenceId.of("Busy", it.getEntityId()))),
+        DurableEffects.ofEvents(type, String.class, String.class)
+            .on(
+                String.class,
+                (state, timers, out) ->
+                    IntStream.range(0, Integer.parseInt(timers))
+                        .forEach(it -> out.schedule("timer " + it, Duration.ofDays(1), large))));
+    for (String timers : List.of("12", "6")) {
+      Waiting.get(
+          sharding
+              .entityRefFor(type, "z" + timers)
+              .<String>ask(replyTo -> new Write(timers, replyTo), Waiting.PATIENCE));
+    }
+
+    assertThat(read("entities/summaries", "type", "Busy").findValuesAsText("complete"))
+        .containsExactly("false", "true");
+  }
+
+  @Test
+  void a_search_names_a_shard_that_does_not_answer_and_finds_the_rest(@TempDir Path directory) {
+    try (Rig cluster =
+        Rig.of(3, directory)
+            .settings(
+                """
+                troupe.sharding.replicas = 1
+                troupe.management.token = the-token-for-read
+                """)
+            .onStart(
+                system ->
+                    ReplicatedSharding.get(system)
+                        .init(
+                            Entity.of(
+                                ORDER, it -> new Note(PersistenceId.of("Order", it.getEntityId()))),
+                            DurableEffects.ofEvents(ORDER, String.class, String.class)
+                                .view(BY_NAME, (it, rows) -> rows.put(ViewKey.of(it), it))))
+            .start()) {
+      ActorSystem<?> asked = cluster.system("node-1");
+      List<String> ids = IntStream.range(0, 12).mapToObj(id -> "a" + id).toList();
+      ids.forEach(id -> order(asked, id, "anna"));
+      Waiting.get(Views.get(asked).whenReady(BY_NAME, now -> {}));
+      Function<String, EntityReader> readerOf =
+          id -> EntityReader.of(asked, "Order|" + id).orElseThrow();
+      List<String> lost =
+          ids.stream()
+              .filter(id -> readerOf.apply(id).nodes().get(0).toString().equals("node-3"))
+              .toList();
+      List<String> rest = ids.stream().filter(id -> !lost.contains(id)).toList();
+
+      cluster.kill("node-3");
+      JsonNode found = get(asked, "read", "search", "prefix", "a");
+
+      assertThat(found.path("silentShards").toString())
+          .as("%s", found)
+          .isEqualTo("[" + readerOf.apply(lost.get(0)).shard() + "]");
+      assertThat(idsIn(found.get("entities"))).isNotEmpty().hasSameElementsAs(rest);
+      assertThat(idsIn(found.at("/views/0/matches"))).hasSameElementsAs(rest);
+    }
+  }
+
+  @Test
   void each_of_three_nodes_finds_entities_below_level_7_and_starts_none(@TempDir Path directory) {
     AtomicInteger starts = new AtomicInteger();
     try (Rig cluster =
@@ -308,7 +380,10 @@ class SearchTest {
               Waiting.until(
                   "all leaders answer",
                   () -> get(system, "read", "search", "prefix", text),
-                  it -> it.has("entities") && !it.findValuesAsText("complete").contains("false"));
+                  it ->
+                      it.has("entities")
+                          && it.path("silentShards").isEmpty()
+                          && !it.findValuesAsText("complete").contains("false"));
           assertThat(idsIn(found.get("entities"))).hasSize(10);
         }
       }

@@ -8,6 +8,7 @@ import io.troupe.management.spi.Json;
 import io.troupe.management.spi.Router;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StoredViews;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ public final class SearchRoutes {
   private static final int MAX_VIEWS = 25;
   private static final int MAX_SUMMARIES = 100;
 
+  /** Longer than a failover, and well below the time that the dashboard waits for an answer. */
+  private static final Duration SHARD_PATIENCE = Duration.ofSeconds(5);
+
   private final ActorSystem<?> system;
   private final Store store;
   private final DataReads reads;
@@ -42,14 +46,20 @@ public final class SearchRoutes {
 
   record ViewMatches(String name, List<Match> matches, boolean more, @Nullable String problem) {}
 
-  record Found(List<Summary> entities, boolean more, List<String> types, List<ViewMatches> views) {}
+  record Found(
+      List<Summary> entities,
+      boolean more,
+      List<String> types,
+      List<ViewMatches> views,
+      List<Integer> silentShards) {}
 
   /** Has one id more than is shown, if there are more. So have {@link Rows}. */
   private record Ids(List<String> types, List<String> ids) {}
 
   private record Rows(String view, List<StoredViews.Row> rows, @Nullable String problem) {}
 
-  private record Results(Ids ids, List<Rows> views, List<Summary> summaries) {}
+  private record Results(
+      Ids ids, List<Rows> views, List<Summary> summaries, List<Integer> silentShards) {}
 
   public SearchRoutes(ActorSystem<?> system, Store store, DataReads reads, EntityReports reports) {
     this.system = system;
@@ -60,9 +70,11 @@ public final class SearchRoutes {
 
   public void addTo(Router router) {
     // Takes `?prefix=P`. Answers `{entities[], more, types[], views[{name, matches[{row, entity}],
-    // more, problem}]}`: up to 20 [entities](#summaries) whose persistence ids, or whose ids in one
+    // more, problem}], silentShards[]}`: up to 20 [entities](#summaries) whose persistence ids, or
+    // whose ids in one
     // of the `types`, begin with the prefix; and up to 20 rows of each view whose keys do.
-    // `problem` says why a view was not searched.
+    // `problem` says why a view was not searched. The `silentShards` have not answered within 5 s,
+    // and their matches are missing.
     router.get("/troupe/search", Access.DATA, this::search);
     // Takes `?type=T&prefix=P&limit=50&after=C`, as `/troupe/entities` does. Answers `{entities[],
     // next}` with up to 100 [summaries](#summaries).
@@ -91,7 +103,9 @@ public final class SearchRoutes {
     store.placed();
     return reads.runOnViews(
         "The store",
-        views -> views.list().thenCompose(kept -> search(views, kept, text)),
+        all ->
+            all.ofAnsweringShards(SHARD_PATIENCE)
+                .thenCompose(views -> views.list().thenCompose(kept -> search(views, kept, text))),
         results -> Json.ok(found(results, payloads)));
   }
 
@@ -101,7 +115,7 @@ public final class SearchRoutes {
         FewAtOnce.map(kept, view -> rowsOf(views, view, kept.indexOf(view), text));
     return types(views, kept)
         .thenCompose(types -> idsOf(views, types, text))
-        .thenCompose(ids -> rows.thenCompose(all -> withSummaries(ids, all)));
+        .thenCompose(ids -> rows.thenCompose(all -> withSummaries(ids, all, views.silentShards())));
   }
 
   /** The shards may miss a type among very many ids without one, so other sources add theirs. */
@@ -167,12 +181,13 @@ public final class SearchRoutes {
                     view.name(), List.of(), String.valueOf(Stages.causeOf(failure).getMessage())));
   }
 
-  private CompletionStage<Results> withSummaries(Ids ids, List<Rows> views) {
+  private CompletionStage<Results> withSummaries(
+      Ids ids, List<Rows> views, List<Integer> silentShards) {
     Stream<String> ofRows =
         views.stream().flatMap(it -> shown(it.rows())).map(StoredViews.Row::persistenceId);
     return new EntitySummaries(system, reports)
         .of(Stream.concat(shown(ids.ids()), ofRows).distinct().toList())
-        .thenApply(summaries -> new Results(ids, views, summaries));
+        .thenApply(summaries -> new Results(ids, views, summaries, silentShards));
   }
 
   private static <T> Stream<T> shown(List<T> matches) {
@@ -197,6 +212,7 @@ public final class SearchRoutes {
                             .toList(),
                         it.rows().size() > MAX_MATCHES,
                         it.problem()))
-            .toList());
+            .toList(),
+        results.silentShards());
   }
 }

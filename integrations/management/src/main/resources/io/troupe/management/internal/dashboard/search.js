@@ -5,19 +5,20 @@ import {clear, fill, go, link, onPage} from './pages.js';
 import {ask} from './requests.js';
 import {rowTable} from './rows.js';
 import {summaryTable} from './summaries.js';
-import {userText} from './values.js';
+import {gap, userText} from './values.js';
 
 const card = (...children) => el('section', 'card', ...children);
 
 const listed = names => names.flatMap((name, at) => [at > 0 ? ', ' : '', userText(name)]);
 
 async function search(text) {
-  const {entities, more, types, views} = await ask('search', {prefix: text, json: true});
+  const {entities, more, types, views, silentShards} = await ask('search', {prefix: text, json: true});
   const matching = views.filter(view => view.matches.length > 0);
   const searched = views.filter(view => view.problem === null).map(view => view.name);
   const isEmpty = entities.length === 0 && matching.length === 0;
   return [
     el('h2', 'title', el('span', '', isEmpty ? 'Nothing was found that begins with “' : 'Ids and keys that begin with “', userText(text), '”')),
+    silentShards.length === 0 ? '' : gap(`Matches may be missing: ${silentShards.length === 1 ? 'shard' : 'shards'} ${silentShards.join(', ')} did not answer. The page Cluster may say why.`),
     entities.length === 0 ? '' : card(el('h2', '', 'Entities'), summaryTable(entities),
       more ? el('p', 'note', 'There are more. Type more of the id, or list a type under ', link('entities', {}, 'Entities'), '.') : ''),
     ...matching.map(({name, matches, more}) => card(

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.entity.views;
 
 import io.troupe.actors.spi.Feature;
 import io.troupe.actors.spi.Stages;
+import io.troupe.persistence.JournalException;
 import io.troupe.sharding.EntityPage;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.common.Backoff;
@@ -31,7 +32,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -61,17 +64,71 @@ public final class ViewReads {
   private final ShardAccess access;
   private final Steps steps;
   private final Executor usersCode;
+  private final List<Integer> silentShards;
 
   public ViewReads(ActorSystem<?> system, ShardAccess access) {
+    this(
+        access,
+        Steps.of(system),
+        system.dispatchers().lookup(ShardingDispatcher.USERS_CODE),
+        List.of());
+  }
+
+  private ViewReads(
+      ShardAccess access, Steps steps, Executor usersCode, List<Integer> silentShards) {
     this.access = access;
-    this.steps = Steps.of(system);
-    this.usersCode = system.dispatchers().lookup(ShardingDispatcher.USERS_CODE);
+    this.steps = steps;
+    this.usersCode = usersCode;
+    this.silentShards = silentShards;
+  }
+
+  /** Returns reads that leave out the shards that do not answer in time. Fails if none answers. */
+  public CompletionStage<ViewReads> ofAnsweringShards(Duration patience) {
+    return shards()
+        .thenCompose(shards -> silentAmong(shards, patience))
+        .thenApply(silent -> new ViewReads(access, steps, usersCode, silent));
+  }
+
+  private CompletionStage<List<Integer>> silentAmong(List<Shard> shards, Duration patience) {
+    Set<Integer> answered = ConcurrentHashMap.newKeySet();
+    AtomicBoolean isOver = new AtomicBoolean();
+    CompletionStage<?> all =
+        Stages.all(
+            shards.stream()
+                .map(
+                    it ->
+                        it.answers(isOver::get)
+                            .handle(
+                                (page, failure) -> failure == null && answered.add(it.number()))));
+    return steps
+        .atMost(patience, all)
+        .thenApply(
+            ended -> {
+              isOver.set(true);
+              List<Integer> silent =
+                  shards.stream().map(Shard::number).filter(it -> !answered.contains(it)).toList();
+              if (silent.size() == shards.size()) {
+                throw new JournalException.Unavailable(
+                    "no shard has answered within " + patience.toSeconds() + " s");
+              }
+              return silent;
+            });
+  }
+
+  /** Returns the numbers of the shards that these reads leave out. */
+  public List<Integer> silentShards() {
+    return silentShards;
   }
 
   private CompletionStage<List<Shard>> shards() {
     return access
         .open()
-        .thenCompose(open -> open.all().get(0).awaitViews().thenApply(level -> open.all()));
+        .thenCompose(open -> open.all().get(0).awaitViews().thenApply(level -> open.all()))
+        .thenApply(
+            all ->
+                silentShards.isEmpty()
+                    ? all
+                    : all.stream().filter(it -> !silentShards.contains(it.number())).toList());
   }
 
   /** Reads a page of a view, from the given types and from all others that the shards name. */
@@ -248,13 +305,13 @@ public final class ViewReads {
         .thenCompose(
             shards -> {
               List<CompletionStage<List<String>>> parts = new ArrayList<>();
-              for (Shard shard : shards) {
-                for (KeptView part : kept.get(shard.number()).getViewsList()) {
+              for (int at = 0; at < shards.size(); at++) {
+                for (KeptView part : kept.get(at).getViewsList()) {
                   if (part.getName().equals(view)
                       && !part.getIsDropped()
                       && part.getLeftOut() > 0
                       && parts.size() < limit) {
-                    parts.add(leftOut(shard, part, limit));
+                    parts.add(leftOut(shards.get(at), part, limit));
                   }
                 }
               }

@@ -408,6 +408,11 @@ public final class Shard {
     return read(NO_EVENTS).thenApply(Page::getCompleteTo);
   }
 
+  /** Completes when the shard has answered a read. Gives up once nobody waits any more. */
+  public CompletionStage<?> answers(BooleanSupplier isAbandoned) {
+    return read(NO_EVENTS, isAbandoned);
+  }
+
   /** Returns how far a restore of this shard is. */
   public CompletionStage<LoadStatus> loadStatus() {
     Query query = Query.newBuilder().setLoadStatus(ReadLoadStatus.getDefaultInstance()).build();
