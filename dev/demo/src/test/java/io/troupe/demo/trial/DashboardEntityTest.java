@@ -2,6 +2,7 @@ package io.troupe.demo.trial;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.management.TroupeManagement;
 import io.troupe.sharding.AdminResult;
@@ -597,7 +598,7 @@ class DashboardEntityTest {
 
   record Refunded(int cents) implements Payment {}
 
-  record Order(Payment payment) {}
+  record Order(Payment payment, @JsonProperty("@class") String seat) {}
 
   private static final class Refund extends EventSourcedBehavior<String, String, Order> {
     private Refund(String id) {
@@ -606,7 +607,7 @@ class DashboardEntityTest {
 
     @Override
     public Order emptyState() {
-      return new Order(new Paid(500));
+      return new Order(new Paid(500), "first");
     }
 
     @Override
@@ -616,7 +617,7 @@ class DashboardEntityTest {
 
     @Override
     public EventHandler<Order, String> eventHandler() {
-      return (state, event) -> new Order(new Refunded(500));
+      return (state, event) -> new Order(new Refunded(500), "fi\u200brst");
     }
   }
 
@@ -634,6 +635,7 @@ class DashboardEntityTest {
 
     assertThat(browser.text("#state"))
         .containsPattern("payment \\S*Paid \\{cents: 500} → \\S*Refunded \\{cents: 500}")
+        .contains("@class \"first\" → \"fi\\u200brst\"")
         .doesNotContain("Nothing");
   }
 

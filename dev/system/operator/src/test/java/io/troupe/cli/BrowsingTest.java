@@ -588,6 +588,22 @@ class BrowsingTest {
         .containsExactly("BrowsingTest.Paid", "BrowsingTest.Refunded");
   }
 
+  enum Stage {
+    OPEN {}
+  }
+
+  @Test
+  void an_enum_constant_with_a_body_has_the_class_of_its_enum_in_the_tables() throws Exception {
+    Waiting.get(durableStates().upsertObject("Stage|a", 1, Stage.OPEN, ""));
+    Path tables = directory.resolve("stages");
+
+    node.run("export", "--tables", tables.toString(), "--type", "Stage").done();
+
+    assertThat(tables.resolve("Stage.states.jsonl"))
+        .content()
+        .contains("\"class\":\"Stage\",\"state\":\"OPEN\"");
+  }
+
   @SuppressWarnings("unchecked")
   private static DurableStateUpdateStore<Object> durableStates() {
     return DurableStateStoreRegistry.get(node.system())

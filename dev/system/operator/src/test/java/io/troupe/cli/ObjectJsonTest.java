@@ -3,6 +3,8 @@ package io.troupe.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -98,6 +100,21 @@ class ObjectJsonTest {
   record Maps(Map<Payment, Payment> map, scala.collection.Map<String, Payment> ofScala) {}
 
   record Options(Optional<Optional<Payment>> option, scala.Option<scala.Option<Payment>> ofScala) {}
+
+  record Flat(@JsonUnwrapped Payment payment) {}
+
+  record Wrapped(@JsonValue Payment payment) {}
+
+  /** Jackson tells these apart by their fields, and writes no name. */
+  @JsonTypeInfo(use = JsonTypeInfo.Id.DEDUCTION)
+  interface Deduced {}
+
+  record Sent(long cents) implements Deduced {}
+
+  record Returned(long cents) implements Deduced {}
+
+  record Unnamed(
+      Deduced one, List<Deduced> many, @JsonTypeInfo(use = JsonTypeInfo.Id.NONE) Payment payment) {}
 
   record Schema(Field field) {}
 
@@ -197,8 +214,34 @@ class ObjectJsonTest {
 
     assertThat(json(new Home(List.of(new Dog(4)), new Paid(1), stock)))
         .isEqualTo(
-            "{'pets':[{'kind':'dog','legs':4}],'cents':1,'stock':{'hat':1},'@class':'Home'}");
+            "{'pets':[{'kind':'dog','legs':4}],'cents':1,'stock':{'hat':1},'@class':'Home',"
+                + "'@classes':{'rent':'Paid'}}");
     assertThat(json(stock)).isEqualTo("{'hat':1}");
+  }
+
+  @Test
+  void annotations_that_write_no_name_hide_no_class() throws IOException {
+    assertThat(json(new Sent(1))).isEqualTo("{'cents':1,'@class':'Sent'}");
+    assertThat(json(new Wrapped(new Paid(1)))).isEqualTo("{'cents':1,'@class':'Paid'}");
+    assertThat(json(new Unnamed(new Sent(1), List.of(new Returned(1)), new Lost())))
+        .contains("'Sent'", "'Returned'", "'Lost'");
+  }
+
+  record Marked(@JsonProperty("@class") String kind, @JsonProperty("@classes") Payment payment) {}
+
+  static final class Open {
+    @JsonAnyGetter
+    Map<String, String> fields() {
+      return Map.of("@class", "first");
+    }
+  }
+
+  @Test
+  void a_field_of_the_application_keeps_its_name_for_itself() throws IOException {
+    assertThat(json(new Marked("first", Late.NONE)))
+        .isEqualTo(
+            "{'@class':'first','@classes':'NONE','@@class':'Marked','@@classes':{'@classes':'Late'}}");
+    assertThat(json(new Open())).isEqualTo("{'@class':'first','@@class':'Open'}");
   }
 
   @Test
@@ -287,6 +330,10 @@ class ObjectJsonTest {
           () -> new Voucher("NONE"));
     }
 
+    private Deduced deduced() {
+      return bit() == 0 ? new Sent(bit()) : new Returned(bit());
+    }
+
     private Object message() {
       UnknownFieldSet unknown =
           UnknownFieldSet.newBuilder()
@@ -324,6 +371,10 @@ class ObjectJsonTest {
     private Object state(int depth) {
       return this.<Object>any(
           () -> new Order(payment()),
+          () -> new Flat(payment()),
+          () -> new Any(new Wrapped(payment())),
+          () -> new Unnamed(deduced(), some(this::deduced), payment()),
+          this::deduced,
           () -> new Any(anything(depth)),
           () -> new Any(anything(depth)),
           () -> new Any(new scala.Tuple2<>(bit(), payment())),

@@ -5,17 +5,17 @@ const TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"|[{}[\]]|[^\s{}[\]:,"]+/g;
 
 export const isLeaf = value => typeof value !== 'object';
 
-/** The field in which an object names its class. */
-const CLASS = '@class';
+/** Returns the field in which an object names its class. It has a further @ for each such field of the application. */
+const classField = (value, name = '@class') => value.fields.has(`@${name}`) ? classField(value, `@${name}`) : name;
 
 /** Returns the class that an object names; undefined if it names none. */
 export function namedClass(value) {
-  const token = isLeaf(value) ? undefined : value.fields.get(CLASS);
+  const token = isLeaf(value) ? undefined : value.fields.get(classField(value));
   return typeof token === 'string' && token.startsWith('"') ? JSON.parse(token) : undefined;
 }
 
 /** Returns the fields of an object or a list, without the name of its class. */
-export const entriesOf = value => [...value.fields].filter(([key]) => key !== CLASS || namedClass(value) === undefined);
+export const entriesOf = value => [...value.fields].filter(([key]) => key !== classField(value) || namedClass(value) === undefined);
 
 export function parse(json) {
   const tokens = json.match(TOKEN);

@@ -9,8 +9,8 @@ const OPEN_FIELDS = 60;
 const MAX_CHANGES = 30;
 const BRIEF = 200;
 
-/** Shows control characters, and those that turn the direction of a text, as escapes. */
-const visible = text => text.replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, it => `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`);
+/** Shows as escapes: control characters, those that turn the direction of a text, and spaces that have no width or do not break. */
+const visible = text => text.replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}\u00a0\u00ad\u200b\u202f\u2060\ufeff]/gu, it => `\\u${it.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 export const userText = (text, className = '') => el('bdi', className, visible(text));
 
@@ -27,7 +27,7 @@ export const entityLink = (persistenceId, text = persistenceId) => link('entity'
 /** Returns the short name of a value's class. */
 export function classOf({type, manifest}) {
   const name = type ?? manifest ?? '';
-  return Object.assign(userText(name.replace(/^.*[.$](?=.)/, ''), 'class'), {title: name});
+  return Object.assign(userText(name.replace(/^.*[.$](?=\D)/, ''), 'class'), {title: name});
 }
 
 function leaf(token) {

@@ -12,24 +12,35 @@ import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationConfig;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.cfg.CacheProvider;
+import com.fasterxml.jackson.databind.cfg.MapperConfig;
 import com.fasterxml.jackson.databind.introspect.Annotated;
+import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
+import com.fasterxml.jackson.databind.introspect.AnnotatedMember;
+import com.fasterxml.jackson.databind.introspect.NopAnnotationIntrospector;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.jsontype.TypeIdResolver;
+import com.fasterxml.jackson.databind.jsontype.TypeResolverBuilder;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.jsontype.impl.StdTypeResolverBuilder;
+import com.fasterxml.jackson.databind.ser.BeanPropertyWriter;
 import com.fasterxml.jackson.databind.ser.BeanSerializerModifier;
 import com.fasterxml.jackson.databind.ser.DefaultSerializerProvider;
 import com.fasterxml.jackson.databind.ser.SerializerFactory;
 import com.fasterxml.jackson.databind.ser.impl.TypeWrappedSerializer;
+import com.fasterxml.jackson.databind.util.NameTransformer;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a {@link ClassNamingGenerator} each value with its declared type, through Jackson's default
- * typing. The application's own {@code @JsonTypeInfo} and default typing come first.
+ * typing. The application's own {@code @JsonTypeInfo} and default typing come first, if they write
+ * a name.
  */
 final class ClassNaming {
   private ClassNaming() {}
@@ -44,7 +55,12 @@ final class ClassNaming {
             .getSerializationConfig()
             .without(SerializationFeature.FAIL_ON_UNWRAPPED_TYPE_IDENTIFIERS);
     return naming
-        .setConfig(config.getDefaultTyper(null) == null ? config.with(new Typing()) : config)
+        .setConfig(
+            config.getDefaultTyper(null) == null
+                ? config
+                    .with(new Typing())
+                    .withInsertedAnnotationIntrospector(new NamelessTypeInfo())
+                : config)
         .setConfig(mapper.getDeserializationConfig())
         .setSerializerFactory(mapper.getSerializerFactory().withSerializerModifier(new Modifier()));
   }
@@ -60,6 +76,59 @@ final class ClassNaming {
     public @Nullable TypeSerializer buildTypeSerializer(
         SerializationConfig config, JavaType declared, Collection<NamedType> subtypes) {
       return mayHideClass(declared) ? new Declared(declared.getRawClass()) : null;
+    }
+  }
+
+  /** Takes the place of each {@code @JsonTypeInfo} that writes no name. */
+  private static final class NamelessTypeInfo extends NopAnnotationIntrospector {
+    private @Nullable TypeResolverBuilder<?> typingOf(Annotated owner) {
+      JsonTypeInfo info = owner.getAnnotation(JsonTypeInfo.class);
+      return info != null
+              && (info.use() == JsonTypeInfo.Id.NONE || info.use() == JsonTypeInfo.Id.DEDUCTION)
+          ? new Typing()
+          : null;
+    }
+
+    @Override
+    public @Nullable TypeResolverBuilder<?> findTypeResolver(
+        MapperConfig<?> config, AnnotatedClass owner, JavaType type) {
+      return typingOf(owner);
+    }
+
+    @Override
+    public @Nullable TypeResolverBuilder<?> findPropertyTypeResolver(
+        MapperConfig<?> config, AnnotatedMember owner, JavaType type) {
+      return typingOf(owner);
+    }
+
+    @Override
+    public @Nullable TypeResolverBuilder<?> findPropertyContentTypeResolver(
+        MapperConfig<?> config, AnnotatedMember owner, JavaType type) {
+      return typingOf(owner);
+    }
+  }
+
+  /** Follows a property with {@code @JsonUnwrapped}, whose value has no object of its own. */
+  private static final class UnwrappedClass extends BeanPropertyWriter {
+    private UnwrappedClass(BeanPropertyWriter property) {
+      super(property);
+    }
+
+    @Override
+    public void serializeAsField(Object bean, JsonGenerator out, SerializerProvider provider)
+        throws Exception {
+      Object value = get(bean);
+      if (value != null && out instanceof ClassNamingGenerator naming) {
+        naming.endUnwrapped(getName(), value, getType().getRawClass());
+      }
+    }
+
+    @Override
+    public void serializeAsElement(Object bean, JsonGenerator out, SerializerProvider provider) {}
+
+    @Override
+    public BeanPropertyWriter rename(NameTransformer names) {
+      return this;
     }
   }
 
@@ -127,6 +196,17 @@ final class ClassNaming {
   }
 
   private static final class Modifier extends BeanSerializerModifier {
+    @Override
+    public List<BeanPropertyWriter> orderProperties(
+        SerializationConfig config, BeanDescription bean, List<BeanPropertyWriter> properties) {
+      List<BeanPropertyWriter> all = new ArrayList<>(properties);
+      properties.stream()
+          .filter(it -> it.isUnwrapping() && mayHideClass(it.getType()))
+          .map(UnwrappedClass::new)
+          .forEach(all::add);
+      return all;
+    }
+
     @Override
     public JsonSerializer<?> modifySerializer(
         SerializationConfig config, BeanDescription bean, JsonSerializer<?> serializer) {

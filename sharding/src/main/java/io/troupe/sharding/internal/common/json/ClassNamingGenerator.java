@@ -2,11 +2,13 @@ package io.troupe.sharding.internal.common.json;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.SerializableString;
 import com.fasterxml.jackson.core.TreeNode;
 import com.fasterxml.jackson.core.util.JsonGeneratorDelegate;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,9 +56,22 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
     }
   }
 
-  /** An open object that may get further fields. */
+  /**
+   * An open object that may get further fields.
+   *
+   * @param takenNames those of its own fields that begin with {@code @}
+   */
   private record Owner(
-      JsonStreamContext context, @Nullable Object value, Map<String, String> classes) {}
+      JsonStreamContext context,
+      @Nullable Object value,
+      Map<String, String> classes,
+      Set<String> takenNames) {
+
+    /** Of two fields with one name, readers see only one. */
+    private String freeName(String name) {
+      return takenNames.contains(name) ? freeName("@" + name) : name;
+    }
+  }
 
   private final Predicate<Object> hasFixedFields;
   private final Deque<Part> parts = new ArrayDeque<>();
@@ -87,6 +102,14 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
     Part part = new Part(key, Optional.of(declared), getOutputContext());
     if (needsName(part)) {
       listedName(part).ifPresent(name -> list("@key", name));
+    }
+  }
+
+  /** Call it after the fields of a value are written as fields of the object around it. */
+  void endUnwrapped(String property, Object value, Class<?> declared) {
+    Part part = new Part(value, Optional.of(declared), getOutputContext());
+    if (needsName(part) && isInOwner()) {
+      listedName(part).ifPresent(name -> owners.element().classes().putIfAbsent(property, name));
     }
   }
 
@@ -179,7 +202,7 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
   private void open(@Nullable Object given) {
     Object value = partOfOpenObject().map(it -> it.value).orElse(given);
     if (value == null || (!isMap(value) && hasFixedFields.test(value))) {
-      owners.push(new Owner(getOutputContext(), value, new LinkedHashMap<>()));
+      owners.push(new Owner(getOutputContext(), value, new LinkedHashMap<>(), new HashSet<>()));
     }
   }
 
@@ -188,17 +211,40 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
         .filter(it -> it.context == getOutputContext().getParent());
   }
 
+  private boolean isInOwner() {
+    return !owners.isEmpty() && owners.element().context() == getOutputContext();
+  }
+
+  @Override
+  public void writeFieldName(String name) throws IOException {
+    super.writeFieldName(name);
+    noteField(name);
+  }
+
+  @Override
+  public void writeFieldName(SerializableString name) throws IOException {
+    super.writeFieldName(name);
+    noteField(name.getValue());
+  }
+
+  private void noteField(String name) {
+    if (name.startsWith("@") && isInOwner()) {
+      owners.element().takenNames().add(name);
+    }
+  }
+
   @Override
   public void writeEndObject() throws IOException {
-    if (!owners.isEmpty() && owners.element().context() == getOutputContext()) {
-      Map<String, String> classes = owners.pop().classes();
+    if (isInOwner()) {
+      Owner owner = owners.pop();
+      Map<String, String> classes = owner.classes();
       Optional<Part> part = partOfOpenObject().filter(ClassNamingGenerator::needsName);
       if (part.isPresent()) {
         part.get().isNamed = true;
-        delegate.writeStringField(ClassNames.FIELD, nameOf(part.get()));
+        delegate.writeStringField(owner.freeName(ClassNames.FIELD), nameOf(part.get()));
       }
       if (!classes.isEmpty()) {
-        delegate.writeObjectFieldStart(PARTS);
+        delegate.writeObjectFieldStart(owner.freeName(PARTS));
         for (Map.Entry<String, String> each : classes.entrySet()) {
           delegate.writeStringField(each.getKey(), each.getValue());
         }

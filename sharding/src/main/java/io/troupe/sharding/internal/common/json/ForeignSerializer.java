@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.jsontype.TypeSerializer;
 import com.fasterxml.jackson.databind.ser.ContextualSerializer;
 import com.fasterxml.jackson.databind.ser.ResolvableSerializer;
+import com.fasterxml.jackson.databind.ser.std.JsonValueSerializer;
 import com.fasterxml.jackson.databind.util.NameTransformer;
 import java.io.IOException;
 import java.util.Optional;
@@ -17,7 +18,8 @@ import scala.Some;
 
 /**
  * Lets {@link ClassNaming} see the values and keys of a serializer that is not Jackson's own. Most
- * such serializers refuse default typing, or expect a real type id.
+ * such serializers refuse default typing, or expect a real type id. The serializer for
+ * {@code @JsonValue} counts as one, as it passes off its content as the wrapper.
  */
 final class ForeignSerializer extends JsonSerializer<Object>
     implements ContextualSerializer, ResolvableSerializer {
@@ -35,7 +37,9 @@ final class ForeignSerializer extends JsonSerializer<Object>
   @SuppressWarnings("unchecked")
   static JsonSerializer<Object> around(JsonSerializer<?> serializer) {
     JsonSerializer<Object> any = (JsonSerializer<Object>) serializer;
-    boolean isJacksons = any.getClass().getName().startsWith("com.fasterxml.jackson.databind.");
+    boolean isJacksons =
+        any.getClass().getName().startsWith("com.fasterxml.jackson.databind.")
+            && !(any instanceof JsonValueSerializer);
     return isJacksons || any instanceof ForeignSerializer || any.isUnwrappingSerializer()
         ? any
         : new ForeignSerializer(any, null);

@@ -198,9 +198,14 @@ final class TableLines {
       addCaveat(place.id(), place.field() + "TextOnly", place.sequenceNr());
     }
     return line.verbatim(
-            "class", value == null ? "null" : JsonText.quoted(value.getClass().getSimpleName()))
+            "class", value == null ? "null" : JsonText.quoted(classOf(value).getSimpleName()))
         .verbatim(place.field(), shown)
         .verbatim(GAP, "null");
+  }
+
+  /** A constant with a body has a class without a name. */
+  private static Class<?> classOf(Object value) {
+    return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
   }
 
   private static boolean mayLackField(Object value) {
