@@ -166,6 +166,11 @@
       </dependencyManagement>
       <dependencies>
         <dependency>
+          <groupId>io.troupe</groupId>
+          <artifactId>troupe-s3</artifactId>
+          <version>${troupe.version}</version>
+        </dependency>
+        <dependency>
           <groupId>org.apache.pekko</groupId>
           <artifactId>pekko-management-cluster-bootstrap_2.13</artifactId>
           <version>1.1.1</version>

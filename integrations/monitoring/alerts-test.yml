@@ -302,3 +302,16 @@ tests:
           - { labels: '{alertname="TroupeFollowerLags",job="troupe",peer="a"}', value: 1 }
           - { labels: '{alertname="TroupeDiskFilling",job="troupe",node="a"}', value: 1 }
           - { labels: '{alertname="TroupeBackupOld",job="troupe"}', value: 1 }
+
+  - name: a cluster that has never had a backup
+    interval: 1m
+    input_series:
+      - series: 'troupe_doctor_findings{job="troupe",node="a",code="no-backup",severity="warning"}'
+        values: 1x70
+      - series: 'troupe_doctor_findings{job="troupe",node="a",code="settings-differ",severity="warning"}'
+        values: 1x20 0x50
+    promql_expr_test:
+      - expr: count by (alertname, job, code) (ALERTS{alertname="TroupeDoctor",alertstate="firing"})
+        eval_time: 65m
+        exp_samples:
+          - { labels: '{alertname="TroupeDoctor",job="troupe",code="no-backup"}', value: 1 }

@@ -214,6 +214,15 @@ groups:
           description: "Enlarge it, delete events, or add nodes."
           runbook: "docs/operate/findings.md#disk-low"
 
+      - alert: TroupeDoctor
+        expr: max by (job, code) (troupe_doctor_findings) > 0
+        for: 1h
+        labels: { severity: warning }
+        annotations:
+          summary: "The doctor of {{ $labels.job }} reports {{ $labels.code }}"
+          description: "`troupe doctor` prints the fix. To accept the code, add it to troupe.management.doctor.accept."
+          runbook: "docs/operate/findings.md#{{ $labels.code }}"
+
       - alert: TroupeBackupOld
         expr: min by (job) (troupe_backup_age_seconds) > 26 * 3600
         for: 5m

@@ -16,4 +16,5 @@ RUN ["java", "-Xshare:dump", "-XX:SharedClassListFile=/app/bank.classes", "-XX:S
 USER 10001:10001
 
 # No shell in between, so that the JVM gets SIGTERM. Half of the memory is left to LevelDB and the page cache.
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/app/bank.jsa", "-XX:+VerifySharedSpaces", "-Xlog:cds*=off", "-cp", "/app/bank-1.jar", "bank.Pod"]
+# The pod has no CPU limit, so the JVM would otherwise count all cores of the machine.
+ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-XX:+UseG1GC", "-XX:ActiveProcessorCount=4", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/app/bank.jsa", "-XX:+VerifySharedSpaces", "-Xlog:cds*=off", "-cp", "/app/bank-1.jar", "bank.Pod"]

@@ -1,4 +1,4 @@
-# The bank on three pods. See docs/operate/kubernetes.md for the Secret and the ConfigMap that the first start needs.
+# The bank on three pods. See docs/operate/kubernetes.md for the Secret and the ConfigMap that it needs.
 # kustomization.yaml adds TLS and the NetworkPolicy.
 apiVersion: v1
 kind: Service
@@ -90,6 +90,9 @@ spec:
             - { name: TOKEN_FILE, value: /secrets/token }
             # After SIGTERM, a pod serves for up to this time while its stop would cost a shard its majority.
             - { name: LEAVE_TIMEOUT, value: 1h }
+            # Without it, the pods take no backups, and `troupe doctor` says so.
+            - name: BACKUP_TARGET
+              valueFrom: { configMapKeyRef: { name: bank-backups, key: target, optional: true } }
             # For the operator's command.
             - { name: TROUPE_AT, value: "$(NODE_ID).bank-nodes.$(NAMESPACE).svc.cluster.local:$(MANAGEMENT_PORT)" }
             - { name: TROUPE_TOKEN_FILE, value: "$(TOKEN_FILE)" }

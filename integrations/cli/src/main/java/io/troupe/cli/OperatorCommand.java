@@ -19,6 +19,7 @@ import io.troupe.cli.data.ProjectionCommand;
 import io.troupe.cli.data.TopCommand;
 import io.troupe.cli.data.ViewsCommand;
 import io.troupe.cli.group.GroupCommand;
+import io.troupe.cli.store.DoctorCommand;
 import io.troupe.cli.store.InitCommand;
 import io.troupe.cli.store.NodesCommand;
 import io.troupe.cli.store.RecoverCommand;
@@ -62,7 +63,11 @@ public final class OperatorCommand implements Program {
   public static final List<HelpSection> SECTIONS =
       List.of(
           HelpSection.of(
-              "Monitor the cluster", StatusCommand.class, TopCommand.class, JobsCommand.class),
+              "Monitor the cluster",
+              StatusCommand.class,
+              DoctorCommand.class,
+              TopCommand.class,
+              JobsCommand.class),
           HelpSection.of(
               "Begin, restart and scale",
               InitCommand.class,

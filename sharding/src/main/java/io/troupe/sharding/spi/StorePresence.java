@@ -64,6 +64,7 @@ public final class StorePresence {
   /** Returns the codes that health can report, with their severities. */
   public static Map<String, Finding.Severity> findingCodes() {
     return Stream.of(FindingCode.values())
+        .filter(code -> !FindingCode.onlyOfDoctor().contains(code))
         .collect(Collectors.toMap(FindingCode::code, FindingCode::severity));
   }
 }

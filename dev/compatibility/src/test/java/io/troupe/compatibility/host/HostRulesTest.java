@@ -69,7 +69,9 @@ class HostRulesTest {
             "Database java.sql",
             "DebuggedClock java.management",
             "JdbcTables java.sql",
+            "Machine java.management",
             "R2dbcTables java.sql",
+            "Table java.sql",
             "Transaction java.sql");
   }
 

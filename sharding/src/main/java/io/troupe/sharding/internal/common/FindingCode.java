@@ -6,8 +6,10 @@ import static io.troupe.sharding.ring.Finding.Severity.WARNING;
 
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ring.Finding;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /**
  * The codes of health's findings. Each has a section in {@code docs/operate/findings.md}. Users'
@@ -86,6 +88,20 @@ public enum FindingCode {
   PLUGIN_IDS_SHARE_DATA(WARNING),
   FOUNDER_MAY_FOUND(WARNING),
 
+  // Only the doctor reports these, from NO_BACKUP to SETTINGS_DIFFER
+  NO_BACKUP(WARNING),
+  NO_BACKUP_SCHEDULE(WARNING),
+  JOURNAL_LEFT_BEHIND(WARNING),
+  UNSAFE_FILE_SYSTEM(CRITICAL),
+  TOO_FEW_OPEN_FILES(WARNING),
+  NO_EXIT_JVM(WARNING),
+  SERIAL_COLLECTOR(WARNING),
+  COMMON_POOL_TOO_SMALL(WARNING),
+  TOO_MANY_CORES(WARNING),
+  NODE_PORTS_UNPROTECTED(WARNING),
+  MANAGEMENT_UNPROTECTED(WARNING),
+  SETTINGS_DIFFER(WARNING),
+
   /** A line from an earlier release, or a check that has thrown. */
   OTHER(WARNING);
 
@@ -94,6 +110,11 @@ public enum FindingCode {
 
   FindingCode(Finding.Severity severity) {
     this.severity = severity;
+  }
+
+  /** Returns the codes that only the doctor reports. */
+  public static Set<FindingCode> onlyOfDoctor() {
+    return EnumSet.range(NO_BACKUP, SETTINGS_DIFFER);
   }
 
   public String code() {

@@ -25,6 +25,7 @@ final class DashboardFiles {
           "charts.js",
           "cluster.js",
           "deliveries.js",
+          "doctor.js",
           "dom.js",
           "entities.js",
           "entity.js",

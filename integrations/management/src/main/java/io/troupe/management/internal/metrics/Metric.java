@@ -139,7 +139,7 @@ public enum Metric {
   CERTIFICATE_LEFT(
       "certificate.remaining.seconds",
       Kind.GAUGE,
-      "Time until the certificate that this node shows to other nodes expires, or an issuer in its"
+      "Time until a certificate of this node expires, on any port, or an issuer in its"
           + " chain; NaN without TLS"),
   COMPACTION_DEBT(
       "compaction.debt.bytes",
@@ -163,6 +163,17 @@ public enum Metric {
   PROBLEMS("health.problems", Kind.GAUGE, "Problems that this node's health names"),
   FINDINGS(
       "health.findings", Kind.GAUGE, "Findings that this node's health names", "code", "severity"),
+  DOCTOR_FINDINGS(
+      "doctor.findings",
+      Kind.GAUGE,
+      "Findings of troupe doctor in the whole cluster that are not accepted; up to a minute old",
+      "code",
+      "severity"),
+  DOCTOR_UNCHECKED(
+      "doctor.unchecked",
+      Kind.GAUGE,
+      "Checks of troupe doctor that could not look, and are not accepted; NaN before its first"
+          + " result"),
   READY("ready", Kind.GAUGE, "1 if this node is ready, else 0"),
   BACKUP_AGE(
       "backup.age.seconds",

@@ -6,8 +6,10 @@ import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.RealTime;
 import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.management.internal.doctor.Doctor;
 import io.troupe.sharding.Migration;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.sharding.spi.Checkup;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.sharding.spi.StorePresence;
 import io.troupe.sharding.spi.StoredProjections;
@@ -106,11 +108,30 @@ public final class NodeMeters {
     }
   }
 
+  private static void register(Meters meters, Doctor doctor) {
+    Checkup.codes()
+        .forEach(
+            (code, severity) ->
+                meters.gauge(
+                    Metric.DOCTOR_FINDINGS,
+                    Tags.of("code", code, "severity", severity.name().toLowerCase(Locale.ROOT)),
+                    () ->
+                        doctor.last().stream()
+                            .flatMap(it -> it.findings().stream())
+                            .filter(it -> it.code().equals(code))
+                            .count()));
+    meters.gauge(
+        Metric.DOCTOR_UNCHECKED,
+        Tags.empty(),
+        () -> doctor.last().map(it -> (double) it.unchecked().size()).orElse(Double.NaN));
+  }
+
   private void update(StoreMetrics store, ShardingAdmin admin) {
     Sample now = new Sample(admin.self(), store.read(), admin.health(), admin.readiness());
     if (meters == null) {
       meters = new Meters(registry, admin.self());
       register(meters, ReplicaHost.get(system).pace());
+      register(meters, Doctor.get(system));
       meters.gauge(Metric.CERTIFICATE_LEFT, Tags.empty(), this::certificateSeconds);
       meters.gauge(Metric.MIGRATION_LAG, Tags.empty(), this::migrationLagSeconds);
       every(DISK_INTERVAL, new DiskMeters(meters, store)::update);
@@ -133,6 +154,7 @@ public final class NodeMeters {
     events.update(now.reading());
     events.updateFailing(store.failingCounts());
     levels.update(now);
+    Doctor.get(system).tick(now.readiness().isYes());
     onSample.accept(now);
   }
 

@@ -3,6 +3,7 @@ package io.troupe.management.internal.node;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.troupe.management.internal.dashboard.Dashboard;
+import io.troupe.management.internal.doctor.Doctor;
 import io.troupe.management.internal.jobs.Jobs;
 import io.troupe.management.internal.metrics.MetricsRoute;
 import io.troupe.management.internal.metrics.NodeMeters;
@@ -45,6 +46,7 @@ final class AllRoutes {
     Dashboard dashboard = new Dashboard(system, registry);
     RoleRoute.addTo(router);
     new NodeRoutes(system, store, dashboard::problems).addTo(router);
+    Doctor.get(system).addTo(router, store);
     new GroupRoutes(system).addTo(router);
     new JobRoutes(store, jobs).addTo(router);
     new MendRoutes(system, store, jobs, locations).addTo(router);

@@ -2,6 +2,7 @@ package io.troupe.management.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
+import io.troupe.management.internal.doctor.DoctorSettings;
 import io.troupe.management.internal.security.Guard;
 import io.troupe.sharding.spi.AuditTrail;
 import java.net.InetSocketAddress;
@@ -13,6 +14,7 @@ public final class ManagementModule implements NodeModule {
   @Override
   public List<String> check(Config config) {
     ManagementSettings.read(config);
+    DoctorSettings.read(config);
     return List.of();
   }
 

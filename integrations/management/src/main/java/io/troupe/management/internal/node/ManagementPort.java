@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.SurroundingsSetup;
 import io.troupe.actors.spi.TlsPorts;
 import io.troupe.management.internal.audit.AuditedRequests;
+import io.troupe.management.internal.doctor.Doctor;
 import io.troupe.management.internal.security.Endpoints;
 import io.troupe.management.internal.security.Guard;
 import io.troupe.management.internal.security.Tls;
@@ -13,6 +14,7 @@ import io.troupe.management.spi.Access;
 import io.troupe.management.spi.HttpLimits;
 import io.troupe.management.spi.Router;
 import io.troupe.persistence.internal.settings.Section;
+import io.troupe.sharding.spi.Checkup;
 import io.troupe.sharding.spi.StorePresence;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -130,12 +132,26 @@ public final class ManagementPort {
         "The application serves Pekko Management's routes itself, so pekko.http.server bounds their"
             + " connections, not troupe.management");
     guard.warning(address, hasTls).ifPresent(why -> LOG.warn("Pekko Management {}", why));
+    tellDoctor(address, hasTls);
     if (tls != null) {
       LOG.warn(
           "troupe.management.tls.key-store is not used, as the application starts Pekko Management."
               + " Give that an HttpsConnectionContext, or set troupe.management.server = on and do"
               + " not start it");
     }
+  }
+
+  private void tellDoctor(InetSocketAddress address, boolean hasTls) {
+    Doctor.get(system).setPort(exposureOf(guard, address, hasTls));
+  }
+
+  static Checkup.ManagementPort exposureOf(Guard guard, InetSocketAddress address, boolean hasTls) {
+    boolean isOnNetwork = address.isUnresolved() || !address.getAddress().isLoopbackAddress();
+    return new Checkup.ManagementPort(
+        isOnNetwork,
+        isOnNetwork
+            ? guard.warningBeyondLoopback(address.getHostString(), hasTls)
+            : Optional.empty());
   }
 
   private synchronized CompletableFuture<Done> close() {
@@ -253,6 +269,7 @@ public final class ManagementPort {
   }
 
   private Optional<Binding> announced(Binding bound, InetSocketAddress configured) {
+    tellDoctor(configured, tls != null);
     int port = bound.address().getPort();
     String host = configured.getHostString();
     LOG.info(

@@ -13,10 +13,10 @@ import java.util.function.LongPredicate;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
- * The questions to other nodes that wait for an answer of one kind. {@link DataReads} bounds their
+ * The questions to other nodes that wait for an answer of one kind. Whoever asks bounds their
  * number. Thread-safe.
  */
-final class OpenQuestions<A> {
+public final class OpenQuestions<A> {
 
   private final ActorSystem<?> system;
 
@@ -25,7 +25,7 @@ final class OpenQuestions<A> {
 
   private final Map<Long, CompletableFuture<A>> waiting = new ConcurrentHashMap<>();
 
-  OpenQuestions(ActorSystem<?> system) {
+  public OpenQuestions(ActorSystem<?> system) {
     this.system = system;
   }
 
@@ -34,7 +34,7 @@ final class OpenQuestions<A> {
    *
    * @param send sends the question with a number, and returns whether it could
    */
-  CompletionStage<Optional<A>> ask(Duration timeout, LongPredicate send) {
+  public CompletionStage<Optional<A>> ask(Duration timeout, LongPredicate send) {
     long number = lastNumber.incrementAndGet();
     CompletableFuture<A> answer = new CompletableFuture<>();
     waiting.put(number, answer);
@@ -45,7 +45,7 @@ final class OpenQuestions<A> {
     return result.whenComplete((ended, late) -> waiting.remove(number));
   }
 
-  void onAnswer(long number, A answer) {
+  public void onAnswer(long number, A answer) {
     Optional.ofNullable(waiting.get(number)).ifPresent(it -> it.complete(answer));
   }
 }

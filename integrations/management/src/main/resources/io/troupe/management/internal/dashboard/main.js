@@ -3,6 +3,7 @@
 import {showCharts} from './charts.js';
 import {showChanges, showDeliveries, showGone, showNodes, showTypes} from './cluster.js';
 import './deliveries.js';
+import {refreshDoctor} from './doctor.js';
 import {byId, clock, colorOf, plural, setText} from './dom.js';
 import './entities.js';
 import './entity.js';
@@ -53,6 +54,7 @@ function onMessage(message, isFirst) {
   points = merged(points, message.points).filter(point => point.time > message.now.point.time - KEPT_MILLIS);
   setText(byId('where'), `${cluster.system}, as ${cluster.node} sees it, with the figures of ${plural(message.now.counted.length, 'node')}`);
   showHealth(cluster, message);
+  refreshDoctor();
   showGone(message.gone);
   showJobs(message.now, message.own);
   refreshMigration();

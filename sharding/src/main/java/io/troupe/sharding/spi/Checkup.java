@@ -1,0 +1,145 @@
+package io.troupe.sharding.spi;
+
+import com.typesafe.config.Config;
+import io.troupe.actors.spi.NodePorts;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.protocols.NodeId;
+import io.troupe.protocols.ring.RingMember;
+import io.troupe.sharding.internal.backup.BackupModule;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.doctor.ClusterChecks;
+import io.troupe.sharding.internal.doctor.Examination;
+import io.troupe.sharding.internal.doctor.Machine;
+import io.troupe.sharding.internal.doctor.MachineChecks;
+import io.troupe.sharding.internal.doctor.Results;
+import io.troupe.sharding.internal.doctor.SettingChecks;
+import io.troupe.sharding.internal.node.StoreNode;
+import io.troupe.sharding.ring.Finding;
+import io.troupe.sharding.ring.Placement;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** The checks of {@code troupe doctor}, for the module that asks the nodes. Thread-safe. */
+public final class Checkup {
+
+  /** The advice of health that the doctor repeats. */
+  private static final Set<String> ADVICE = Set.of("too-few-racks", "engine-outgrown");
+
+  /** Health reports these too, and the doctor in more cases. */
+  private static final Set<FindingCode> WIDER =
+      EnumSet.of(FindingCode.FOUNDER_MAY_FOUND, FindingCode.NODE_NOT_REPORTING);
+
+  /** The answer of one node, which other modules only carry. It can be written and read as JSON. */
+  public record Answer(Examination examination) {
+
+    /** Returns whether other machines can reach the node. If not, it may be a developer's. */
+    public boolean reachesNetwork() {
+      return examination.isOnNetwork();
+    }
+  }
+
+  /**
+   * The management port of a node.
+   *
+   * @param gap what it leaves unprotected, such as "listens on … without TLS"
+   */
+  public record ManagementPort(boolean isOnNetwork, Optional<String> gap) {}
+
+  /**
+   * The verdict on a cluster.
+   *
+   * @param unchecked the checks that could not look, each under the code that it would report
+   */
+  public record Verdict(List<Finding> findings, List<Finding> unchecked) {}
+
+  private Checkup() {}
+
+  /** Returns the codes that the doctor can report, with their severities. */
+  public static SortedMap<String, Finding.Severity> codes() {
+    SortedMap<String, Finding.Severity> codes = new TreeMap<>();
+    Stream.of(FindingCode.values())
+        .filter(
+            it ->
+                FindingCode.onlyOfDoctor().contains(it)
+                    || WIDER.contains(it)
+                    || ADVICE.contains(it.code()))
+        .forEach(it -> codes.put(it.code(), it.severity()));
+    return codes;
+  }
+
+  /** Examines this node, whose store must run. Blocks. */
+  public static Answer examine(ActorSystem<?> system, ManagementPort management) {
+    Config config = system.settings().config();
+    Optional<String> host = system.address().getHost();
+    Results results = new Results();
+    long storedBytes = StoreNode.get(system).health().storedBytes();
+    MachineChecks.run(Machine.read(ReplicaHost.get(system).directory(""), storedBytes), results);
+    SettingChecks.run(config, host, Instant.now(), results);
+    for (String notice : StorePresence.notices(system)) {
+      results
+          .findings()
+          .add(FindingCode.JOURNAL_LEFT_BEHIND.of(notice, "set `troupe.sharding.switch.replaces`"));
+    }
+    management
+        .gap()
+        .map(
+            gap ->
+                FindingCode.MANAGEMENT_UNPROTECTED.of(
+                    "the management port " + gap,
+                    "set `troupe.management.token-file` and `troupe.management.tls.key-store`"))
+        .ifPresent(results.findings()::add);
+    return new Answer(
+        new Examination(
+            management.isOnNetwork() || NodePorts.areOnNetwork(config, host),
+            !config.getString("troupe.sharding.backup.target").isEmpty(),
+            results.findings().stream().map(Examination.Line::of).toList(),
+            results.unchecked().stream().map(Examination.Line::of).toList(),
+            SettingChecks.shared(config)));
+  }
+
+  /**
+   * Returns the nodes to ask: this one, and those that the placement names but has not replaced.
+   */
+  public static List<NodeId> nodes(ActorSystem<?> system) {
+    Placement placement = placementOf(system);
+    return Stream.of(
+            Stream.of(StoreNode.get(system).run().self()),
+            placement.members().stream().map(RingMember::node),
+            placement.nodes().stream())
+        .flatMap(nodes -> nodes)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static Placement placementOf(ActorSystem<?> system) {
+    return StoreNode.get(system).ring().placement().orElseThrow();
+  }
+
+  /**
+   * Judges the cluster. This node must know the placement.
+   *
+   * @param answers empty for a node that has not answered
+   */
+  public static Verdict judge(ActorSystem<?> system, Map<NodeId, Optional<Answer>> answers) {
+    SortedMap<NodeId, Examination> given = new TreeMap<>();
+    answers.forEach((node, answer) -> answer.ifPresent(it -> given.put(node, it.examination())));
+    List<NodeId> silent =
+        answers.keySet().stream().filter(it -> !given.containsKey(it)).sorted().toList();
+    boolean hasBackup = BackupModule.backupsOf(system).ageOfLastGood().isPresent();
+    List<Finding> advice =
+        StoreNode.get(system).health().now().orElseThrow().findings().stream()
+            .filter(it -> ADVICE.contains(it.code()))
+            .toList();
+    Results results = ClusterChecks.run(given, silent, placementOf(system), advice, hasBackup);
+    return new Verdict(List.copyOf(results.findings()), List.copyOf(results.unchecked()));
+  }
+}
