@@ -50,6 +50,9 @@ public final class MigrateBenchmark extends Benchmark {
   @Option(names = "--seconds", description = "The load on Troupe before the rollback.")
   private int seconds = 60;
 
+  @Option(names = "--no-verify", description = "Leave out the verification, which takes longest.")
+  private boolean skipsVerify;
+
   @Override
   protected boolean run() throws IOException {
     requireAtLeast(1, "--entities", List.of(entities));
@@ -80,8 +83,10 @@ public final class MigrateBenchmark extends Benchmark {
     Watch watch = new Watch(database, old, next);
     next.ask(0, Step.START.name());
     watch.print("start");
-    double same = next.ask(0, Step.VERIFY.name()).get(Figure.VERIFIED);
-    watch.print("verify, which has found %,.0f entities the same".formatted(same));
+    if (!skipsVerify) {
+      double same = next.ask(0, Step.VERIFY.name()).get(Figure.VERIFIED);
+      watch.print("verify, which has found %,.0f entities the same".formatted(same));
+    }
     ResourceUse.during(5);
     old.ask(0, Step.OFFER + " 0");
 
@@ -143,7 +148,6 @@ public final class MigrateBenchmark extends Benchmark {
         pekko.cluster.sharding.passivation { strategy = default-strategy, default-strategy.active-entity-limit = 5000 }
         pekko.remote.artery.canonical.hostname = 127.0.0.1
         pekko-persistence-jdbc.shared-databases.slick.db.url = "%s"
-        troupe.management.server = off
         """
                 .formatted(
                     Booked.class.getName(),

@@ -95,7 +95,7 @@ final class MigrateMain implements ForkedJvm.Program {
       }
       case START -> await(admin().startMigration(progress -> {}));
       case VERIFY -> await(admin().verifyMigration(progress -> {}));
-      case CUTOVER -> await(admin().cutOver(Set.of(), progress -> {}));
+      case CUTOVER -> await(admin().cutOver(Set.of(Migration.Option.UNVERIFIED), progress -> {}));
       case ROLLBACK -> await(admin().rollBack(Set.of(), progress -> {}));
       case HEAP -> heap.take();
     };
@@ -108,11 +108,12 @@ final class MigrateMain implements ForkedJvm.Program {
   private static MeasuredRun await(CompletionStage<AdminResult<Migration>> step) {
     AdminResult<Migration> result = step.toCompletableFuture().join();
     if (!(result instanceof AdminResult.Done<Migration> done)
-        || !done.value().refused().isEmpty()) {
+        || !done.value().refused().isEmpty()
+        || done.value().verification().isPresent() != done.value().isVerified()) {
       throw new IllegalStateException("the step has ended with " + result);
     }
     long same = done.value().verification().map(found -> found.same()).orElse(0L);
-    return DONE.with(Figure.VERIFIED, same);
+    return new MeasuredRun(Map.of(Figure.VERIFIED, (double) same), "");
   }
 
   private Optional<Long> tryBooking() {

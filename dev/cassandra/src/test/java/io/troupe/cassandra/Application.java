@@ -57,11 +57,15 @@ final class Application implements AutoCloseable {
   private final Map<List<String>, ActorRef> actors = new HashMap<>();
 
   Application(CassandraServer server, String keyspace, Path directory) {
+    this(server, keyspace, directory, "");
+  }
+
+  Application(CassandraServer server, String keyspace, Path directory, String more) {
     String firstBucket =
         LocalDateTime.now(ZoneOffset.UTC)
             .minusHours(1)
             .format(DateTimeFormatter.ofPattern("yyyyMMdd'T'HH:mm"));
-    String settings = SETTINGS.formatted(directory, keyspace, firstBucket, server.port());
+    String settings = SETTINGS.formatted(directory, keyspace, firstBucket, server.port()) + more;
     system = ActorSystem.create(keyspace, ConfigFactory.load(ConfigFactory.parseString(settings)));
   }
 

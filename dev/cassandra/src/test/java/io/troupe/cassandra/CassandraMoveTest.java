@@ -7,7 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.Migration;
 import io.troupe.sharding.Rehearsal;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.Behavior;
@@ -147,6 +151,50 @@ class CassandraMoveTest {
       assertThat(names(app.tagged(TROUPE, "carts", there.get(60).offset())))
           .containsExactly("Cart|0:5");
     }
+  }
+
+  @Test
+  void a_service_migrates_there_and_back_under_the_ids_of_the_plugin() {
+    String switched =
+        """
+        include required(classpath("troupe-switch.conf"))
+        troupe.sharding.switch.replaces = cassandra
+        """;
+    List<String> written = new ArrayList<>();
+    Offset end;
+    try (Application next = new Application(server, "both", directory.resolve("new"), switched)) {
+      ShardingAdmin admin = next.admin();
+      Offset stored;
+      try (Application old = new Application(server, "both", directory.resolve("old"))) {
+        written.add(old.write(CASSANDRA, "Cart|0", "carts"));
+        step(admin.startMigration(List.of("carts"), Set.of(), it -> {}));
+        written.add(old.write(CASSANDRA, "Cart|1", "carts"));
+        assertThat(step(admin.verifyMigration(it -> {})).isVerified()).isTrue();
+        written.add(old.write(CASSANDRA, "Cart|0", "carts"));
+        stored = old.tagged(CASSANDRA, "carts", Offset.noOffset()).get(2).offset();
+      }
+      step(admin.cutOver(Set.of(), it -> {}));
+      written.add(next.write(CASSANDRA, "Cart|0", "carts"));
+      written.add(next.write(CASSANDRA, "Cart|2", "carts"));
+      assertThat(names(next.tagged(CASSANDRA, "carts", stored)))
+          .containsExactly("Cart|0:3", "Cart|2:1");
+
+      String printed = step(admin.rollBack(Set.of(), it -> {})).offsets().get("carts");
+      end = Offset.timeBasedUUID(UUID.fromString(printed));
+    }
+    try (Application old = new Application(server, "both", directory.resolve("old"))) {
+      written.add(old.write(CASSANDRA, "Cart|0", "carts"));
+      assertThat(names(old.tagged(CASSANDRA, "carts", Offset.noOffset()))).isEqualTo(written);
+      assertThat(names(old.tagged(CASSANDRA, "carts", end))).containsExactly("Cart|0:4");
+    }
+  }
+
+  private static Migration step(CompletionStage<AdminResult<Migration>> step) {
+    AdminResult<Migration> result = step.toCompletableFuture().join();
+    assertThat(result).isInstanceOf(AdminResult.Done.class);
+    Migration now = ((AdminResult.Done<Migration>) result).value();
+    assertThat(now.refused()).isEmpty();
+    return now;
   }
 
   /** Prints the times that the manual has. */

@@ -39,7 +39,7 @@ public final class ReplacedPlugins {
   private static final Config SMALL_POOL =
       ConfigFactory.parseString(
           "slick.db { numThreads = 4, maxConnections = 4, minConnections = 0, connectionTimeout ="
-              + " 5000, keepAliveConnection = off }");
+              + " 15000, keepAliveConnection = off }");
 
   /** The kinds of plugin. */
   enum Kind {
