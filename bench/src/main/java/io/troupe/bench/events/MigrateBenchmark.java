@@ -79,15 +79,15 @@ public final class MigrateBenchmark extends Benchmark {
       throws IOException, RunFailed {
     old.ask(0, Step.ANSWER.name());
     next.askAll(Step.FOUNDED.name());
-    old.ask(0, Step.OFFER + " " + rate);
     Watch watch = new Watch(database, old, next);
     next.ask(0, Step.START.name());
     watch.print("start");
+    old.ask(0, Step.OFFER + " " + rate);
     if (!skipsVerify) {
       double same = next.ask(0, Step.VERIFY.name()).get(Figure.VERIFIED);
       watch.print("verify, which has found %,.0f entities the same".formatted(same));
     }
-    ResourceUse.during(5);
+    ResourceUse.during(15);
     old.ask(0, Step.OFFER + " 0");
 
     watch = new Watch(database, next);
