@@ -56,7 +56,10 @@ class CountersTest {
         statements = troupe.troupe("migrate rollback");
       }
     }
-    statements.lines().filter(line -> line.contains("UPDATE")).forEach(sql -> Database.run(url, sql));
+    statements
+        .lines()
+        .filter(line -> line.contains("UPDATE"))
+        .forEach(sql -> Database.run(url, sql));
     try (Nodes old = Nodes.onDatabase(data)) {
       assertEquals(counts, old.askAll(1, "GET"));
       increment(old, "Back on the database");
