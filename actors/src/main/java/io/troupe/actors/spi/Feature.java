@@ -174,6 +174,8 @@ public enum Feature {
   SORTED_EFFECTS(7),
   /** An entity stays left out of a view when it changes. Backups have that, and all erasures. */
   LASTING_DECISIONS(7),
+  /** A leader tells its followers how much log other members need. */
+  KEPT_LOGS(7),
   ;
 
   private final int level;

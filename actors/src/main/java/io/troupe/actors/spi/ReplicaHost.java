@@ -83,6 +83,14 @@ public interface ReplicaHost {
    */
   CompletionStage<Void> scrubJournal();
 
+  /** Says for whom logs may be kept. Logs that have more are shortened soon. Does not block. */
+  default void setLogRoom(LogRoom room) {}
+
+  /** Returns what remains of the copies that this node gets; empty if none has lasted seconds. */
+  default Optional<CopyProgress> copyProgress() {
+    return Optional.empty();
+  }
+
   /** Returns this node's clock, randomness and links to others, which a simulation replaces. */
   Surroundings surroundings();
 

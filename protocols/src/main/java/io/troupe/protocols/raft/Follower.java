@@ -250,6 +250,10 @@ final class Follower implements RaftRole {
       reject(from, request, nowNanos);
       return;
     }
+    if (awaitsTurn(request, nowNanos)) {
+      context.outbox.sendInParallel(from, AppendRejected.ofAll(context.term(), request.round()));
+      return;
+    }
     for (Frame frame : request.frames()) {
       boolean held =
           frame.lastIndex() <= log.start().index()
@@ -271,6 +275,14 @@ final class Follower implements RaftRole {
     }
   }
 
+  /** A leader that has only a snapshot for this replica sends heartbeats that name no entry. */
+  private boolean awaitsTurn(AppendEntries request, long nowNanos) {
+    return context.compaction.hasLargeState()
+        && request.lastIndex() == 0
+        && request.commit() > context.commitIndex()
+        && !context.catchUpPermit.tryAcquire(nowNanos);
+  }
+
   private void replaceSuffixBy(Frame frame) {
     if (frame.firstIndex() <= context.log().last().index()) {
       if (frame.firstIndex() <= context.commitIndex()) {
@@ -284,7 +296,8 @@ final class Follower implements RaftRole {
 
   private AppendAccepted accepted(NodeId from, AppendEntries request, long match, long nowNanos) {
     long support = context.promise(from, nowNanos);
-    return new AppendAccepted(context.term(), request.round(), match, support);
+    long told = Math.min(match, context.acknowledgesUpTo);
+    return new AppendAccepted(context.term(), request.round(), told, support);
   }
 
   private AppendAccepted accepted(long round, long match) {

@@ -352,15 +352,19 @@ final class Leader implements RaftRole {
     transfer.begin(wanted, nowNanos);
   }
 
-  /** Returns the earliest position behind which a follower needs the log. */
-  Optional<LogPosition> earliestNeeded(long nowNanos) {
-    return replication.earliestNeeded(nowNanos);
+  /** Returns behind which indexes the followers need the log. */
+  List<LogNeed> needs(long nowNanos) {
+    return replication.needs(nowNanos);
   }
 
-  /** Returns whether a follower needs older entries than other replicas keep. */
+  /** Returns whether a follower is being filled with older entries than others may keep. */
   boolean isFillingAnother(long nowNanos) {
     long compacted = context.log().snapshot().index();
-    return earliestNeeded(nowNanos).filter(needed -> needed.index() < compacted).isPresent();
+    return needs(nowNanos).stream().anyMatch(it -> it.isBeingFilled() && it.index() < compacted);
+  }
+
+  void onSnapshotBeingRead(LogPosition position, long nowNanos) {
+    replication.onSnapshotBeingRead(position, nowNanos);
   }
 
   void onSnapshotUnavailable(NodeId to, LogPosition position, long nowNanos) {
@@ -399,7 +403,7 @@ final class Leader implements RaftRole {
     if (uncommittedBytes >= settings.maxUncommittedBytes()) {
       return Optional.of(new Overloaded(settings.maxUncommittedBytes() + " uncommitted bytes"));
     }
-    if (context.log().sizeBytes() >= settings.maxLogBytes()) {
+    if (context.compaction.isLogFull()) {
       context.compaction.wantSnapshot(nowNanos);
       return Optional.of(new Overloaded(settings.maxLogBytes() + " bytes of log"));
     }

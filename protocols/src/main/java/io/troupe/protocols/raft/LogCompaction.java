@@ -4,12 +4,10 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.LogEvent.LogCompacted;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Decides when a replica takes a snapshot, and how much of its log it keeps behind that (§7). */
 final class LogCompaction {
-  /** Frames that are kept for a follower that gets a snapshot: each takes memory for itself. */
-  private static final int MAX_FRAMES = 1 << 18;
 
   private final RaftContext context;
   private boolean snapshotPending;
@@ -23,8 +21,78 @@ final class LogCompaction {
   /** Whether the last request for a shorter log was to keep nothing, as after an erasure. */
   private boolean keepsNothing;
 
+  /** Null unless the state is large. */
+  private RaftInput.@Nullable LimitLog limits;
+
+  /** Where the log would begin if no member needed more. */
+  private long usualIndex;
+
+  private long heldByAll;
+
   LogCompaction(RaftContext context) {
     this.context = context;
+    this.usualIndex = log().archivedTo().index();
+    this.heldByAll = log().start().index();
+  }
+
+  /** Returns whether the replica was given a {@link RaftInput.LimitLog}. */
+  boolean hasLargeState() {
+    return limits != null;
+  }
+
+  /** Returns the index behind which members need the log, as the last leader has said. */
+  long heldByAll() {
+    return heldByAll;
+  }
+
+  /** Takes the limits, and drops what exceeds them. */
+  void limit(RaftInput.LimitLog newLimits, List<LogNeed> needs) {
+    limits = newLimits;
+    if (keepsMoreThanUsual()) {
+      compact(log().snapshot(), needs);
+    }
+  }
+
+  /** Takes the leader's word. */
+  void keepFrom(long index) {
+    heldByAll = index;
+    dropUnneededFrames(List.of(new LogNeed(index, false)));
+  }
+
+  /** Tells the followers what to keep, after this leader has decided that for itself. */
+  void tellFollowers(List<LogNeed> needs) {
+    if (hasLargeState()) {
+      heldByAll = earliestWorthKeeping(needs, context.commitIndex());
+      RaftMessage advice = new RaftMessage.KeepLog(context.term(), heldByAll);
+      context.membership.peers().forEach(peer -> context.outbox.sendInParallel(peer, advice));
+    }
+  }
+
+  /** Returns whether the log of a large state has frames that were kept for a member. */
+  boolean keepsMoreThanUsual() {
+    return hasLargeState() && log().start().index() < usualIndex;
+  }
+
+  /** Drops these frames if no member needs one any more. */
+  void dropUnneededFrames(List<LogNeed> needs) {
+    if (keepsMoreThanUsual() && earliestWorthKeeping(needs, usualIndex) == usualIndex) {
+      compact(log().snapshot(), needs);
+    }
+  }
+
+  /** Archives the frames up to {@code index} that are kept only for members that lack them. */
+  void archive(long index, FrameArchive archive) {
+    log().archive(Math.min(index, usualIndex), archive);
+  }
+
+  /** Returns whether the log has no room for proposals. */
+  boolean isLogFull() {
+    long uncounted = Math.min(extraBytes(), log().archivedBytes());
+    return log().sizeBytes() - uncounted >= context.settings.maxLogBytes();
+  }
+
+  private long extraBytes() {
+    return limits == null ? 0 : limits.extraBytes();
   }
 
   /** Counts frames that were committed, and asks for a snapshot if one is due. */
@@ -43,10 +111,9 @@ final class LogCompaction {
   /**
    * Compacts the log.
    *
-   * @param needed the position behind which a follower needs the log, which is kept if there is
-   *     room
+   * @param needs of members, for which the log is kept if there is room
    */
-  void snapshotTaken(RaftInput.SnapshotTaken taken, Optional<LogPosition> needed) {
+  void snapshotTaken(RaftInput.SnapshotTaken taken, List<LogNeed> needs) {
     LogPosition position = taken.position();
     snapshotPending = false;
     snapshotBytes = taken.writtenBytes();
@@ -54,20 +121,20 @@ final class LogCompaction {
       return;
     }
     bytesSinceSnapshot = log().bytesBetween(position.index(), context.commitIndex());
-    compact(position, needed);
+    compact(position, needs);
     askForSnapshot();
   }
 
   /**
    * Compacts the log now if the last snapshot covers all that is to go, and else after the next.
    *
-   * @param needed as for {@link #snapshotTaken}
+   * @param needs as for {@link #snapshotTaken}
    */
-  void shortenLog(long keptBytes, Optional<LogPosition> needed) {
+  void shortenLog(long keptBytes, List<LogNeed> needs) {
     unwantedIndex = log().retain(log().last(), keptBytes).index();
     keepsNothing = keptBytes == 0;
     if (hasUnwantedFrames()) {
-      compact(log().snapshot(), needed);
+      compact(log().snapshot(), needs);
     }
     askForSnapshot();
   }
@@ -83,17 +150,19 @@ final class LogCompaction {
   }
 
   /** Drops these frames, unless a follower still needs one. */
-  void dropUnwantedFrames(Optional<LogPosition> needed) {
-    if (needed.isEmpty() || needed.get().index() >= unwantedIndex) {
-      compact(log().snapshot(), needed);
+  void dropUnwantedFrames(List<LogNeed> needs) {
+    if (earliestWorthKeeping(needs, unwantedIndex) == unwantedIndex) {
+      compact(log().snapshot(), needs);
     }
   }
 
   /** Drops the frames that the snapshot at {@code position} covers, but for some of the newest. */
-  private void compact(LogPosition position, Optional<LogPosition> needed) {
+  private void compact(LogPosition position, List<LogNeed> needs) {
     boolean isEnd = context.membership.at(position.index()).isDestroyed();
     LogPosition usual = isEnd ? position : usualStart(position);
-    LogPosition start = needed.filter(each -> !isEnd && isWorthKeeping(each, usual)).orElse(usual);
+    usualIndex = usual.index();
+    long kept = isEnd ? usualIndex : earliestWorthKeeping(needs, usualIndex);
+    LogPosition start = kept == usualIndex ? usual : log().before(kept + 1);
     long split = log().splitOffAt();
     if (start.index() < split && split <= position.index()) {
       start = log().before(split + 1);
@@ -120,17 +189,28 @@ final class LogCompaction {
   }
 
   /**
-   * Returns whether to keep the log from {@code needed} on, instead of {@code usual}. It must leave
-   * room for the writes until the next snapshot has been taken.
+   * Returns the earliest index behind which the log is kept for a member, or else {@code latest}.
    */
-  private boolean isWorthKeeping(LogPosition needed, LogPosition usual) {
-    if (needed.index() < log().start().index() || needed.index() >= usual.index()) {
+  private long earliestWorthKeeping(List<LogNeed> needs, long latest) {
+    return needs.stream()
+        .filter(need -> need.index() < latest && isWorthKeeping(need))
+        .mapToLong(LogNeed::index)
+        .min()
+        .orElse(latest);
+  }
+
+  /** The log must leave room for the writes until the next snapshot has been taken. */
+  private boolean isWorthKeeping(LogNeed need) {
+    long room = context.settings.maxLogBytes() - 2 * context.settings.snapshotAfter(snapshotBytes);
+    if (need.index() < log().start().index()) {
+      return false;
+    } else if (need.isBeingFilled()) {
+      return log().bytesAfter(need.index()) - extraBytes() <= room;
+    } else if (limits == null || isEmptying()) {
       return false;
     }
-    long bytes = log().bytesBetween(needed.index(), log().last().index());
-    return log().between(needed.index(), log().last().index()).size() <= MAX_FRAMES
-        && bytes
-            <= context.settings.maxLogBytes() - 2 * context.settings.snapshotAfter(snapshotBytes);
+    long bytes = log().bytesAfter(need.index());
+    return bytes <= limits.absentBytes() && bytes - extraBytes() <= room;
   }
 
   /**

@@ -15,6 +15,9 @@ final class Peer {
   /** The end of the leader's log when it took the follower in. */
   private final long joinedIndex;
 
+  /** Up to where it is taken to have the log, until it has acknowledged something. */
+  final long presumedIndex;
+
   private long incarnation;
   private long log;
   private boolean counts = true;
@@ -49,7 +52,8 @@ final class Peer {
   /**
    * @param firstRound the first round that is sent to it
    */
-  Peer(NodeId id, long firstRound, long next, long nowNanos) {
+  Peer(NodeId id, long firstRound, long next, long presumedIndex, long nowNanos) {
+    this.presumedIndex = presumedIndex;
     this.id = id;
     this.firstRound = firstRound;
     this.joinedIndex = next - 1;

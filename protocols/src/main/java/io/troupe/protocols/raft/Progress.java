@@ -56,6 +56,12 @@ sealed interface Progress {
   }
 
   /**
+   * The follower lacks entries that were compacted. No state is read and no log is kept for it,
+   * until it accepts a heartbeat and so says that its turn has come.
+   */
+  record AwaitingTurn() implements Progress {}
+
+  /**
    * The follower lacks entries that were compacted, and gets the snapshot.
    *
    * @param position which snapshot

@@ -47,6 +47,9 @@ final class RaftContext {
   final CatchUpPermit catchUpPermit;
   CopyPermit copyPermit = CopyPermit.ALWAYS;
 
+  /** See {@link RaftReplica#setMachineFull}. */
+  long acknowledgesUpTo = Long.MAX_VALUE;
+
   /** See {@link RaftReplica#startWithoutState}. The commit index stands still meanwhile. */
   boolean lacksState;
 

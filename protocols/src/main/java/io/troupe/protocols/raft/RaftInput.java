@@ -35,6 +35,10 @@ public sealed interface RaftInput {
 
     default void onShortenLog(ShortenLog input) {}
 
+    default void onLimitLog(LimitLog input) {}
+
+    default void onSnapshotBeingRead(SnapshotBeingRead input) {}
+
     void onSnapshotChunkStored(SnapshotChunkStored input);
 
     void onSnapshotUnavailable(SnapshotUnavailable input);
@@ -167,6 +171,31 @@ public sealed interface RaftInput {
     @Override
     public void accept(Handler handler) {
       handler.onShortenLog(this);
+    }
+  }
+
+  /**
+   * The state is on disk, and may be large. From now on the log is kept for members that lack it
+   * within these limits, also by a follower, and snapshots wait for their {@link CatchUpPermit}.
+   *
+   * @param absentBytes the most that is kept for a member that is not being filled
+   * @param extraBytes archived bytes that do not count against {@link RaftSettings#maxLogBytes}
+   */
+  record LimitLog(long absentBytes, long extraBytes) implements RaftInput {
+    @Override
+    public void accept(Handler handler) {
+      handler.onLimitLog(this);
+    }
+  }
+
+  /**
+   * The shell has read more of a state whose first chunk it can send only when it has read all. It
+   * says so more often than {@link RaftSettings#diskStallTimeoutNanos}.
+   */
+  record SnapshotBeingRead(LogPosition position) implements RaftInput {
+    @Override
+    public void accept(Handler handler) {
+      handler.onSnapshotBeingRead(this);
     }
   }
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The log of one replica as far as it is kept: a snapshot position and the frames after {@link
- * #start}. Changed only by {@link PersistentState#apply}.
+ * #start}. Its entries are changed only by {@link PersistentState#apply}. The oldest frames may be
+ * {@linkplain #archive archived}.
  *
  * <p>Invariants: frames are consecutive and their terms never fall; {@code start <= snapshot};
  * everything up to {@code snapshot} is committed. Look-ups are binary searches. Not thread-safe: it
@@ -21,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 @InternalApi
 public final class RaftLog {
+  private final OldFrames old = new OldFrames();
+
+  /** The frames that follow the old ones. */
   private final ArrayList<Frame> frames = new ArrayList<>();
 
   /** The members that the kept frames name, by index. */
@@ -49,17 +53,42 @@ public final class RaftLog {
 
   /** Returns the position of the last entry. */
   public LogPosition last() {
-    return frames.isEmpty() ? start : frames.get(frames.size() - 1).last();
+    return frames.isEmpty() ? archivedTo() : frames.get(frames.size() - 1).last();
   }
 
-  /** Returns the frames kept, oldest first: a read-only view. */
+  /** Returns the position before the first of {@link #frames}. */
+  LogPosition archivedTo() {
+    return old.lastOr(start);
+  }
+
+  /** Returns the frames that are kept and not archived, oldest first: a read-only view. */
   public List<Frame> frames() {
     return Collections.unmodifiableList(frames);
   }
 
   /** Returns the size of all frames kept, in bytes. */
   public long sizeBytes() {
-    return sizeBytes;
+    return sizeBytes + archivedBytes();
+  }
+
+  /** Returns how many of those bytes are archived. */
+  public long archivedBytes() {
+    return old.bytesAfter(start.index());
+  }
+
+  /** Archives the frames that the snapshot covers, but for about so many bytes of the newest. */
+  public void archiveAllBut(long retainedBytes, FrameArchive archive) {
+    archive(retain(snapshot, retainedBytes).index(), archive);
+  }
+
+  /** Archives the frames up to {@code index}, at which one ends that the snapshot covers. */
+  void archive(long index, FrameArchive archive) {
+    if (index > archivedTo().index()) {
+      require(index <= snapshot.index(), "only frames that a snapshot covers are archived");
+      int count = find(index) + 1;
+      old.add(frames.subList(0, count), archive);
+      drop(0, count);
+    }
   }
 
   /** Returns the members as of the last entry; empty if the log does not name any. */
@@ -112,7 +141,11 @@ public final class RaftLog {
     if (index == start.index()) {
       return start.term();
     }
-    return frames.get(find(index)).term();
+    return isArchived(index) ? old.termAt(index) : frames.get(find(index)).term();
+  }
+
+  private boolean isArchived(long index) {
+    return index > start.index() && old.has(index);
   }
 
   /** Returns whether a frame that starts at {@code firstIndex} was created in {@code term}. */
@@ -131,7 +164,7 @@ public final class RaftLog {
         return candidate;
       }
     }
-    return start;
+    return old.lastEndNotAfter(hint.index(), hint.term()).orElse(start);
   }
 
   /** Returns the position before the first entry whose term is that of {@code index}. */
@@ -139,12 +172,12 @@ public final class RaftLog {
     if (index <= start.index()) {
       return start;
     }
-    int at = find(index);
-    long term = frames.get(at).term();
+    long term = termAt(index);
+    int at = isArchived(index) ? 0 : find(index);
     while (at > 0 && frames.get(at - 1).term() == term) {
       at--;
     }
-    return at == 0 ? start : frames.get(at - 1).last();
+    return at == 0 ? old.lastEndNotAfter(index, term - 1).orElse(start) : frames.get(at - 1).last();
   }
 
   /**
@@ -162,21 +195,23 @@ public final class RaftLog {
     if (fromIndex > last().index()) {
       return List.of();
     }
-    int from = find(fromIndex);
+    List<Frame> source = isArchived(fromIndex) ? old.readFrom(fromIndex) : frames;
+    int from = isArchived(fromIndex) ? 0 : find(fromIndex);
     int to = from;
     long bytes = 0;
-    while (to < frames.size() && to - from < maxFrames) {
-      bytes += frames.get(to).sizeBytes();
+    while (to < source.size() && to - from < maxFrames) {
+      bytes += source.get(to).sizeBytes();
       if (to > from && bytes > maxBytes) {
         break;
       }
       to++;
     }
-    return frames.subList(from, to);
+    return source.subList(from, to);
   }
 
   /**
    * Returns the frames after {@code fromIndex} up to {@code toIndex}, both of which end a frame.
+   * None of them is archived.
    */
   List<Frame> between(long fromIndex, long toIndex) {
     if (fromIndex == toIndex) {
@@ -195,13 +230,20 @@ public final class RaftLog {
     return between(fromIndex, toIndex).stream().mapToLong(Frame::sizeBytes).sum();
   }
 
+  /** Returns about how many bytes follow {@code index}, which ends a frame. */
+  long bytesAfter(long index) {
+    return index <= archivedTo().index()
+        ? old.bytesAfter(index) + sizeBytes
+        : bytesBetween(index, last().index());
+  }
+
   /**
    * Returns the position up to which a compaction to {@code position} drops frames, so that about
-   * {@code retainedBytes} of them stay.
+   * {@code retainedBytes} of them stay. It drops all that are archived.
    */
   LogPosition retain(LogPosition position, long retainedBytes) {
-    if (position.index() <= start.index()) {
-      return start;
+    if (position.index() <= archivedTo().index()) {
+      return archivedTo();
     }
     int at = find(position.index());
     long bytes = 0;
@@ -209,7 +251,7 @@ public final class RaftLog {
       bytes += frames.get(at).sizeBytes();
       at--;
     }
-    return at < 0 ? start : frames.get(at).last();
+    return at < 0 ? archivedTo() : frames.get(at).last();
   }
 
   void append(Frame frame) {
@@ -274,7 +316,7 @@ public final class RaftLog {
             + snapshot);
     // A journal whose beginning was deleted by a later compaction still has the earlier one, which
     // knows of frames before the first that is left: there is nothing to forget for it.
-    boolean overtaken = newStart.index() < start.index() && !frames.isEmpty();
+    boolean overtaken = newStart.index() < start.index() && last().index() > start.index();
     if (!overtaken) {
       boolean beginsHere = frames.isEmpty() && last().index() == 0;
       forgetUpTo(newStart, beginsHere);
@@ -301,6 +343,7 @@ public final class RaftLog {
         newSnapshot.index() >= snapshot.index(),
         "snapshot " + newSnapshot + " replaces the later snapshot " + snapshot);
     drop(0, frames.size());
+    old.forgetUpTo(Long.MAX_VALUE);
     snapshot = newSnapshot;
     start = newSnapshot;
     membersAtStart = atSnapshot;
@@ -309,13 +352,13 @@ public final class RaftLog {
 
   private void forgetUpTo(LogPosition newStart, boolean beginsHere) {
     int keep = 0;
-    LogPosition edge = start;
+    LogPosition edge = isArchived(newStart.index()) ? before(newStart.index() + 1) : archivedTo();
     while (keep < frames.size() && frames.get(keep).lastIndex() <= newStart.index()) {
       edge = frames.get(keep).last();
       keep++;
     }
     // The term before the first frame left in a journal is not known until a compaction tells it.
-    boolean fits = keep == 0 ? edge.index() == newStart.index() : edge.equals(newStart);
+    boolean fits = newStart.index() == start.index() || edge.equals(newStart);
     require(
         fits || beginsHere,
         "the log cannot be compacted to "
@@ -326,6 +369,7 @@ public final class RaftLog {
             + last()
             + " ends");
     drop(0, keep);
+    old.forgetUpTo(newStart.index());
     start = newStart;
   }
 

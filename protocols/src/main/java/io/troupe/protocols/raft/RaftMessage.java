@@ -47,6 +47,11 @@ public sealed interface RaftMessage {
     R onSnapshotChunkAccepted(SnapshotChunkAccepted message);
 
     R onTimeoutNow(TimeoutNow message);
+
+    /** Throws unless overridden. No role gets this message: the replica takes it itself. */
+    default R onKeepLog(KeepLog message) {
+      throw new UnsupportedOperationException(getClass().getName() + " takes no " + message);
+    }
   }
 
   /**
@@ -281,6 +286,19 @@ public sealed interface RaftMessage {
     @Override
     public <R> R accept(Handler<R> handler) {
       return handler.onTimeoutNow(this);
+    }
+  }
+
+  /**
+   * Members need the log behind {@code index}, and none needs more. The receiver keeps it, as it
+   * may lead next. This is only advice: it changes no term, and a shell need not send it.
+   *
+   * @param index is committed, and ends a frame
+   */
+  record KeepLog(long term, long index) implements RaftMessage {
+    @Override
+    public <R> R accept(Handler<R> handler) {
+      return handler.onKeepLog(this);
     }
   }
 }

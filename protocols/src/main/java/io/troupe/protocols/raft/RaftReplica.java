@@ -2,7 +2,6 @@ package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.InternalApi;
-import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
 import io.troupe.protocols.raft.LogEvent.Started;
@@ -91,6 +90,24 @@ public final class RaftReplica {
   /** Has this replica ask {@code permit} before it sends committed frames to a follower. */
   public void limitCopies(CopyPermit permit) {
     context.copyPermit = permit;
+  }
+
+  /**
+   * Says whether the machine has as many frames to apply as the node has memory for. Meanwhile a
+   * follower acknowledges no further entries, so that the leader's window stays full.
+   */
+  public void setMachineFull(boolean isFull) {
+    context.acknowledgesUpTo =
+        isFull ? Math.min(context.acknowledgesUpTo, context.commitIndex()) : Long.MAX_VALUE;
+  }
+
+  /**
+   * Archives the frames that are kept only for members that lack them.
+   *
+   * @param snapshotIndex of a compaction that is durable. The journal has no use for older frames
+   */
+  public void archiveOldFrames(long snapshotIndex, FrameArchive archive) {
+    context.compaction.archive(snapshotIndex, archive);
   }
 
   /**
@@ -321,8 +338,15 @@ public final class RaftReplica {
     @Override
     public void onTick(RaftInput.Tick input) {
       become(role.onTick(nowNanos));
+      boolean keptMore = context.compaction.keepsMoreThanUsual();
       if (context.compaction.hasUnwantedFrames()) {
-        context.compaction.dropUnwantedFrames(neededByFollowers());
+        context.compaction.dropUnwantedFrames(needs());
+      }
+      if (context.compaction.keepsMoreThanUsual()) {
+        context.compaction.dropUnneededFrames(needs());
+      }
+      if (keptMore && !context.compaction.keepsMoreThanUsual()) {
+        tellFollowers();
       }
     }
 
@@ -341,6 +365,12 @@ public final class RaftReplica {
       }
       incarnations.put(from, header.incarnation());
       RaftMessage message = input.message();
+      if (message instanceof RaftMessage.KeepLog advice) {
+        if (advice.term() == context.term()) {
+          context.compaction.keepFrom(advice.index());
+        }
+        return;
+      }
       if (message.term() > context.term() && !(message instanceof RequestPreVote)) {
         if (message instanceof RequestVote request && holdsBack(from, request)) {
           return;
@@ -412,16 +442,37 @@ public final class RaftReplica {
 
     @Override
     public void onSnapshotTaken(RaftInput.SnapshotTaken input) {
-      context.compaction.snapshotTaken(input, neededByFollowers());
+      context.compaction.snapshotTaken(input, needs());
+      tellFollowers();
     }
 
     @Override
     public void onShortenLog(RaftInput.ShortenLog input) {
-      context.compaction.shortenLog(input.keptBytes(), neededByFollowers());
+      context.compaction.shortenLog(input.keptBytes(), needs());
     }
 
-    private Optional<LogPosition> neededByFollowers() {
-      return role instanceof Leader leader ? leader.earliestNeeded(nowNanos) : Optional.empty();
+    @Override
+    public void onLimitLog(RaftInput.LimitLog input) {
+      context.compaction.limit(input, needs());
+    }
+
+    private List<LogNeed> needs() {
+      return role instanceof Leader leader
+          ? leader.needs(nowNanos)
+          : List.of(new LogNeed(context.compaction.heldByAll(), false));
+    }
+
+    private void tellFollowers() {
+      if (role instanceof Leader) {
+        context.compaction.tellFollowers(needs());
+      }
+    }
+
+    @Override
+    public void onSnapshotBeingRead(RaftInput.SnapshotBeingRead input) {
+      if (role instanceof Leader leader) {
+        leader.onSnapshotBeingRead(input.position(), nowNanos);
+      }
     }
 
     @Override

@@ -12,12 +12,12 @@ import io.troupe.protocols.raft.RaftMessage.AppendRejected;
 import io.troupe.protocols.raft.RaftMessage.SnapshotChunkAccepted;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Does a leader's part of log replication (§5.3). It feeds every follower as its {@link Progress}
@@ -26,9 +26,6 @@ import java.util.stream.Collectors;
 final class Replication {
   /** A disk may take long to make a large snapshot durable. */
   private static final int STALLS_UNTIL_FORGOTTEN = 6;
-
-  /** The further time for the first chunk, before which a state on disk is read once. */
-  private static final int STALLS_UNTIL_FIRST_CHUNK = 54;
 
   /** Election timeouts for which a node that is no member any more gets the log. */
   private static final int LINGERING_TIMEOUTS = 10;
@@ -43,7 +40,7 @@ final class Replication {
   Replication(RaftContext context, long nowNanos) {
     this.context = context;
     for (NodeId id : context.membership.peers()) {
-      peers.put(id, newPeer(id, nowNanos));
+      peers.put(id, newPeer(id, context.compaction.heldByAll(), nowNanos));
     }
   }
 
@@ -74,7 +71,7 @@ final class Replication {
       return known;
     }
     round++;
-    Peer added = newPeer(id, nowNanos);
+    Peer added = newPeer(id, 0, nowNanos);
     peers.put(id, added);
     return added;
   }
@@ -85,8 +82,8 @@ final class Replication {
     }
   }
 
-  private Peer newPeer(NodeId id, long nowNanos) {
-    return new Peer(id, round, context.log().last().index() + 1, nowNanos);
+  private Peer newPeer(NodeId id, long presumedIndex, long nowNanos) {
+    return new Peer(id, round, context.log().last().index() + 1, presumedIndex, nowNanos);
   }
 
   /** Returns whether all who are to become members have caught up with the log. */
@@ -335,6 +332,8 @@ final class Replication {
       if (!isSilent(peer, nowNanos) && nowNanos - snapshotting.sentNanos() >= patience) {
         sendSnapshot(peer, snapshotting.sent(nowNanos));
       }
+    } else {
+      send(peer, LogPosition.ORIGIN, List.of(), nowNanos);
     }
   }
 
@@ -365,6 +364,8 @@ final class Replication {
     } else if (peer.progress() instanceof Snapshotting snapshotting
         && peer.matchIndex() >= snapshotting.position().index()) {
       startSnapshot(peer, nowNanos); // what follows the one installed was compacted meanwhile
+    } else if (peer.progress() instanceof Progress.AwaitingTurn && reply.match() == 0) {
+      startSnapshot(peer, context.log().snapshot(), nowNanos);
     }
     feed(peer, nowNanos);
   }
@@ -391,7 +392,12 @@ final class Replication {
     }
     RaftLog log = context.log();
     LogPosition agreed = log.contains(reply.hint()) ? reply.hint() : log.lastNotAfter(reply.hint());
-    peer.become(new Probing(Math.max(agreed.index(), peer.matchIndex()) + 1, false));
+    long next = Math.max(agreed.index(), peer.matchIndex()) + 1;
+    if (context.compaction.hasLargeState() && reply.rejected() > log.start().index()) {
+      // A hint skips a whole term. The follower may well have the entry before the first here.
+      next = Math.max(next, log.start().index() + 1);
+    }
+    peer.become(new Probing(next, false));
     feed(peer, nowNanos);
   }
 
@@ -425,21 +431,37 @@ final class Replication {
         && snapshotting.position().equals(reply.position())
         && (snapshotting.offset() < reply.nextOffset()
             || (snapshotting.offset() > reply.nextOffset() && snapshotting.isRepeated()))) {
-      sendSnapshot(peer, snapshotting.grown(reply.nextOffset(), nowNanos));
+      if (context.compaction.hasLargeState() && isCompacted(reply.position().index() + 1)) {
+        startSnapshot(peer, nowNanos); // no log would follow this one
+      } else {
+        sendSnapshot(peer, snapshotting.grown(reply.nextOffset(), nowNanos));
+      }
+    }
+  }
+
+  /** Counts the reading of a snapshot as progress of the followers that wait for its beginning. */
+  void onSnapshotBeingRead(LogPosition position, long nowNanos) {
+    for (Peer peer : peers.values()) {
+      if (peer.progress() instanceof Snapshotting waiting
+          && waiting.position().equals(position)
+          && waiting.offset() == 0
+          && !isAway(peer, nowNanos)) {
+        peer.become(waiting.grown(0, nowNanos));
+      }
     }
   }
 
   /**
-   * Returns the earliest position behind which a follower needs the log: that of the snapshot on
-   * its way to it, or where it is. One that takes nothing for {@value #STALLS_UNTIL_FORGOTTEN} disk
-   * stall timeouts does not count, nor does one that is away while the log is being emptied.
+   * Returns behind which indexes the followers need the log: that of the snapshot on its way to
+   * one, or where it is. One that takes nothing for {@value #STALLS_UNTIL_FORGOTTEN} disk stall
+   * timeouts is not being filled. One that is away while the log is being emptied needs nothing.
    */
-  Optional<LogPosition> earliestNeeded(long nowNanos) {
+  List<LogNeed> needs(long nowNanos) {
     long since = nowNanos - STALLS_UNTIL_FORGOTTEN * context.settings.diskStallTimeoutNanos();
     return peers.values().stream()
         .filter(peer -> !(context.compaction.isEmptying() && isAway(peer, nowNanos)))
-        .flatMap(peer -> needed(peer, since).stream())
-        .min(Comparator.comparingLong(LogPosition::index));
+        .flatMap(peer -> needOf(peer, since).stream())
+        .toList();
   }
 
   private boolean isAway(Peer peer, long nowNanos) {
@@ -457,21 +479,16 @@ final class Replication {
     return nowNanos - peer.heardNanos() >= context.settings.electionTimeoutNanos();
   }
 
-  private Optional<LogPosition> needed(Peer peer, long sinceNanos) {
+  private Optional<LogNeed> needOf(Peer peer, long sinceNanos) {
     if (peer.progress() instanceof Snapshotting sent) {
-      boolean isBeingRead =
-          sent.offset() == 0
-              && peer.heardNanos() - sinceNanos > 0
-              && !context.compaction.isEmptying();
-      long further =
-          isBeingRead ? STALLS_UNTIL_FIRST_CHUNK * context.settings.diskStallTimeoutNanos() : 0;
-      return Optional.of(sent.position())
-          .filter(at -> sent.grownNanos() + further - sinceNanos > 0);
+      return Optional.of(new LogNeed(sent.position().index(), true))
+          .filter(need -> sent.grownNanos() - sinceNanos > 0);
     }
     boolean isHeard = peer.log() != 0 && peer.heardNanos() - sinceNanos > 0;
-    return Optional.of(peer.heldIndex())
-        .filter(held -> isHeard && !isCompacted(held + 1))
-        .map(held -> context.log().before(held + 1));
+    return Stream.of(new LogNeed(peer.heldIndex(), isHeard), new LogNeed(peer.presumedIndex, false))
+        .limit(peer.heldIndex() == 0 && peer.progress() instanceof Probing ? 2 : 1)
+        .filter(need -> !isCompacted(need.index() + 1))
+        .findFirst();
   }
 
   void onSnapshotUnavailable(NodeId to, LogPosition position, long nowNanos) {
@@ -559,7 +576,13 @@ final class Replication {
   }
 
   private void startSnapshot(Peer peer, long nowNanos) {
-    if (!context.lacksState) {
+    if (context.lacksState) {
+      return;
+    }
+    if (context.compaction.hasLargeState()) {
+      peer.become(new Progress.AwaitingTurn());
+      send(peer, LogPosition.ORIGIN, List.of(), nowNanos);
+    } else {
       startSnapshot(peer, context.log().snapshot(), nowNanos);
     }
   }

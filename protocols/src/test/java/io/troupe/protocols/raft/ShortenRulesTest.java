@@ -26,6 +26,36 @@ class ShortenRulesTest {
   }
 
   @Test
+  void a_follower_keeps_what_its_own_leader_names_within_its_limit() {
+    ReplicaFixture keeping =
+        ReplicaFixture.follower(ReplicaFixture.settings(64 << 20, 0, 256 << 20), eight);
+    keeping.receive(B, append(1, at(8, 1), 8));
+    keeping.on(new RaftInput.LimitLog(6 * FRAME, 0));
+    keeping.receive(B, new RaftMessage.KeepLog(1, 3));
+    keeping.receive(B, new RaftMessage.KeepLog(7, 8));
+    keeping.on(new SnapshotTaken(at(8, 1)));
+    assertThat(keeping.replica.log().start()).isEqualTo(at(3, 1));
+    assertThat(keeping.term()).isEqualTo(1);
+
+    keeping.on(new RaftInput.LimitLog(4 * FRAME, 0));
+
+    assertThat(keeping.replica.log().start()).isEqualTo(at(8, 1));
+  }
+
+  @Test
+  void a_follower_whose_machine_is_full_acknowledges_nothing_further_until_it_has_room() {
+    commit(5);
+    follower.replica.setMachineFull(true);
+    assertThat(follower.receive(B, append(1, at(8, 1), 7)))
+        .contains(ReplicaFixture.send(B, new RaftMessage.AppendAccepted(1, 0, 5)));
+
+    follower.replica.setMachineFull(false);
+
+    assertThat(follower.receive(B, append(1, at(8, 1), 7)))
+        .contains(ReplicaFixture.send(B, new RaftMessage.AppendAccepted(1, 0, 8)));
+  }
+
+  @Test
   void nothing_is_dropped_before_its_snapshot_is_durable() {
     commit(8);
 

@@ -123,15 +123,45 @@ class SnapshotRulesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"120000, 3", "300000, 5"})
-  void it_is_kept_for_minutes_while_a_large_state_is_read_for_a_follower_that_answers(
-      long waitedMs, long start) {
+  @CsvSource({"true, 3", "false, 5"})
+  void it_is_kept_for_as_long_as_a_large_state_is_being_read(boolean isRead, long start) {
     ReplicaFixture leader = leaderSendingSnapshot();
-    leader.pass(waitedMs);
+    leader.pass(3_600_000);
     leader.accept(B, 0);
+    if (isRead) {
+      leader.on(new RaftInput.SnapshotBeingRead(at(3, 1)));
+    }
     compactToFive(leader);
 
     assertThat(leader.replica.log().start().index()).isEqualTo(start);
+  }
+
+  @Test
+  void a_large_state_is_not_read_before_the_follower_says_that_its_turn_has_come() {
+    ReplicaFixture leader = leaderThatCompactedTo(3);
+    leader.on(new RaftInput.LimitLog(0, 0));
+    sendingSnapshot(leader);
+    leader.receive(B, AppendRejected.ofAll(2, 0));
+    assertThat(leader.all(SendSnapshotChunk.class)).isEmpty();
+
+    leader.accept(B, 0);
+
+    assertThat(leader.all(SendSnapshotChunk.class)).hasSize(1);
+  }
+
+  @Test
+  void a_copy_of_a_large_state_that_no_log_follows_any_more_is_given_up_for_a_newer_one() {
+    ReplicaFixture leader = leaderSendingSnapshot();
+    leader.on(new RaftInput.LimitLog(0, 0));
+    leader.pass(30_000);
+    compactToFive(leader);
+
+    leader.receive(B, new SnapshotChunkAccepted(2, 0, at(3, 1), 10));
+    List<Output> outputs = leader.accept(B, 0);
+
+    assertThat(leader.only(SendSnapshotChunk.class, outputs))
+        .extracting(SendSnapshotChunk::position)
+        .containsExactly(FIVE);
   }
 
   /** Else a replica that was just filled would need the next snapshot at once. */

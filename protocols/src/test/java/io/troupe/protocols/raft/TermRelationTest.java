@@ -72,7 +72,10 @@ class TermRelationTest {
   @Test
   void every_message_is_tried() {
     assertThat(MESSAGES.stream().<Class<?>>map(message -> message.apply(1).getClass()))
-        .containsExactlyInAnyOrder(RaftMessage.class.getPermittedSubclasses());
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.of(RaftMessage.class.getPermittedSubclasses())
+                .filter(type -> type != RaftMessage.KeepLog.class) // no role gets it
+                .toList());
   }
 
   @ParameterizedTest(name = "{0}")

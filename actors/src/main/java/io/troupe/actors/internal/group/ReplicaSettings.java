@@ -1,6 +1,7 @@
 package io.troupe.actors.internal.group;
 
 import io.troupe.actors.internal.common.Callers;
+import io.troupe.actors.internal.group.log.LogRetention;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftSettings;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.Set;
  * The bounds of a group on this node, from {@code troupe.raft} and {@code troupe.client}.
  *
  * @param raft the protocol's
+ * @param retention which of those bounds follow the size of a state on disk
  * @param requests the bounds of this node's requests
  * @param maxFrameBytes commands in one frame, unless one alone is larger, in bytes
  * @param maxWritesInFlight frames neither durable here nor committed before a leader lets commands
@@ -24,6 +26,7 @@ import java.util.Set;
  */
 public record ReplicaSettings(
     RaftSettings raft,
+    LogRetention retention,
     Callers.Bounds requests,
     int maxFrameBytes,
     int maxWritesInFlight,

@@ -18,6 +18,8 @@ import io.troupe.actors.internal.group.replica.ReplicaActor;
 import io.troupe.actors.internal.group.replica.ReplicaDeletion;
 import io.troupe.actors.internal.group.snapshot.CatchUpPermits;
 import io.troupe.actors.internal.transport.Gateway;
+import io.troupe.actors.spi.CopyProgress;
+import io.troupe.actors.spi.LogRoom;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
@@ -25,6 +27,7 @@ import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -57,10 +60,18 @@ final class GroupActors {
             new LogBudget(
                 budget.logBytes(), budget.heap(), budget.journalBytes(), budget.journalEvents()),
             new ByteBudget(budget.snapshotBytes()),
-            new CatchUpPermits(),
+            new CatchUpPermits(surroundings::nanoTime),
             new CopyWindows(budget.heap()),
             new Deadlines(scheduler, surroundings::nanoTime),
             new ElectionStagger(surroundings.nanoTime()));
+  }
+
+  Optional<CopyProgress> copyProgress() {
+    return resources.catchUps().progress();
+  }
+
+  void setLogRoom(LogRoom room) {
+    resources.logs().setRoom(room);
   }
 
   Factory replica(
@@ -78,6 +89,7 @@ final class GroupActors {
                 storage,
                 resources,
                 node.witness(),
+                node.compatibility(),
                 node.incarnations(),
                 replicaSettings.leases() ? node.support() : Promises.NONE,
                 new ReplicaActor.Neighbors(users, gateway, supervisor)));

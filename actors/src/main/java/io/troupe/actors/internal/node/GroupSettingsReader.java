@@ -7,6 +7,7 @@ import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.actors.internal.common.Callers;
 import io.troupe.actors.internal.common.MessageSize;
 import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.log.LogRetention;
 import io.troupe.actors.spi.ConfigLists;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.persistence.internal.settings.Section;
@@ -168,6 +169,8 @@ final class GroupSettingsReader {
     String maxCommandKey = "client.max-command-bytes";
     return new ReplicaSettings(
         raftSettings(troupe),
+        new LogRetention(
+            !troupe.isDefault("raft.retained-bytes"), !troupe.isDefault("raft.max-log-bytes")),
         new Callers.Bounds(
             troupe.count("client.max-pending-commands"),
             troupe.queue("client.max-pending-bytes"),

@@ -18,8 +18,10 @@ import io.troupe.actors.spi.Compatibility;
 import io.troupe.actors.spi.Connections;
 import io.troupe.actors.spi.Contact;
 import io.troupe.actors.spi.Duplicate;
+import io.troupe.actors.spi.CopyProgress;
 import io.troupe.actors.spi.GroupOptions;
 import io.troupe.actors.spi.HostedGroup;
+import io.troupe.actors.spi.LogRoom;
 import io.troupe.actors.spi.OldCopies;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.PeerFilter;
@@ -81,6 +83,7 @@ public final class Node implements ReplicaHost, Extension {
   private final Map<NodeId, MetNode> met = new ConcurrentHashMap<>();
   private final PendingRequests pending = new PendingRequests();
   private final ByteBudget requests;
+  private final GroupActors actors;
   private final LocalGroups groups;
 
   /** Thousands of groups may have the same voters. */
@@ -105,7 +108,7 @@ public final class Node implements ReplicaHost, Extension {
     this.scheduler = RealTime.schedulerOf(system);
     this.pace =
         Pace.of(surroundings, scheduler, system.dispatchers().lookup(TroupeDispatcher.SELECTOR));
-    GroupActors actors = new GroupActors(settings, surroundings, scheduler);
+    this.actors = new GroupActors(settings, surroundings, scheduler);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);
     settings.modules().forEach(module -> module.attach(system, this));
@@ -181,6 +184,16 @@ public final class Node implements ReplicaHost, Extension {
   @Override
   public UUID directoryId() {
     return running().directory().id();
+  }
+
+  @Override
+  public Optional<CopyProgress> copyProgress() {
+    return actors.copyProgress();
+  }
+
+  @Override
+  public void setLogRoom(LogRoom room) {
+    actors.setLogRoom(room);
   }
 
   @Override

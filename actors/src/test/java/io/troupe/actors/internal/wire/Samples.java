@@ -259,6 +259,7 @@ public final class Samples {
             43));
     messages.put("SnapshotChunkAccepted", new SnapshotChunkAccepted(7, 43, POSITION, 65_541));
     messages.put("TimeoutNow", new TimeoutNow(Long.MAX_VALUE));
+    messages.put("KeepLog", new RaftMessage.KeepLog(7, 1_000_000_011));
     return messages;
   }
 

@@ -161,6 +161,12 @@ final class RaftMessageText implements RaftMessage.Handler<MessageText> {
         message, "stand now", "I hand over: stand for election at once", Tone.PLAIN, Weight.NEWS);
   }
 
+  @Override
+  public MessageText onKeepLog(RaftMessage.KeepLog message) {
+    String meaning = "a member needs the log behind entry " + message.index();
+    return MessageText.of(message, "keep the log", meaning, Tone.PLAIN, Weight.NEWS);
+  }
+
   private static String log(LogPosition last) {
     return last.equals(LogPosition.ORIGIN) ? "my log is empty" : "my log ends at " + last;
   }

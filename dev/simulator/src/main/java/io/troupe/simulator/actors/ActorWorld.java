@@ -329,7 +329,7 @@ abstract class ActorWorld<P> implements FaultyWorld {
             troupe.gateway.contact-points = [%s]
             """
                 .formatted(node, directory.resolve(node.value()), contacts))
-        .withFallback(setup.settings())
+        .withFallback(SimulatedDefaults.applyTo(setup.settings()))
         .withFallback(COMMON);
   }
 

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.entity.link.Batch;
 import io.troupe.sharding.internal.proto.entity.RegionBatch;
 import io.troupe.sharding.internal.proto.entity.RegionEnvelope;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
@@ -117,6 +118,17 @@ final class Parcel {
   private boolean mayArriveAgain() {
     return message instanceof Envelope envelope
         && envelope.items().stream().allMatch(item -> item instanceof RaftItem);
+  }
+
+  /** Shows the messages between replicas that it carries. */
+  void forEachRaftMessage(BiConsumer<GroupId, RaftMessage> viewer) {
+    if (message instanceof Envelope envelope) {
+      for (var item : envelope.items()) {
+        if (item instanceof RaftItem raft) {
+          viewer.accept(raft.group(), raft.message());
+        }
+      }
+    }
   }
 
   /** Returns this parcel without the replies to asks. */

@@ -321,6 +321,13 @@ final class SimulatedStates {
     }
 
     @Override
+    public long approximateBytes(byte[] from, byte[] to) {
+      return durable.subMap(from, to).entrySet().stream()
+          .mapToLong(entry -> entry.getKey().length + entry.getValue().length)
+          .sum();
+    }
+
+    @Override
     public long verifyNext() {
       if (life == openedIn) {
         damage.verifyAll();

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
@@ -85,6 +86,12 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
     if (has.contains(Ingredient.SMALL_LIMITS) && seed.stream("caches").nextBoolean()) {
       settings.put("troupe-simulation.heap", "128 MiB");
       settings.put("troupe.sharding.views.recoveries-at-once", 1);
+    }
+    RandomGenerator logs = seed.stream("logs in proportion");
+    if (has.contains(Ingredient.TIGHT_SETTINGS) && logs.nextBoolean()) {
+      String raft = SimulatedDefaults.SECTION + ".troupe.sharding.raft.";
+      settings.put(raft + "retained-bytes", logs.nextInt(500));
+      settings.put(raft + "max-log-bytes", logs.nextBoolean() ? "1GiB" : "256KiB");
     }
     if (has.contains(Ingredient.OUTAGES)) {
       settings.put("troupe.sharding.state.scan-interval", "20s");

@@ -3,8 +3,10 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
+import io.troupe.protocols.raft.LogEvent;
 import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
@@ -48,6 +50,10 @@ import org.apache.pekko.persistence.query.PersistenceQuery;
 /** A sharded store of real actors that a test leads step by step, once its shards are at rest. */
 final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   static final EntityTypeKey<String> TYPE = EntityTypeKey.create(String.class, "Test");
+
+  /** A line for the settings, by which the nodes watch the room on their disks. */
+  static final String WITH_VOLUMES = "# with volumes";
+
   private static final Duration FOUNDING = Duration.ofSeconds(10);
   private static final int BYTE_ARRAY_SERIALIZER = 4;
 
@@ -57,6 +63,8 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   private final Set<NodeId> isolated = new HashSet<>();
   private Predicate<Parcel> isLost = parcel -> false;
   private final Map<NodeId, NarrowLink> narrowLinks = new HashMap<>();
+  private final Map<NodeId, Surroundings.Volume> volumes = new HashMap<>();
+  private final boolean hasVolumes;
   private boolean startsCold;
 
   /** Null unless the settings have {@link SimulatedPekko#ON}. */
@@ -92,6 +100,7 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
         trace);
     this.entities = entities;
     this.test = test;
+    this.hasVolumes = settings.contains(WITH_VOLUMES);
     this.pekko =
         settings.contains(SimulatedPekko.ON)
             ? new SimulatedPekko(this, new SplittableRandom(settings.hashCode()))
@@ -127,6 +136,26 @@ final class StoreWorld extends ActorWorld<ActorRef<ShardingEnvelope<String>>> {
   @Override
   Duration timeOfDayAhead(NodeId node) {
     return clockErrors.getOrDefault(node, Duration.ZERO);
+  }
+
+  /** Needs {@link #WITH_VOLUMES}. */
+  void setVolume(int node, Surroundings.Volume volume) {
+    volumes.put(nodes().get(node), volume);
+  }
+
+  @Override
+  Optional<Surroundings.Volume> volumeOf(NodeId node) {
+    return Optional.of(volumes.getOrDefault(node, new Surroundings.Volume(1L << 40, 1L << 40)))
+        .filter(volume -> hasVolumes);
+  }
+
+  /** Returns how many frames of a group the journal of a node has. */
+  long framesInJournal(int node, String group) {
+    String id = "troupe-" + group + "-" + nodes().get(node);
+    return all().get(node).disk().of(id).journal().events().stream()
+        .filter(
+            event -> ((EventOnDisk) event.payload()).wrapped() instanceof LogEvent.FrameAppended)
+        .count();
   }
 
   void kill(int node) {

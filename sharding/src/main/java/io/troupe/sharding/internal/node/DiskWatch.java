@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.node;
 
 import com.typesafe.config.Config;
 import io.troupe.actors.spi.Feature;
+import io.troupe.actors.spi.LogRoom;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.persistence.DirectoryAnchor;
 import io.troupe.persistence.DiskSpace;
@@ -107,6 +108,12 @@ final class DiskWatch {
                 now)
             != Level.ENOUGH;
     shortNodes.setRoomHere(room.left());
+    host.setLogRoom(
+        switch (room.left()) {
+          case AMPLE -> LogRoom.AMPLE;
+          case LOW -> LogRoom.LOW;
+          case SHORT -> LogRoom.SHORT;
+        });
     database.hinder(lost.or(room::whyFull), blocking);
     problems =
         Stream.concat(

@@ -28,7 +28,7 @@ final class LogActor {
   private final String persistenceId;
   private final JournalPlugin plugin;
   private final JournalQueue queue;
-  private final LogOverflow overflow;
+  private final LogFiles files;
   private final LogWithoutMembers upgrade;
   private final AtomicLong deletedUpTo;
   private final ActorRef<ReplicaCommand> replica;
@@ -37,14 +37,14 @@ final class LogActor {
       String persistenceId,
       JournalPlugin plugin,
       JournalQueue queue,
-      LogOverflow overflow,
+      LogFiles files,
       LogWithoutMembers upgrade,
       AtomicLong deletedUpTo,
       ActorRef<ReplicaCommand> replica) {
     this.persistenceId = persistenceId;
     this.plugin = plugin;
     this.queue = queue;
-    this.overflow = overflow;
+    this.files = files;
     this.upgrade = upgrade;
     this.deletedUpTo = deletedUpTo;
     this.replica = replica;
@@ -53,7 +53,7 @@ final class LogActor {
   /**
    * Returns what makes the log.
    *
-   * @param overflow takes what the memory has no room for while the log is read
+   * @param files take what the memory has no room for while the log is read
    * @param upgrade reads the events, of whichever release they are
    * @param deletedUpTo is set to an index up to which the journal has deleted the entries
    */
@@ -61,12 +61,11 @@ final class LogActor {
       String persistenceId,
       JournalPlugin plugin,
       JournalQueue queue,
-      LogOverflow overflow,
+      LogFiles files,
       LogWithoutMembers upgrade,
       AtomicLong deletedUpTo,
       ActorRef<ReplicaCommand> replica) {
-    LogActor log =
-        new LogActor(persistenceId, plugin, queue, overflow, upgrade, deletedUpTo, replica);
+    LogActor log = new LogActor(persistenceId, plugin, queue, files, upgrade, deletedUpTo, replica);
     return Props.create(Persistent.class, () -> log.new Persistent())
         .withDispatcher(TroupeDispatcher.ID);
   }
@@ -101,9 +100,7 @@ final class LogActor {
               event -> {
                 upgrade.apply(event, recovering);
                 place(event, lastSequenceNr());
-                if (event instanceof FrameAppended appended) {
-                  overflow.grown(recovering.log(), appended.frame().sizeBytes(), Runnable::run);
-                }
+                files.recovered(event, recovering.log());
               })
           .match(
               RecoveryCompleted.class,
@@ -160,8 +157,9 @@ final class LogActor {
       } else if (event instanceof SuffixTruncated truncated) {
         frames.removeFrom(truncated.fromIndex());
       } else if (event instanceof LogCompacted compacted) {
-        frames.removeUpTo(compacted.start().index());
-        free(compacted.start().index(), frames.oldestOr(sequenceNr));
+        long removedTo = frames.removeUpTo(compacted.start().index());
+        frames.shareUpTo(compacted.snapshot().index());
+        free(removedTo, frames.oldestOr(sequenceNr));
       } else if (event instanceof SnapshotInstalled installed) {
         frames.clear();
         free(installed.snapshot().index(), sequenceNr);

@@ -1,7 +1,10 @@
 package io.troupe.actors.internal.group.log;
 
+import io.troupe.actors.spi.LogRoom;
 import io.troupe.persistence.internal.settings.Heap;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongConsumer;
@@ -46,12 +49,17 @@ public final class LogBudget {
   /** The usual memory for a log's frames that are on their way, however many logs there are. */
   private static final long MIN_MEMORY_BYTES = 256 << 10;
 
+  /** So many frames may wait for a machine, however many logs there are. */
+  private static final int MIN_FRAMES_TO_APPLY = 1024;
+
   private final long budgetBytes;
   private final long minBytes;
   private final long memoryBytes;
   private final long minMemoryBytes;
   private final JournalQueue journalQueue;
   private final AtomicInteger openLogs = new AtomicInteger();
+  private final Set<Runnable> roomWatchers = new LinkedHashSet<>();
+  private volatile LogRoom room = LogRoom.AMPLE;
   private long countedBytes;
   private long shares;
 
@@ -85,6 +93,34 @@ public final class LogBudget {
   synchronized Share join(boolean isOnDisk, LongConsumer shorten) {
     openLogs.incrementAndGet();
     return new Share(shares++, isOnDisk, shorten);
+  }
+
+  /** See {@link io.troupe.actors.spi.ReplicaHost#setLogRoom}. */
+  public synchronized void setRoom(LogRoom now) {
+    if (now != room) {
+      room = now;
+      roomWatchers.forEach(Runnable::run);
+    }
+  }
+
+  LogRoom room() {
+    return room;
+  }
+
+  /** Runs {@code watcher}, which must not wait, when the room changes. Run the result to end it. */
+  synchronized Runnable watchRoom(Runnable watcher) {
+    roomWatchers.add(watcher);
+    return () -> {
+      synchronized (this) {
+        roomWatchers.remove(watcher);
+      }
+    };
+  }
+
+  /** Returns how many frames of each log may wait for its machine now. */
+  int framesToApplyPerLog() {
+    long share = budgetBytes / FRAME_BYTES / Math.max(1, openLogs.get());
+    return (int) Math.min(Integer.MAX_VALUE, Math.max(MIN_FRAMES_TO_APPLY, share));
   }
 
   /** Returns how many bytes of commands each log may have in memory now. */

@@ -11,39 +11,67 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftLog;
 import io.troupe.protocols.raft.RaftMessage;
+import io.troupe.protocols.raft.RaftReplica;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.Props;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a replica's log, and keeps it within the node's {@link LogBudget}. Belongs to the replica
  * actor, which gets each {@link LogReply}.
  */
 public final class ReplicaLog {
+  private final GroupContext context;
   private final ActorRef<LogCommand> writer;
+  private final LogBudget budget;
   private final LogBudget.Share share;
-  private final LogOverflow overflow;
-  private final Executor files;
-  private final AtomicLong deletedUpTo;
+  private final Runnable endWatch;
+  private final LogFiles files;
+  private final AtomicLong deletedUpTo = new AtomicLong();
+  private final boolean isOnDisk;
   private long writesIssued;
   private long writesPersisted;
+  private long stateBytes;
+  private RaftInput.@Nullable LimitLog limits;
 
   private ReplicaLog(
-      ActorRef<LogCommand> writer,
-      LogBudget.Share share,
-      LogOverflow overflow,
-      Executor files,
-      AtomicLong deletedUpTo) {
-    this.deletedUpTo = deletedUpTo;
-    this.writer = writer;
-    this.share = share;
-    this.overflow = overflow;
-    this.files = files;
+      ActorContext<ReplicaCommand> replica,
+      GroupContext context,
+      ReplicaStorage storage,
+      LogBudget budget,
+      List<NodeId> firstVoters,
+      boolean isOnDisk) {
+    ActorRef<ReplicaCommand> self = replica.getSelf();
+    Path directory = storage.snapshotDirectory();
+    this.context = context;
+    this.budget = budget;
+    this.isOnDisk = isOnDisk;
+    Executor io = replica.getSystem().dispatchers().lookup(TroupeDispatcher.IO);
+    this.files = new LogFiles(context, directory, budget, io);
+    Props props =
+        LogActor.props(
+            storage.persistenceId(),
+            storage.journal(),
+            budget.journalQueue(),
+            files,
+            new LogWithoutMembers(context.group(), context.self(), firstVoters, directory),
+            deletedUpTo,
+            self);
+    this.writer = Adapter.toTyped(Adapter.actorOf(replica, props, "log"));
+    replica.watchWith(writer, ReplicaCommand.Failed.stopped("the actor that writes the log"));
+    this.share =
+        budget.join(
+            isOnDisk,
+            kept -> self.tell(new ReplicaCommand.Happened(new RaftInput.ShortenLog(kept))));
+    this.endWatch =
+        isOnDisk ? budget.watchRoom(() -> self.tell(new LogReply.RoomChanged())) : () -> {};
   }
 
   /**
@@ -60,34 +88,7 @@ public final class ReplicaLog {
       LogBudget budget,
       List<NodeId> firstVoters,
       boolean isOnDisk) {
-    ActorRef<ReplicaCommand> self = replica.getSelf();
-    Path directory = storage.snapshotDirectory();
-    LogOverflow overflow =
-        new LogOverflow(
-            context.group(),
-            directory,
-            budget::memoryBytesPerLog,
-            context.settings().raft().usualLogBytes());
-    LogWithoutMembers upgrade =
-        new LogWithoutMembers(context.group(), context.self(), firstVoters, directory);
-    AtomicLong deletedUpTo = new AtomicLong();
-    Props props =
-        LogActor.props(
-            storage.persistenceId(),
-            storage.journal(),
-            budget.journalQueue(),
-            overflow,
-            upgrade,
-            deletedUpTo,
-            self);
-    ActorRef<LogCommand> writer = Adapter.toTyped(Adapter.actorOf(replica, props, "log"));
-    replica.watchWith(writer, ReplicaCommand.Failed.stopped("the actor that writes the log"));
-    LogBudget.Share share =
-        budget.join(
-            isOnDisk,
-            kept -> self.tell(new ReplicaCommand.Happened(new RaftInput.ShortenLog(kept))));
-    Executor files = replica.getSystem().dispatchers().lookup(TroupeDispatcher.IO);
-    return new ReplicaLog(writer, share, overflow, files, deletedUpTo);
+    return new ReplicaLog(replica, context, storage, budget, firstVoters, isOnDisk);
   }
 
   /**
@@ -104,8 +105,35 @@ public final class ReplicaLog {
       }
     }
     writer.tell(new LogCommand.Append(write.write(), write.events()));
-    overflow.grown(log, appendedBytes, files);
-    share.update(log.sizeBytes(), log.frames().size());
+    files.grown(log, appendedBytes);
+    count(log);
+  }
+
+  private void count(RaftLog log) {
+    share.update(log.sizeBytes() - log.archivedBytes(), log.frames().size());
+  }
+
+  /** See {@link RaftReplica#archiveOldFrames}. */
+  public void archive(RaftReplica raft, long snapshotIndex) {
+    files.archive(raft, snapshotIndex);
+    count(raft.log());
+  }
+
+  /** Records the size of a state on disk. */
+  public void stateHas(long bytes) {
+    stateBytes = bytes;
+  }
+
+  /** Returns the limits for a state on disk, unless they are those that were last returned. */
+  public Optional<RaftInput.LimitLog> newLimits() {
+    RaftInput.LimitLog before = limits;
+    limits = context.settings().retention().limits(stateBytes, budget.room());
+    return Optional.of(limits).filter(now -> isOnDisk && !now.equals(before));
+  }
+
+  /** Returns whether so many frames that wait for a state on disk are all that the heap takes. */
+  public boolean hasNoRoomFor(long framesToApply) {
+    return isOnDisk && framesToApply >= context.surroundings().limit(budget.framesToApplyPerLog());
   }
 
   /** Records that the writes up to this one are durable. */
@@ -133,16 +161,18 @@ public final class ReplicaLog {
 
   /** Returns the message with all of its commands in memory, so that it can be sent later. */
   public RaftMessage inMemory(RaftMessage message) {
-    return overflow.readBack(message);
+    return files.readBack(message);
   }
 
   /** Frees the files of the frames up to {@code index}. Thread-safe; blocks. */
   public void forgetUpTo(long index) {
-    overflow.forgetUpTo(index);
+    files.forgetUpTo(index);
   }
 
   /** Gives the log's share of the budget back. May be called again. */
   public void close() {
     share.leave();
+    endWatch.run();
+    files.close();
   }
 }

@@ -8,14 +8,18 @@ import java.util.concurrent.atomic.AtomicLong;
  * calls {@link #done}, the replica everything else.
  */
 final class MachineBacklog {
+  private record Work(long givenNanos, int frames) {}
+
   private final AtomicLong done = new AtomicLong();
-  private final ArrayDeque<Long> givenNanos = new ArrayDeque<>();
+  private final ArrayDeque<Work> given = new ArrayDeque<>();
+  private long frames;
   private long removed;
   private volatile long writePauseNanos;
 
-  void given(long nowNanos) {
+  void given(long nowNanos, int newFrames) {
     removeDone();
-    givenNanos.add(nowNanos);
+    given.add(new Work(nowNanos, newFrames));
+    frames += newFrames;
   }
 
   /** The machine has done the oldest that it was given, and asks for this pause between writes. */
@@ -27,7 +31,13 @@ final class MachineBacklog {
   /** Returns how long the machine has had the oldest that is not done, or 0 if all is done. */
   long ageNanos(long nowNanos) {
     removeDone();
-    return givenNanos.isEmpty() ? 0 : nowNanos - givenNanos.getFirst();
+    return given.isEmpty() ? 0 : nowNanos - given.getFirst().givenNanos;
+  }
+
+  /** Returns how many frames are not applied yet. */
+  long frames() {
+    removeDone();
+    return frames;
   }
 
   long writePauseNanos() {
@@ -36,12 +46,12 @@ final class MachineBacklog {
 
   boolean isEmpty() {
     removeDone();
-    return givenNanos.isEmpty();
+    return given.isEmpty();
   }
 
   private void removeDone() {
     for (long all = done.get(); removed < all; removed++) {
-      givenNanos.remove();
+      frames -= given.remove().frames;
     }
   }
 }

@@ -4,6 +4,7 @@ import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.StateMachine;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.snapshot.SnapshotCommand;
+import io.troupe.actors.spi.SizedState;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.LogPosition;
 import java.time.Duration;
@@ -53,7 +54,8 @@ final class MachineSnapshots {
           thrown -> replica.tell(MachineFailure.ofDisk("keeping its state", thrown).toReplica()));
     }
     if (isExpected) {
-      replica.tell(new MachineReply.Opened(onDisk == null ? 0 : onDisk.appliedIndex()));
+      replica.tell(
+          new MachineReply.Opened(onDisk == null ? 0 : onDisk.appliedIndex(), sizeBytes()));
     }
   }
 
@@ -78,10 +80,18 @@ final class MachineSnapshots {
       if (durable > compactable) {
         wantsCompaction = false;
         compactable = durable;
-        replica.tell(new MachineReply.Durable(durable));
+        replica.tell(new MachineReply.Durable(durable, sizeBytes()));
       } else {
         actor.scheduleOnce(CHECK_DURABLE, actor.getSelf(), new MachineCommand.CheckDurable());
       }
+    }
+  }
+
+  private long sizeBytes() {
+    try {
+      return machine instanceof SizedState sized ? sized.sizeBytes() : 0;
+    } catch (JournalException unreadable) {
+      return 0; // the machine's next step meets that, too
     }
   }
 
@@ -137,7 +147,7 @@ final class MachineSnapshots {
   /** Deletes a state on disk, because the group was destroyed. */
   void destroy(long applied) {
     if (wantsCompaction) {
-      replica.tell(new MachineReply.Durable(applied));
+      replica.tell(new MachineReply.Durable(applied, 0));
     }
     try {
       if (onDisk != null) {

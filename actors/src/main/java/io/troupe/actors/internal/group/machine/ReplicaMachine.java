@@ -63,14 +63,19 @@ public final class ReplicaMachine {
 
   /** Has committed frames applied; {@code waiting} holds the clients of some of them. */
   public void apply(List<Frame> frames, List<MachineCommand.Waiting> waiting) {
-    backlog.given(context.now());
+    backlog.given(context.now(), frames.size());
     actor.tell(new MachineCommand.Apply(frames, waiting));
   }
 
   /** Has queries answered, after all that was given before. */
   public void query(List<MachineCommand.Question> questions) {
-    backlog.given(context.now());
+    backlog.given(context.now(), 0);
     actor.tell(new MachineCommand.Query(questions));
+  }
+
+  /** Returns how many frames wait to be applied. */
+  public long framesToApply() {
+    return backlog.frames();
   }
 
   /** Returns whether all work is done. */

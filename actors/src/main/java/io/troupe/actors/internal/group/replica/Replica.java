@@ -26,6 +26,7 @@ import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.raft.RoleKind;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +90,7 @@ final class Replica {
     this.timer =
         new ReplicaTimer(context, self, setup.node().deadlines(), setup.node().elections());
     this.operatorLog = new OperatorLog(context);
-    this.peers = new PeerSender(context.group(), raft, gateway);
+    this.peers = new PeerSender(context.group(), raft, gateway, setup.compatibility());
     this.copies = new Copies(setup, self, peers, step);
     raft.limitCopies(copies);
     this.received = new ForwardedRequests(context, queries, setup.group().replies());
@@ -137,6 +138,7 @@ final class Replica {
     if (raft.lacksState()) {
       operatorLog.lacksState();
     }
+    limitLog();
     setAlarm();
   }
 
@@ -159,6 +161,7 @@ final class Replica {
       if (message.message() instanceof RaftMessage.RequestPreVote) {
         endElectionDelay(); // the one whose turn it is shall lead, not the one that was asked
       }
+      raft.setMachineFull(data.log().hasNoRoomFor(data.machine().framesToApply()));
       if (!(message.message() instanceof RaftMessage.TimeoutNow
           && data.machine().isUnfitToLead())) {
         progress(new RaftInput.Received(message.from(), message.header(), message.message()));
@@ -233,9 +236,13 @@ final class Replica {
     if (command instanceof ReplicaCommand.Happened happened) {
       onInput(happened.input());
     } else if (command instanceof MachineReply.Durable durable) {
+      data.log().stateHas(durable.stateBytes());
+      limitLog();
       LogPosition known = raft.log().snapshot();
       boolean isNewer = durable.index() > known.index();
       step(new RaftInput.SnapshotTaken(isNewer ? raft.log().before(durable.index() + 1) : known));
+    } else if (command instanceof LogReply.RoomChanged) {
+      limitLog();
     } else if (command instanceof MachineReply.Restored) {
       data.machine().onRestored();
       data.catchUp().release();
@@ -243,6 +250,8 @@ final class Replica {
       data.snapshots().tell(work);
     } else if (command instanceof SnapshotReply.ChunkRead chunk) {
       copies.add(chunk.to(), chunk.message());
+    } else if (command instanceof SnapshotReply.Installed installed) {
+      data.catchUp().onInstalled(installed.readBytes(), installed.allBytes());
     } else if (command instanceof Copies.Granted granted) {
       copies.onGranted(granted);
     } else if (command instanceof HandOver.UsersFinished finished) {
@@ -250,6 +259,10 @@ final class Replica {
     } else {
       unexpected(command);
     }
+  }
+
+  private void limitLog() {
+    data.log().newLimits().ifPresent(this::step);
   }
 
   private void unexpected(ReplicaCommand command) {
@@ -268,10 +281,18 @@ final class Replica {
       copies.end(lost.node());
     } else if (input instanceof RaftInput.SnapshotTaken taken) {
       data.log().snapshotHas(taken.writtenBytes());
-    } else if (input instanceof RaftInput.SnapshotChunkStored stored && stored.complete()) {
-      data.log().snapshotHas(stored.file().lengthBytes());
+    } else if (input instanceof RaftInput.SnapshotChunkStored stored) {
+      if (raft.lacksState() || stored.position().index() > raft.commitIndex()) {
+        data.catchUp().onStored(stored.nextOffset(), stored.file().lengthBytes());
+      }
+      if (stored.complete()) {
+        data.log().snapshotHas(stored.file().lengthBytes());
+      }
     }
     step(input);
+    if (input instanceof RaftInput.ShortenLog) {
+      outputs.archiveOldFrames(); // what a member needs leaves the heap all the same
+    }
   }
 
   /** Gives the protocol an input and carries out what comes of it. */
@@ -279,6 +300,8 @@ final class Replica {
     List<Output> todo;
     try {
       todo = raft.on(input, context.now());
+    } catch (UncheckedIOException unreadable) {
+      throw unreadable; // of an archived frame: the next start reads it from the journal
     } catch (RuntimeException broken) {
       throw BrokenReplicaException.mark(brokenMark, broken);
     }

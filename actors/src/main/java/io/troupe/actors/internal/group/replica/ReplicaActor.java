@@ -19,6 +19,7 @@ import io.troupe.actors.internal.group.snapshot.SnapshotReply;
 import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.internal.wire.ClientRequest;
+import io.troupe.actors.spi.Compatibility;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.support.Promises;
@@ -57,6 +58,7 @@ public final class ReplicaActor {
       ReplicaStorage storage,
       NodeResources node,
       Witness witness,
+      Compatibility compatibility,
       ReplicaIncarnations incarnations,
       Promises promises,
       Neighbors neighbors) {
@@ -100,7 +102,7 @@ public final class ReplicaActor {
             ReplicaSnapshots.open(
                 actor, context, directory, setup.node().snapshotBytes(), log::forgetUpTo),
             ReplicaMachine.start(actor, context, setup.group()),
-            setup.node().catchUps().newPermit());
+            setup.node().catchUps().newPermit(setup.group().isOnDisk()));
   }
 
   public static Behavior<ReplicaCommand> create(Setup setup) {
@@ -136,6 +138,7 @@ public final class ReplicaActor {
             MachineReply.Opened.class,
             opened -> {
               stored.machineHas(opened.appliedIndex());
+              data.log().stateHas(opened.stateBytes());
               return stash.unstashAll(recovering());
             })
         .onMessage(LogReply.Recovered.class, this::onRecovered)

@@ -37,6 +37,9 @@ final class ReplicaOutputs implements Output.Handler {
   private final ArrayDeque<Compaction> compactions = new ArrayDeque<>();
   private boolean wasLeader;
 
+  /** The index of the snapshot of the last compaction that is durable. */
+  private long compactedIndex;
+
   /** Whether the last members that this replica knows have it with a log that it had before. */
   private boolean hasOtherLog;
 
@@ -55,6 +58,7 @@ final class ReplicaOutputs implements Output.Handler {
       Consumer<Output.RoleChanged> onRoleChanged) {
     this.context = context;
     this.raft = raft;
+    this.compactedIndex = raft.log().snapshot().index();
     this.data = data;
     this.peers = peers;
     this.copies = copies;
@@ -82,8 +86,15 @@ final class ReplicaOutputs implements Output.Handler {
     data.log().persisted(write);
     guard.onPersisted(write);
     while (!compactions.isEmpty() && compactions.element().write <= write) {
-      data.machine().prune(compactions.remove().frees);
+      SnapshotCommand.Prune frees = compactions.remove().frees;
+      compactedIndex = frees.snapshot();
+      archiveOldFrames();
+      data.machine().prune(frees);
     }
+  }
+
+  void archiveOldFrames() {
+    data.log().archive(raft, compactedIndex);
   }
 
   /** The replica stops: answers those who wait for a proposal to be committed. */

@@ -1,9 +1,14 @@
 package io.troupe.actors.internal.group.snapshot;
 
+import io.troupe.actors.spi.CopyProgress;
 import io.troupe.protocols.raft.CatchUpPermit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets few replicas of a node fetch a whole state at the same time. Such a replica keeps in memory
@@ -22,17 +27,48 @@ public final class CatchUpPermits {
 
   private final Map<Permit, Holder> holders = new HashMap<>();
 
+  private final IncomingCopies shown;
+
+  public CatchUpPermits(LongSupplier clock) {
+    this.shown = new IncomingCopies(clock);
+  }
+
+  /** See {@link io.troupe.actors.spi.ReplicaHost#copyProgress}. */
+  public Optional<CopyProgress> progress() {
+    return shown.progress();
+  }
+
   /** Returns a permit for one replica, which is not held yet. */
-  public Permit newPermit() {
-    return new Permit();
+  public Permit newPermit(boolean isOnDisk) {
+    return new Permit(isOnDisk ? shown.new Copy() : null);
   }
 
   /** One replica's claim. Its methods belong to that replica. */
   public final class Permit implements CatchUpPermit {
-    private boolean wasGranted;
+    private boolean hasAsked;
     private boolean isRestoring;
 
-    private Permit() {}
+    private final IncomingCopies.@Nullable Copy copy;
+
+    private Permit(IncomingCopies.@Nullable Copy copy) {
+      this.copy = copy;
+    }
+
+    private void show(Consumer<IncomingCopies.Copy> news) {
+      if (copy != null) {
+        news.accept(copy);
+      }
+    }
+
+    /** So much of the snapshot is stored. */
+    public void onStored(long keptBytes, long allBytes) {
+      show(it -> it.received(keptBytes, allBytes));
+    }
+
+    /** The machine has read so much of the snapshot. */
+    public void onInstalled(long readBytes, long allBytes) {
+      show(it -> it.installed(readBytes, allBytes));
+    }
 
     @Override
     public boolean tryAcquire(long nowNanos) {
@@ -40,10 +76,12 @@ public final class CatchUpPermits {
         holders
             .values()
             .removeIf(it -> !it.isRestoring && nowNanos - it.progressNanos >= TIMEOUT_NANOS);
-        wasGranted = holders.size() < MAX || holders.containsKey(this);
+        hasAsked = true;
+        boolean wasGranted = holders.size() < MAX || holders.containsKey(this);
         if (wasGranted) {
-          holders.put(this, new Holder(nowNanos, false));
+          holders.put(this, new Holder(nowNanos, isRestoring));
         }
+        show(it -> it.asked(wasGranted));
         return wasGranted;
       }
     }
@@ -65,14 +103,15 @@ public final class CatchUpPermits {
 
     /** Entries are applied. If no snapshot came before them, the replica needs none. */
     public void onApply() {
-      if (wasGranted && !isRestoring) {
+      if (hasAsked && !isRestoring) {
         release();
       }
     }
 
     /** The replica has its state, or has stopped. */
     public void release() {
-      wasGranted = false;
+      hasAsked = false;
+      show(IncomingCopies.Copy::end);
       isRestoring = false;
       synchronized (holders) {
         holders.remove(this);

@@ -29,8 +29,9 @@ final class FrozenSnapshot implements Closeable {
    * Reads the state once.
    *
    * @param position the name of the snapshot; the state may be a later one
+   * @param onProgress runs after each piece
    */
-  FrozenSnapshot(LogPosition position, FrozenState state) throws IOException {
+  FrozenSnapshot(LogPosition position, FrozenState state, Runnable onProgress) throws IOException {
     this.position = position;
     this.state = state;
     CRC32C crc = new CRC32C();
@@ -40,6 +41,7 @@ final class FrozenSnapshot implements Closeable {
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         crc.update(buffer, 0, count);
         read += count;
+        onProgress.run();
       }
     }
     this.length = read;

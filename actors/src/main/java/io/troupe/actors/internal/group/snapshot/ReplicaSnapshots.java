@@ -45,6 +45,8 @@ public final class ReplicaSnapshots {
             directory,
             context.settings().snapshotChunkBytes(),
             context.settings().raft().maxInflightBytes(),
+            context::now,
+            context.settings().raft().diskStallTimeoutNanos() / 2,
             budget,
             onCompacted,
             new AtomicLong(),

@@ -13,7 +13,9 @@ import io.troupe.protocols.raft.Output;
 import io.troupe.protocols.raft.RaftInput;
 import io.troupe.protocols.raft.SnapshotFile;
 import java.io.Closeable;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -46,11 +49,14 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   /** A snapshot of which nothing was sent for so long is not needed any more. */
   private static final Duration IDLE = Duration.ofSeconds(30);
 
+  private static final int REPORTED_BYTES = 1 << 20;
+
   /**
    * The setup of a snapshot actor.
    *
    * @param chunkBytes of a snapshot in one message
    * @param windowBytes of a snapshot on their way to one follower
+   * @param progressNanos after how long the replica is told that a state is still being read
    * @param budget for all snapshots that this node sends
    * @param onCompacted is told up to which index the log is not read any more; may block
    * @param prunedBefore is set to an index before which there is no snapshot file
@@ -60,6 +66,8 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       Path directory,
       int chunkBytes,
       long windowBytes,
+      LongSupplier clock,
+      long progressNanos,
       ByteBudget budget,
       LongConsumer onCompacted,
       AtomicLong prunedBefore,
@@ -71,7 +79,8 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private @Nullable IncomingSnapshot incoming;
   private @Nullable Consumer<LogPosition> freezeState;
   private final Map<LogPosition, FrozenSnapshot> frozen = new HashMap<>();
-  private boolean isFreezing;
+  private Output.@Nullable SendSnapshotChunk awaitsFreezing;
+  private long toldNanos;
   private boolean isWatching;
   private boolean hasLackedRoom;
 
@@ -141,11 +150,13 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     return this;
   }
 
-  /** The leader asks for the first chunk again before long, and finds the state. */
+  /** Sends the first chunk to the follower that has waited for the state. Others ask again. */
   private Behavior<SnapshotCommand> onFrozen(SnapshotCommand.Frozen command) {
-    isFreezing = false;
+    Optional<Output.SendSnapshotChunk> wanted = Optional.ofNullable(awaitsFreezing);
+    awaitsFreezing = null;
+    LogPosition position = command.position();
     try {
-      frozen.put(command.position(), new FrozenSnapshot(command.position(), command.state()));
+      frozen.put(position, new FrozenSnapshot(position, command.state(), () -> onRead(position)));
       watch();
     } catch (OutOfMemoryError memory) {
       throw memory;
@@ -155,8 +166,19 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
           setup.group(),
           failed);
       command.state().close();
+      return this;
     }
+    wanted.map(SnapshotCommand.SendChunk::new).ifPresent(this::onSendChunk);
     return this;
+  }
+
+  /** A large state takes long to read, and the leader keeps its log only for a copy that moves. */
+  private void onRead(LogPosition position) {
+    long now = setup.clock().getAsLong();
+    if (now - toldNanos >= setup.progressNanos()) {
+      toldNanos = now;
+      tell(new RaftInput.SnapshotBeingRead(position));
+    }
   }
 
   /** Closes what was not sent since the last time, and looks again as long as anything is open. */
@@ -180,8 +202,9 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   private void onMissing(Output.SendSnapshotChunk wanted) {
     if (freezeState == null) {
       tell(new RaftInput.SnapshotUnavailable(wanted.to(), wanted.position()));
-    } else if (!isFreezing) {
-      isFreezing = true;
+    } else if (awaitsFreezing == null) {
+      awaitsFreezing = wanted;
+      toldNanos = setup.clock().getAsLong();
       freezeState.accept(wanted.position());
     }
   }
@@ -277,7 +300,8 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       return this;
     }
     try (DurableFile file = opened) {
-      command.machine().restore(files.machineState(file, position));
+      InputStream state = files.machineState(file, position);
+      command.machine().restore(freezeState == null ? state : reporting(state, file.length()));
       command.onRestored().run();
     } catch (OutOfMemoryError memory) {
       throw memory;
@@ -285,6 +309,25 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
       command.onFailure().accept(failed);
     }
     return this;
+  }
+
+  /** Returns the stream, which tells the replica how much of it was read. */
+  private InputStream reporting(InputStream state, long allBytes) {
+    setup.replica().tell(new SnapshotReply.Installed(0, allBytes));
+    return new FilterInputStream(state) {
+      private long readBytes;
+
+      @Override
+      public int read(byte[] into, int offset, int length) throws IOException {
+        int count = in.read(into, offset, length);
+        long before = readBytes;
+        readBytes += Math.max(0, count);
+        if (before / REPORTED_BYTES < readBytes / REPORTED_BYTES) {
+          setup.replica().tell(new SnapshotReply.Installed(readBytes, allBytes));
+        }
+        return count;
+      }
+    };
   }
 
   /** The snapshot of a state on disk came from a leader: the next start asks for another. */

@@ -35,6 +35,8 @@ final class RaftMessageDecoder {
       case INSTALL_SNAPSHOT -> installSnapshot(term, message.getInstallSnapshot());
       case SNAPSHOT_CHUNK_ACCEPTED -> chunkAccepted(term, message.getSnapshotChunkAccepted());
       case TIMEOUT_NOW -> new TimeoutNow(term);
+      case KEEP_LOG ->
+          new RaftMessage.KeepLog(term, natural("index", message.getKeepLog().getIndex()));
       case BODY_NOT_SET -> throw new WireFormatException("unknown kind of Raft message");
     };
   }

@@ -132,4 +132,9 @@ final class RaftMessageEncoder implements RaftMessage.Handler<RaftProto.RaftMess
   public RaftProto.RaftMessage.Builder onTimeoutNow(TimeoutNow message) {
     return message().setTimeoutNow(RaftProto.TimeoutNow.getDefaultInstance());
   }
+
+  @Override
+  public RaftProto.RaftMessage.Builder onKeepLog(RaftMessage.KeepLog message) {
+    return message().setKeepLog(RaftProto.KeepLog.newBuilder().setIndex(message.index()));
+  }
 }

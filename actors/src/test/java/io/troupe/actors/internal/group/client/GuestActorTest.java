@@ -11,6 +11,7 @@ import io.troupe.actors.internal.group.GroupContext;
 import io.troupe.actors.internal.group.ManualScheduler;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.ReplicaSettings;
+import io.troupe.actors.internal.group.log.LogRetention;
 import io.troupe.actors.internal.transport.GatewayCommand;
 import io.troupe.actors.internal.transport.PeerStates;
 import io.troupe.actors.internal.transport.Recipient;
@@ -80,6 +81,7 @@ class GuestActorTest {
   private static ReplicaSettings settings() {
     return new ReplicaSettings(
         RaftSettings.defaults(),
+        new LogRetention(false, false),
         new Callers.Bounds(10, 10_000, 1_000, "a key", Duration.ofMinutes(1).toNanos()),
         1_000,
         2,

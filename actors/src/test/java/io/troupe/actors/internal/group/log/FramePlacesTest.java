@@ -49,4 +49,23 @@ class FramePlacesTest {
     places.add(5_000, 3_000);
     assertThat(places.oldestOr(NONE)).isEqualTo(3_000);
   }
+
+  @Test
+  void old_frames_of_a_long_log_share_places_and_no_kept_frame_is_deleted() {
+    FramePlaces longLog = new FramePlaces();
+    for (long frame = 1; frame <= 1_000_000; frame++) {
+      longLog.add(2 * frame, 10 + frame);
+      if (frame % 10_000 == 0) {
+        longLog.shareUpTo(2 * frame);
+      }
+    }
+    assertThat(longLog.size()).isLessThan(7_000);
+
+    long gone = longLog.removeUpTo(2 * 1_000);
+    assertThat(gone).isEqualTo(2 * FramePlaces.FRAMES_PER_SHARED_PLACE);
+    assertThat(longLog.oldestOr(0)).isEqualTo(10 + gone / 2 + 1);
+
+    assertThat(longLog.removeUpTo(2 * 999_000)).isEqualTo(2 * 999_000);
+    assertThat(longLog.oldestOr(0)).isEqualTo(10 + 999_001);
+  }
 }

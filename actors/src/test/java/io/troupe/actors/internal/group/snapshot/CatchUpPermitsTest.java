@@ -6,10 +6,10 @@ import org.junit.jupiter.api.Test;
 
 /** Few replicas of a node get their state at the same time, and nobody is forgotten. */
 class CatchUpPermitsTest {
-  private final CatchUpPermits permits = new CatchUpPermits();
-  private final CatchUpPermits.Permit a = permits.newPermit();
-  private final CatchUpPermits.Permit b = permits.newPermit();
-  private final CatchUpPermits.Permit c = permits.newPermit();
+  private final CatchUpPermits permits = new CatchUpPermits(() -> 0);
+  private final CatchUpPermits.Permit a = permits.newPermit(true);
+  private final CatchUpPermits.Permit b = permits.newPermit(true);
+  private final CatchUpPermits.Permit c = permits.newPermit(true);
 
   @Test
   void the_third_waits_until_one_has_its_state() {

@@ -59,7 +59,8 @@ class OutgoingSnapshotTest {
 
   private OutgoingSnapshot begin() throws IOException {
     FrozenSnapshot state =
-        new FrozenSnapshot(POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]));
+        new FrozenSnapshot(
+            POSITION, () -> new ByteArrayInputStream(new byte[2 * WINDOW_BYTES]), () -> {});
     return new OutgoingSnapshot(POSITION, state.newSource(), budget);
   }
 

@@ -219,6 +219,8 @@ class SnapshotActorTest {
             directory.resolve(node),
             CHUNK_BYTES,
             windowBytes,
+            () -> 0,
+            Long.MAX_VALUE,
             budget,
             index -> {},
             new AtomicLong(),

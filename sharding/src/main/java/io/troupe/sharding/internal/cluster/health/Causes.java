@@ -27,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Leaves one finding of each cause, however many nodes report it or its symptoms. Pure. */
 final class Causes {
@@ -51,7 +52,7 @@ final class Causes {
           REPLICAS_FILLING.code(),
           OF_REPLICAS,
           REPLICAS_BEHIND.code(),
-          OF_REPLICAS,
+          Stream.concat(OF_REPLICAS.stream(), Stream.of(FindingCode.COPIES_UNDER_WAY)).toList(),
           DISK_LOST.code(),
           List.of(DISK_NOT_REPLACED),
           DISK_LOW.code(),

@@ -164,6 +164,8 @@ public final class HealthMonitor {
         () -> host.oldCopies().problems().stream().map(HealthMonitor::finding).toList());
     ownProblems.add(
         "duplicate ids", () -> host.duplicates().stream().map(DuplicateCheck::finding).toList());
+    ownProblems.add(
+        "the copies", () -> host.copyProgress().map(CopyCheck::findingOf).stream().toList());
     surveyor.listen(system);
     // TLS goes by the system's clock, also where a test has a clock of its own.
     ownProblems.add(

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.database;
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.FrozenState;
 import io.troupe.actors.spi.Pace;
+import io.troupe.actors.spi.SizedState;
 import io.troupe.persistence.JournalException;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A shard's machine, bound to one {@link Opening} of the database. It tells the {@link
  * ShardDatabase} of each failure that it meets, and does nothing more once the disk has failed.
  */
-final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
+final class GuardedMachine implements DiskStateMachine<Command, Query, Reply>, SizedState {
   private final ShardDatabase database;
   private final Opening opening;
   private final int shard;
@@ -90,6 +91,11 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply> {
   @Override
   public long durableIndex() {
     return database.guarded(opening, shard, true, machine::durableIndex);
+  }
+
+  @Override
+  public long sizeBytes() {
+    return database.guarded(opening, shard, true, machine::sizeBytes);
   }
 
   @Override

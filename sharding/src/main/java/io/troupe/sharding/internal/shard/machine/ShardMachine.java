@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.records.WaitingDeliveries;
 import io.troupe.sharding.internal.shard.machine.rows.StoredReceipts;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -228,6 +229,11 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     write();
     publishStatus(); // the write may have begun a filter
     return durability.upTo(written);
+  }
+
+  /** Returns about how many bytes of the database's files belong to this shard. */
+  public long sizeBytes() {
+    return database.approximateBytes(parts.keys.all(), new ShardKeys(parts.keys.shard() + 1).all());
   }
 
   @Override
