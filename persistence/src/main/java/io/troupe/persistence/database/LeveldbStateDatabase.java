@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,6 +28,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   private final Scrub scrub;
   private final TableScan tableScan;
   private final DurableMarks marks;
+  private final ReentrantLock replacing = new ReentrantLock(/* fair= */ true);
 
   LeveldbStateDatabase(Database database, Path cuts, Runnable onClose) {
     this.onClose = onClose;
@@ -56,6 +58,17 @@ final class LeveldbStateDatabase implements StateDatabase {
       throw EngineErrors.isCorruption(e)
           ? JournalDamage.in(database.path(), what)
           : new JournalException.Unavailable(database.path() + " " + what, e);
+    }
+  }
+
+  /** One at a time: a table of only one range overlaps few others, and sinks without a merge. */
+  @Override
+  public void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
+    replacing.lock();
+    try {
+      RangeReplacement.run(this, from, to, entries);
+    } finally {
+      replacing.unlock();
     }
   }
 

@@ -156,6 +156,24 @@ public interface StateDatabase extends AutoCloseable {
   void write(Changes changes);
 
   /**
+   * Replaces all entries of a range, in the cheapest way that the engine has. Nobody else may write
+   * to the range meanwhile. A replacement may wait for that of another range to end.
+   *
+   * <p>This is not atomic: readers, a failure or a crash may meet old and new entries, and gaps.
+   * But a crash leaves nothing of it without all earlier changes, and no later change without all
+   * of it. So delete a key before, and write that key afterwards: the range is whole if it is
+   * there.
+   *
+   * @param to the first key behind the range
+   * @param entries may write to other ranges while they are read
+   * @throws IllegalArgumentException if a key is out of order, or outside the range
+   * @throws IOException also if the entries throw it
+   */
+  default void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
+    RangeReplacement.run(this, from, to, entries);
+  }
+
+  /**
    * Returns how long a writer should pause before its next write, two seconds at most. If writers
    * do not pause, the database stops them all for a long time when its compactions are far behind.
    */

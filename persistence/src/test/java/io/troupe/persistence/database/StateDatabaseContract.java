@@ -1,6 +1,9 @@
 package io.troupe.persistence.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.persistence.DataDirectoryException;
@@ -334,4 +337,129 @@ public abstract class StateDatabaseContract {
 
   /** Returns the oldest table that the database uses. */
   protected abstract Path liveTable() throws IOException;
+
+  private static SortedEntries everyNth(int step, int end, int fill, LongConsumer before) {
+    return consumer -> {
+      for (long number = 10; number < end; number += step) {
+        before.accept(number);
+        byte[] value = new byte[500];
+        value[0] = (byte) (number % 4 == 0 ? 0 : fill);
+        consumer.accept(key(number), value);
+      }
+    };
+  }
+
+  private static Map<Long, Byte> firstBytes(StateDatabase database) {
+    Map<Long, Byte> found = new TreeMap<>();
+    database.scan(
+        key(0), (key, value) -> found.put(ByteBuffer.wrap(key, 1, 8).getLong(), value.get()) == null);
+    return found;
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void a_replaced_range_has_only_the_new_entries_and_its_neighbours_and_frozen_views_stay(
+      TestedEngine engine) throws IOException {
+    try (StateDatabase database = engine.open(directory.resolve("state"), 1 << 20)) {
+      database.write(new Changes().put(key(9), new byte[1]).put(key(30_000), new byte[1]));
+      database.replace(key(10), key(30_000), everyNth(3, 25_000, 1, any -> {}));
+      try (Frozen before = database.freeze()) {
+        database.replace(key(10), key(30_000), everyNth(2, 12_000, 2, any -> {}));
+
+        List<byte[]> kept = new ArrayList<>();
+        before.scan(key(10), (key, value) -> kept.add(key));
+        assertThat(kept).hasSize(8_331);
+      }
+
+      Map<Long, Byte> expected = new TreeMap<>(Map.of(9L, (byte) 0, 30_000L, (byte) 0));
+      everyNth(2, 12_000, 2, any -> {})
+          .forEach((key, value) -> expected.put(ByteBuffer.wrap(key, 1, 8).getLong(), value[0]));
+      assertThat(firstBytes(database)).isEqualTo(expected);
+      database.replace(key(10), key(30_000), SortedEntries.NONE);
+      assertThat(numbers(database)).containsExactly(9L, 30_000L);
+      while (database.verifyNext() > 0) {}
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void a_key_that_is_out_of_order_or_outside_its_range_is_refused(TestedEngine engine)
+      throws IOException {
+    try (StateDatabase database = open(engine)) {
+      for (long second : List.of(4L, 5L, 9L)) {
+        SortedEntries entries =
+            consumer -> List.of(5L, second).forEach(it -> consumer.accept(key(it), bytes(it)));
+        assertThatThrownBy(() -> database.replace(key(1), key(9), entries))
+            .isInstanceOf(IllegalArgumentException.class);
+      }
+    }
+  }
+
+  /** To close it syncs nothing, and an opening looks at the tables only: that is a power loss. */
+  @ParameterizedTest
+  @MethodSource("engines")
+  void i102_a_power_loss_leaves_the_old_range_or_the_new_one_or_no_mark(TestedEngine engine)
+      throws IOException {
+    for (long lossAt : List.of(10L, 500L, 2_500L, 4_998L, 5_000L, 6_000L)) {
+      Path state = directory.resolve("lost-at-" + lossAt);
+      Map<Long, Byte> old;
+      try (StateDatabase database = engine.open(state, 256 << 10)) {
+        database.replace(key(10), key(9_000), everyNth(3, 6_000, 1, any -> {}));
+        database.write(new Changes().put(APPLIED, bytes(1)));
+        database.scrub(List.of()).toCompletableFuture().join();
+        old = firstBytes(database);
+
+        database.write(new Changes().delete(APPLIED));
+        SortedEntries fresh =
+            everyNth(
+                2,
+                5_000,
+                2,
+                number -> {
+                  if (number == lossAt) {
+                    throw new CancellationException();
+                  }
+                });
+        if (catchThrowable(() -> database.replace(key(10), key(9_000), fresh)) == null) {
+          database.write(new Changes().put(APPLIED, bytes(2)));
+        }
+        if (lossAt == 6_000) {
+          database.scrub(List.of()).toCompletableFuture().join();
+        }
+      }
+
+      try (StateDatabase database = engine.open(state, 256 << 10)) {
+        if (applied(database) == 1) {
+          assertThat(firstBytes(database)).isEqualTo(old);
+        } else if (applied(database) == 2 || lossAt == 6_000) {
+          assertThat(applied(database)).isEqualTo(2);
+          assertThat(firstBytes(database)).hasSize(2_495).doesNotContainValue((byte) 1);
+        }
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void a_replacement_makes_no_other_change_count_as_durable_that_is_not(TestedEngine engine)
+      throws IOException {
+    boolean[] wasDurable = {false};
+    try (StateDatabase database = open(engine);
+        Frozen unused = database.freeze()) { // with it, each ingested table takes a number
+      long[] mark = {0};
+      database.replace(
+          key(10),
+          key(9_000),
+          consumer -> {
+            database.write(new Changes().put(APPLIED, bytes(7)));
+            mark[0] = database.mark();
+            consumer.accept(key(10), bytes(10));
+          });
+      wasDurable[0] = database.isDurable(mark[0]);
+    }
+
+    try (StateDatabase database = open(engine)) {
+      assertThat(!wasDurable[0] || applied(database) == 7).isTrue();
+    }
+  }
 }

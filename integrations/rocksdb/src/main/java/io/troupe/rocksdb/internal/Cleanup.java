@@ -54,6 +54,22 @@ final class Cleanup {
   }
 
   /**
+   * Removes a range that was deleted from all levels, if that is cheap now. Otherwise ingested
+   * tables stay above it, and are rewritten on their way down.
+   */
+  void clear(Range deleted) {
+    try {
+      if (handle.snapshots().isEmpty()) {
+        compact(List.of(deleted), BottommostLevelCompaction.kForceOptimized);
+      }
+    } catch (JournalException.Unavailable failed) {
+      if (!writes.isWaitingForRoom()) {
+        throw failed;
+      }
+    }
+  }
+
+  /**
    * Returns when no file has a key or a value that was deleted under the prefixes before this call.
    *
    * <p>The last level is rewritten in any case, since a merge that began before a snapshot ended

@@ -108,6 +108,11 @@ final class Handle implements AutoCloseable {
     return options.room();
   }
 
+  /** Returns the options. Use them only within a {@link #call}. */
+  Options options() {
+    return options.get();
+  }
+
   /** Returns the most that the first level below the new tables holds. */
   long firstLevelBytes() {
     return call(open -> options.get().maxBytesForLevelBase());

@@ -28,6 +28,7 @@ public final class RocksdbEngine implements StateEngine {
   @Override
   public StateDatabase open(Path files, StateOptions options, Runnable onClose) throws IOException {
     NativeLibrary.load(files);
+    Ingestion.deleteLeftovers(files);
     return new RocksdbStateDatabase(Handle.open(files, options, Handle.Mode.WRITE), onClose);
   }
 

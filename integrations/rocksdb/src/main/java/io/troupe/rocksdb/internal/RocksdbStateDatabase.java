@@ -52,6 +52,25 @@ final class RocksdbStateDatabase implements StateDatabase {
     writes.write(changes);
   }
 
+  /** An ingested table is durable at once, so all earlier changes are flushed first. */
+  @Override
+  public void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
+    boolean[] hasEntries = {false};
+    handle.scan(
+        NEWEST,
+        from,
+        (key, value) -> {
+          hasEntries[0] = Arrays.compareUnsigned(key, to) < 0;
+          return false;
+        });
+    if (hasEntries[0]) {
+      writes.deleteRange(from, to);
+      cleanup.clear(new KeyRanges.Range(from, to));
+    }
+    writes.flush();
+    Ingestion.run(handle, entries.within(from, to));
+  }
+
   @Override
   public long compactionDebtBytes() {
     try {

@@ -16,7 +16,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Writes without RocksDB's log, and tells which changes are in tables and so survive a crash. A
- * mark is RocksDB's sequence number, which counts the changes.
+ * mark counts the changes. RocksDB's sequence number would not do: an ingestion raises that, too.
  *
  * <p>Nothing here waits inside RocksDB for a flush: on a full disk that wait would not end.
  *
@@ -33,6 +33,12 @@ final class Writes {
       new FlushOptions().setWaitForFlush(false).setAllowWriteStall(true);
 
   private final Handle handle;
+
+  /** Held for each write, so that the changes are counted in RocksDB's order. */
+  private final Object counting = new Object();
+
+  private final AtomicLong written = new AtomicLong();
+
 
   /** The mark for which somebody has waited longest, and since when. */
   private long awaitedMark;
@@ -74,6 +80,16 @@ final class Writes {
     }
   }
 
+  /** Deletes all entries from a key on and before another, by one change. */
+  void deleteRange(byte[] from, byte[] to) {
+    try (WriteBatch batch = new WriteBatch()) {
+      batch.deleteRange(from, to);
+      write(batch);
+    } catch (RocksDBException e) {
+      throw Failures.of(handle.files(), e);
+    }
+  }
+
   /** Writes values that have their checksums already. */
   void putAll(StateEngine.Source entries) throws IOException {
     try (WriteBatch batch = new WriteBatch()) {
@@ -107,6 +123,7 @@ final class Writes {
    */
   private boolean tryWrite(RocksDB db, WriteBatch batch) throws RocksDBException {
     handle.room().update();
+    synchronized (counting) {
     try {
       db.write(AT_ONCE, batch);
     } catch (RocksDBException e) {
@@ -117,11 +134,14 @@ final class Writes {
       }
       db.write(PACED, batch);
     }
+    written.addAndGet(batch.count());
+    }
     return true;
   }
 
   long mark() {
-    return handle.call(RocksDB::getLatestSequenceNumber);
+    handle.requireOpen();
+ return written.get();
   }
 
   /** Whoever waits may refuse all changes meanwhile, so a buffer that does not fill is flushed. */
@@ -188,7 +208,7 @@ final class Writes {
   private long flushedMark() {
     return handle.call(
         db ->
-            db.getLatestSequenceNumber()
+            written.get()
                 - db.getLongProperty("rocksdb.num-entries-active-mem-table")
                 - db.getLongProperty("rocksdb.num-entries-imm-mem-tables"));
   }

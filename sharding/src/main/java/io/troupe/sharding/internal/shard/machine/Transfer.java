@@ -52,23 +52,32 @@ public final class Transfer {
    * between the state counts as empty, and is restored again.
    */
   void restore(InputStream snapshot) throws IOException {
-    deleteAll();
-    DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, BATCH_BYTES));
+    database.write(new Changes().delete(keys.applied()));
     Changes last = new Changes();
-    Changes batch = new Changes();
+    database.replace(
+        keys.all(),
+        new ShardKeys(keys.shard() + 1).all(),
+        consumer ->
+            readEntries(
+                snapshot,
+                (key, value) -> {
+                  if (Arrays.equals(key, keys.applied())) {
+                    last.put(key, value);
+                  } else {
+                    consumer.accept(key, value);
+                  }
+                }));
+    database.write(last);
+  }
+
+  private void readEntries(InputStream snapshot, BiConsumer<byte[], byte[]> consumer)
+      throws IOException {
+    DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, BATCH_BYTES));
     for (int length = in.readInt(); length != END; length = in.readInt()) {
       byte[] inShard = read(in, length);
       byte[] key = ByteBuffer.allocate(Integer.BYTES + length).put(keys.all()).put(inShard).array();
-      byte[] value = read(in, in.readInt());
-      if (Arrays.equals(key, keys.applied())) {
-        last.put(key, value);
-      } else {
-        batch.put(key, value);
-      }
-      batch = writeIfLarge(batch);
+      consumer.accept(key, read(in, in.readInt()));
     }
-    database.write(batch);
-    database.write(last);
   }
 
   /** Takes memory only for bytes that are there, whatever the length says. */

@@ -92,8 +92,7 @@ final class LargeValues {
         (key, value) -> {
           boolean wasListed = isListed(key, listed);
           if (value.isPresent() && belongsApart(value.get())) {
-            stored.put(key, MARK).put(contentKey(key, BEFORE), BLOCK);
-            stored.put(contentKey(key, VALUE), value.get()).put(contentKey(key, BEHIND), NO_BYTES);
+            putContent(stored.put(key, MARK), key, value.get());
             if (!wasListed) {
               stored.put(listKey(key), NO_BYTES);
               listed.put(key, true);
@@ -112,6 +111,35 @@ final class LargeValues {
     database.write(stored);
     unlisted.forEach(key -> count(hashOf(key, Integer.BYTES), -1)); // not if the write has failed
     return stored;
+  }
+
+  /** Replaces all entries of the shard. Large values are written beside the sorted others. */
+  void replaceAll(byte[] behindShard, SortedEntries entries) throws IOException {
+    byte[] behindOrdinary = listKey(keys.all());
+    database.replace(behindOrdinary, behindShard, SortedEntries.NONE);
+    counts = NO_BYTES;
+    database.replace(
+        keys.all(),
+        behindOrdinary,
+        consumer -> entries.forEach((key, value) -> consumer.accept(key, inPlace(key, value))));
+  }
+
+  /** Returns what stands under a new key, and writes a large value apart. */
+  private byte[] inPlace(byte[] key, byte[] value) {
+    if (!belongsApart(value)) {
+      return value;
+    }
+    count(hashOf(key, Integer.BYTES), 1);
+    database.write(putContent(new Changes().put(listKey(key), NO_BYTES), key, value));
+    LockSupport.parkNanos(database.writePause().toNanos());
+    return MARK;
+  }
+
+  private static Changes putContent(Changes changes, byte[] key, byte[] value) {
+    return changes
+        .put(contentKey(key, BEFORE), BLOCK)
+        .put(contentKey(key, VALUE), value)
+        .put(contentKey(key, BEHIND), NO_BYTES);
   }
 
   private boolean belongsApart(byte[] value) {

@@ -18,6 +18,7 @@ import java.util.function.LongSupplier;
 public final class ShardStorage implements StateDatabase {
   private final StateDatabase database;
   private final byte[] shardPrefix;
+ private final byte[] behindShard;
   private final LargeValues largeValues;
   private final SparseRanges sparseRanges;
 
@@ -30,6 +31,7 @@ public final class ShardStorage implements StateDatabase {
     ShardKeys keys = new ShardKeys(shard);
     this.database = database;
     this.shardPrefix = keys.all();
+ this.behindShard = new ShardKeys(shard + 1).all();
     this.largeValues = new LargeValues(keys, database, setsLargeValuesApart);
     this.sparseRanges = new SparseRanges(database, clock, (key, value) -> false);
   }
@@ -37,6 +39,19 @@ public final class ShardStorage implements StateDatabase {
   @Override
   public void write(Changes changes) {
     sparseRanges.written(largeValues.write(changes));
+  }
+
+  /** Takes only the range of the whole shard. */
+  @Override
+  public void replace(byte[] from, byte[] to, SortedEntries entries) throws IOException {
+    if (!Arrays.equals(from, shardPrefix) || !Arrays.equals(to, behindShard)) {
+      throw new IllegalArgumentException("only a whole shard can be replaced");
+    }
+    try {
+      largeValues.replaceAll(behindShard, entries);
+    } finally {
+      sparseRanges.forget();
+    }
   }
 
   @Override
