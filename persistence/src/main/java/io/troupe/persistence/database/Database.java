@@ -388,6 +388,10 @@ public final class Database implements AutoCloseable {
     return manifest.tables();
   }
 
+  LiveManifest manifest() {
+    return manifest;
+  }
+
   /** Fails if {@link #close} has begun. */
   public void requireOpen() {
     if (closed) {

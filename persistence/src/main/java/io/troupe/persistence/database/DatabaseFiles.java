@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Finds a file that an open LevelDB lacks for its next opening. It goes by names, and may name a
@@ -14,16 +13,26 @@ import java.util.Set;
  */
 public final class DatabaseFiles {
   private final Path database;
-  private final LiveManifest manifest;
+  private final TableRound<Long> tables;
 
   public DatabaseFiles(Path database) {
-    this.database = database;
-    this.manifest = new LiveManifest(database);
+    this(database, new LiveManifest(database));
   }
 
+  DatabaseFiles(Path database, LiveManifest manifest) {
+    this.database = database;
+    this.tables =
+        new TableRound<>(
+            () -> manifest.tables().keySet(),
+            number -> Files.notExists(Manifest.tableFile(database, number)));
+  }
+
+  /** Looks at the next tables of a {@link TableRound}. */
   public Optional<Path> missing() throws IOException {
     Optional<Path> missing = missingManifest(database);
-    return missing.isPresent() ? missing : missingTable(database, manifest.tables().keySet());
+    return missing.isPresent()
+        ? missing
+        : tables.missing().map(number -> Manifest.tableFile(database, number));
   }
 
   /** Returns {@code CURRENT} or the manifest that it names, if missing. Also fits RocksDB. */
@@ -36,13 +45,5 @@ public final class DatabaseFiles {
         .filter(name -> name.matches("MANIFEST-[0-9]+"))
         .map(database::resolve)
         .filter(Files::notExists);
-  }
-
-  static Optional<Path> missingTable(Path database, Set<Long> live) throws IOException {
-    Set<Long> found = Manifest.tablesIn(database).keySet();
-    return live.stream()
-        .filter(number -> !found.contains(number))
-        .min(Long::compare)
-        .map(number -> database.resolve(FoundDatabase.name(number, ".sst")));
   }
 }

@@ -19,8 +19,9 @@ import org.slf4j.LoggerFactory;
  * Tells which changes of a {@link StateDatabase} would survive a crash. LevelDB deletes a log when
  * the tables that replace it are synced; their names are synced here.
  *
- * <p>Only the directory tells which log is the newest. Each shard asks every second, and the
- * directory has a file for every 2 MB, so a slow listing serves all marks that came before it.
+ * <p>Only the directory tells which log is the newest. Each shard asks every second, so a slow
+ * listing serves all marks that came before it. A large directory is never listed: LevelDB has two
+ * live logs at most, so a change is in the oldest that the manifest names, or else in the next.
  *
  * <p>Threads: any.
  */
@@ -34,6 +35,8 @@ final class DurableMarks {
 
   private static final long LISTING_PAUSE_NANOS = Duration.ofMillis(500).toNanos();
 
+  private static final int MAX_LISTED_TABLES = 2_000;
+
   private final Database database;
   private final LongSupplier clock;
 
@@ -45,6 +48,11 @@ final class DurableMarks {
 
   private long lastMark;
   private long listedMark;
+
+  /** The changes before this mark are in {@link #logBeforeNext} or the next log; 0 if none wait. */
+  private long markOfNextLog;
+
+  private long logBeforeNext;
 
   /** The changes before this mark are in tables. */
   private long flushedMark;
@@ -64,7 +72,11 @@ final class DurableMarks {
   /** See {@link StateDatabase#mark}. */
   synchronized long mark() throws IOException {
     lastMark++;
-    listIfDue();
+    if (isLarge()) {
+      followManifest();
+    } else {
+      listIfDue();
+    }
     return lastMark;
   }
 
@@ -84,13 +96,47 @@ final class DurableMarks {
   }
 
   private synchronized long flushedMark() throws IOException {
-    if (!marksByLog.isEmpty()
+    if (isLarge()) {
+      followManifest();
+    } else if (!marksByLog.isEmpty()
         && !Files.exists(Manifest.logFile(database.path(), marksByLog.firstKey()))) {
       list();
     } else {
       listIfDue();
     }
     return flushedMark;
+  }
+
+  /** Marks that wait for the next log are seen to their end, also if the database shrinks. */
+  private boolean isLarge() {
+    return database.manifest().tableCount() > MAX_LISTED_TABLES || markOfNextLog > 0;
+  }
+
+  private void followManifest() {
+    long oldest = database.manifest().oldestLog().orElse(0);
+    if (oldest == 0) {
+      return;
+    }
+    if (markOfNextLog > 0 && oldest > logBeforeNext) {
+      marksByLog.merge(oldest, markOfNextLog, Math::max);
+      markOfNextLog = 0;
+    }
+    if (listedMark < lastMark) {
+      markOfNextLog = lastMark;
+      logBeforeNext = oldest;
+      listedMark = lastMark;
+    }
+    // The manifest can be read before it is synced. The log is deleted afterwards.
+    while (!marksByLog.isEmpty()
+        && marksByLog.firstKey() < oldest
+        && Files.notExists(Manifest.logFile(database.path(), marksByLog.firstKey()))) {
+      noteFlushed();
+    }
+  }
+
+  private void noteFlushed() {
+    flushedMark = Math.max(flushedMark, marksByLog.pollFirstEntry().getValue());
+    awaitedSinceNanos = OptionalLong.empty();
   }
 
   private void listIfDue() throws IOException {
@@ -111,8 +157,7 @@ final class DurableMarks {
     listedMark = lastMark;
     while (marksByLog.firstKey() < logs.firstKey()
         && marksByLog.firstKey() < database.oldestNeededLog(logs.firstKey())) {
-      flushedMark = marksByLog.pollFirstEntry().getValue();
-      awaitedSinceNanos = OptionalLong.empty();
+      noteFlushed();
     }
   }
 
@@ -141,9 +186,20 @@ final class DurableMarks {
     return isLong;
   }
 
+  private synchronized boolean awaitsNextLog() {
+    boolean awaits = markOfNextLog > 0;
+    if (awaits) {
+      followManifest();
+    }
+    return awaits;
+  }
+
   private void makeTable() {
     try {
       database.makeTable();
+      if (awaitsNextLog()) {
+        database.makeTable(); // it is empty, or nearly
+      }
     } catch (RuntimeException e) {
       LOG.debug("LevelDB could not flush the state in {} to a table", database.path(), e);
     } finally {

@@ -28,6 +28,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   private final Scrub scrub;
   private final TableScan tableScan;
   private final DurableMarks marks;
+  private final DatabaseFiles files;
   private final ReentrantLock replacing = new ReentrantLock(/* fair= */ true);
 
   LeveldbStateDatabase(Database database, Path cuts, Runnable onClose) {
@@ -37,6 +38,7 @@ final class LeveldbStateDatabase implements StateDatabase {
     this.compactor = new Compactor(database.path(), ranges -> compaction.run(ranges, key -> true));
     this.scrub = new Scrub(database, compaction, cuts);
     database.searchAtMost(MAX_SEARCHED_BYTES);
+    this.files = new DatabaseFiles(database.path(), database.manifest());
     this.tableScan = new TableScan(database);
     this.marks = new DurableMarks(database, System::nanoTime);
   }
@@ -95,10 +97,7 @@ final class LeveldbStateDatabase implements StateDatabase {
   @Override
   public long approximateBytes(byte[] from, byte[] to) {
     try {
-      return database.tables().values().stream()
-          .filter(table -> table.beginsBetween(from, to))
-          .mapToLong(Manifest.Table::bytes)
-          .sum();
+      return database.manifest().byKey().bytesBetween(from, to);
     } catch (IOException | JournalException e) { // LevelDB may be writing the file
       LOG.debug("The tables in {} could not be listed", database.path(), e);
       return 0;
@@ -145,10 +144,7 @@ final class LeveldbStateDatabase implements StateDatabase {
 
   @Override
   public Optional<Path> missingFile() throws IOException {
-    Optional<Path> manifest = DatabaseFiles.missingManifest(database.path());
-    return manifest.isPresent()
-        ? manifest
-        : DatabaseFiles.missingTable(database.path(), database.tables().keySet());
+    return files.missing();
   }
 
   @Override

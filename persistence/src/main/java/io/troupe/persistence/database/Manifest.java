@@ -42,6 +42,9 @@ public final class Manifest {
   private long previousLogNumber;
   private long lastWrite;
 
+  /** Null until it is asked for. */
+  private @Nullable TablesByKey byKey;
+
   private Manifest(Path file, int mostEdits) throws IOException {
     this.file = file;
     this.mostEdits = mostEdits;
@@ -140,11 +143,6 @@ public final class Manifest {
    * @param lastKey likewise
    */
   public record Table(int level, long bytes, ByteBuffer firstKey, ByteBuffer lastKey) {
-    /** Returns whether its first key lies in a range. */
-    boolean beginsBetween(byte[] from, byte[] to) {
-      byte[] key = asWritten(firstKey);
-      return Arrays.compareUnsigned(from, key) <= 0 && Arrays.compareUnsigned(key, to) <= 0;
-    }
 
     boolean overlaps(KeyRanges.Range range) {
       return Arrays.compareUnsigned(asWritten(firstKey), range.to) <= 0
@@ -162,6 +160,26 @@ public final class Manifest {
   /** Returns the tables by their numbers. */
   public Map<Long, Table> tables() {
     return Map.copyOf(tables);
+  }
+
+  /** Returns the tables by their keys. Only the first call takes long. */
+  TablesByKey byKey() {
+    if (byKey == null) {
+      TablesByKey all = TablesByKey.NONE;
+      for (Map.Entry<Long, Table> table : tables.entrySet()) {
+        all = all.with(TablesByKey.Table.of(table.getKey(), table.getValue()));
+      }
+      byKey = all;
+    }
+    return byKey;
+  }
+
+  int tableCount() {
+    return tables.size();
+  }
+
+  boolean hasTable(long number) {
+    return tables.containsKey(number);
   }
 
   /** Returns the number of the oldest live log. */
@@ -188,6 +206,16 @@ public final class Manifest {
   /** Returns the name that LevelDB gives to a log. */
   static Path logFile(Path database, long number) {
     return database.resolve(String.format(Locale.ROOT, "%06d.log", number));
+  }
+
+  /** Returns the file of a table. The Java engine may have given it another ending. */
+  static Path tableFile(Path database, long number) {
+    Path usual = database.resolve(FoundDatabase.name(number, ".sst"));
+    if (usual.toFile().exists()) {
+      return usual;
+    }
+    Path other = database.resolve(FoundDatabase.name(number, ".ldb"));
+    return other.toFile().exists() ? other : usual;
   }
 
   /** Returns all tables of a database by their numbers, live or not. */
@@ -231,7 +259,7 @@ public final class Manifest {
         }
         case 6 -> { // deleted table
           Varints.get(in);
-          count(tables.remove(Varints.get(in)), -1);
+          remove(Varints.get(in));
         }
         case 7 -> { // new table
           int level = (int) Varints.get(in);
@@ -250,16 +278,24 @@ public final class Manifest {
     if (table.level() < 0 || table.level() >= LEVELS) {
       throw new IllegalArgumentException("unknown level " + table.level());
     }
-    count(tables.put(number, table), -1);
+    remove(number);
+    tables.put(number, table);
     count(table, 1);
+    byKey = byKey == null ? null : byKey.with(TablesByKey.Table.of(number, table));
     compactedBytes += table.level() > 0 ? table.bytes() : 0;
   }
 
-  private void count(@Nullable Table table, int change) {
+  private void remove(long number) {
+    Table table = tables.remove(number);
     if (table != null) {
-      bytesByLevel[table.level()] += change * table.bytes();
-      newTables += table.level() == 0 ? change : 0;
+      count(table, -1);
+      byKey = byKey == null ? null : byKey.without(TablesByKey.Table.of(number, table));
     }
+  }
+
+  private void count(Table table, int change) {
+    bytesByLevel[table.level()] += change * table.bytes();
+    newTables += table.level() == 0 ? change : 0;
   }
 
   private static void skipBytes(ByteBuffer in) {

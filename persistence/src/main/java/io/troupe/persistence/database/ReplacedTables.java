@@ -101,7 +101,7 @@ final class ReplacedTables {
   /** The manifest names a new table only when its compaction has ended. */
   private void closeLiveTables() {
     try {
-      manifest.tables().keySet().forEach(this::close);
+      manifest.liveAmong(open.keySet()).forEach(this::close);
     } catch (IOException | JournalException failed) { // LevelDB may be writing the manifest
       LOG.debug("The tables in {} could not be listed", directory, failed);
     }

@@ -268,7 +268,7 @@ public interface StateDatabase extends AutoCloseable {
 
   /**
    * Returns a file that the next opening needs, and that is missing. It may be a file that a merge
-   * has just replaced, so ask twice. Reads the directory.
+   * has just replaced, so ask twice. Each call looks at the next thousand tables.
    */
   default Optional<Path> missingFile() throws IOException {
     return Optional.empty();

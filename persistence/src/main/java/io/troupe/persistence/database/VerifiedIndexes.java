@@ -33,15 +33,8 @@ final class VerifiedIndexes implements Leveldb {
 
   static final Duration TRUSTED_FOR = Duration.ofMillis(100);
 
-  /** The bounds of the pause between two listings of the tables. */
-  static final Duration MIN_LISTING_PAUSE = Duration.ofSeconds(1);
-
-  private static final Duration MAX_LISTING_PAUSE = Duration.ofSeconds(10);
-
-  /**
-   * The pause grows with the number of tables, so that listing them takes this share of the time.
-   */
-  private static final int LISTING_PERCENT = 1;
+  /** A listing reads only the new entries of the manifest. */
+  private static final Duration LISTING_PAUSE = Duration.ofSeconds(1);
 
   private final Leveldb db;
   private final Path directory;
@@ -49,7 +42,7 @@ final class VerifiedIndexes implements Leveldb {
   private final LongSupplier clock;
 
   /** The time at which each table was verified last; emptied by each listing. */
-  private final Map<Path, Long> verifiedNanos = new ConcurrentHashMap<>();
+  private volatile Map<Long, Long> verifiedNanos = new ConcurrentHashMap<>();
 
   private final ReentrantLock listing = new ReentrantLock();
   private volatile TablesByKey tables = TablesByKey.NONE;
@@ -126,21 +119,22 @@ final class VerifiedIndexes implements Leveldb {
   }
 
   private void verify(TablesByKey.Table table) {
-    Long last = verifiedNanos.get(table.file());
+    Long last = verifiedNanos.get(table.number());
     if (last != null && isRecent(last)) {
       return;
     }
     long now = clock.getAsLong();
+    Path file = Manifest.tableFile(directory, table.number());
     try {
-      if (!TableFile.hasIntactIndex(table.file(), table.bytes())) {
-        throw JournalDamage.of(table.file(), "is damaged");
+      if (!TableFile.hasIntactIndex(file, table.bytes())) {
+        throw JournalDamage.of(file, "is damaged");
       }
     } catch (NoSuchFileException merged) {
-      LOG.trace("LevelDB has merged {} into other tables", table.file());
+      LOG.trace("LevelDB has merged {} into other tables", file);
     } catch (IOException failed) {
       throw new UncheckedIOException(failed);
     }
-    verifiedNanos.put(table.file(), now);
+    verifiedNanos.put(table.number(), now);
   }
 
   private boolean isRecent(long nanos) {
@@ -155,11 +149,7 @@ final class VerifiedIndexes implements Leveldb {
         long begin = clock.getAsLong();
         if (begin - nextListingNanos >= 0) {
           list();
-          long pause = (clock.getAsLong() - begin) * 100 / LISTING_PERCENT;
-          nextListingNanos =
-              begin
-                  + Math.max(
-                      MIN_LISTING_PAUSE.toNanos(), Math.min(pause, MAX_LISTING_PAUSE.toNanos()));
+          nextListingNanos = begin + LISTING_PAUSE.toNanos();
         }
       } finally {
         listing.unlock();
@@ -170,8 +160,8 @@ final class VerifiedIndexes implements Leveldb {
 
   private void list() {
     try {
-      tables = TablesByKey.of(directory, manifest.tables());
-      verifiedNanos.clear();
+      tables = manifest.byKey();
+      verifiedNanos = new ConcurrentHashMap<>();
     } catch (IOException | JournalException failed) { // LevelDB may be writing the manifest
       LOG.debug("The tables in {} could not be listed", directory, failed);
     }

@@ -44,6 +44,8 @@ class GrowingDatabaseTest {
 
         Map<Long, Manifest.Table> tables = Manifest.read(Manifest.fileOf(directory)).tables();
         assertThat(live.tables()).isNotEmpty().isEqualTo(tables);
+        assertThat(live.byKey().bytesBetween(new byte[0], new byte[] {-1}))
+            .isEqualTo(tables.values().stream().mapToLong(Manifest.Table::bytes).sum());
         assertThat(live.levels().bytes().stream().mapToLong(bytes -> bytes).sum())
             .isEqualTo(tables.values().stream().mapToLong(Manifest.Table::bytes).sum());
       }

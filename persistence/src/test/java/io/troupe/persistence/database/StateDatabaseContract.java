@@ -1,10 +1,9 @@
 package io.troupe.persistence.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.troupe.persistence.DataDirectoryException;
 import io.troupe.persistence.Directories;
@@ -22,9 +21,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -352,7 +355,8 @@ public abstract class StateDatabaseContract {
   private static Map<Long, Byte> firstBytes(StateDatabase database) {
     Map<Long, Byte> found = new TreeMap<>();
     database.scan(
-        key(0), (key, value) -> found.put(ByteBuffer.wrap(key, 1, 8).getLong(), value.get()) == null);
+        key(0),
+        (key, value) -> found.put(ByteBuffer.wrap(key, 1, 8).getLong(), value.get()) == null);
     return found;
   }
 
@@ -444,8 +448,8 @@ public abstract class StateDatabaseContract {
   void a_replacement_makes_no_other_change_count_as_durable_that_is_not(TestedEngine engine)
       throws IOException {
     boolean[] wasDurable = {false};
-    try (StateDatabase database = open(engine);
-        Frozen unused = database.freeze()) { // with it, each ingested table takes a number
+    try (StateDatabase database = open(engine)) {
+      Frozen frozen = database.freeze(); // with it, each ingested table takes a number
       long[] mark = {0};
       database.replace(
           key(10),
@@ -456,6 +460,7 @@ public abstract class StateDatabaseContract {
             consumer.accept(key(10), bytes(10));
           });
       wasDurable[0] = database.isDurable(mark[0]);
+      frozen.close();
     }
 
     try (StateDatabase database = open(engine)) {

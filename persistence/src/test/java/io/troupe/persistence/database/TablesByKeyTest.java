@@ -2,20 +2,22 @@ package io.troupe.persistence.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class TablesByKeyTest {
+  private static final List<String> NAMES = List.of("wide", "narrow", "first", "second", "third");
+
   private final TablesByKey tables =
-      new TablesByKey(
-          List.of(
+      Stream.of(
               table("wide", 0, 10, 200),
               table("narrow", 0, 50, 60),
               table("third", 1, 150, 190),
               table("first", 1, 0, 40),
-              table("second", 1, 70, 150)));
+              table("second", 1, 70, 150))
+          .reduce(TablesByKey.NONE, TablesByKey::with, (one, other) -> one);
   private final List<String> found = new ArrayList<>();
 
   @Test
@@ -40,12 +42,23 @@ class TablesByKeyTest {
     assertThat(found).containsExactly("wide", "second", "third");
   }
 
+  @Test
+  void a_change_leaves_the_earlier_tables_as_they_were() {
+    TablesByKey fewer =
+        tables.without(table("second", 1, 70, 150)).without(table("wide", 0, 10, 200));
+
+    fewer.forEachWith(key(150), this::note);
+    assertThat(found).containsExactly("third");
+    assertThat(fewer.bytesBetween(key(10), key(150))).isEqualTo(2);
+    assertThat(tables.bytesBetween(key(10), key(150))).isEqualTo(4);
+  }
+
   private void note(TablesByKey.Table table) {
-    found.add(table.file().toString());
+    found.add(NAMES.get((int) table.number()));
   }
 
   private static TablesByKey.Table table(String name, int level, int first, int last) {
-    return new TablesByKey.Table(Path.of(name), level, 0, key(first), key(last));
+    return new TablesByKey.Table(NAMES.indexOf(name), level, 1, key(first), key(last));
   }
 
   private static byte[] key(int number) {

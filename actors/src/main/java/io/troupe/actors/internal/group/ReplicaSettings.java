@@ -1,7 +1,6 @@
 package io.troupe.actors.internal.group;
 
 import io.troupe.actors.internal.common.Callers;
-import io.troupe.actors.internal.group.log.LogRetention;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.RaftSettings;
 import java.util.Optional;

@@ -3,6 +3,7 @@ package io.troupe.rocksdb.internal;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.SortedEntries;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +52,9 @@ final class Ingestion {
     }
   }
 
-  /** Deletes the tables that a crash has left unfinished. They may have data that is erased later. */
+  /**
+   * Deletes the tables that a crash has left unfinished. They may have data that is erased later.
+   */
   static void deleteLeftovers(Path files) throws IOException {
     try (DirectoryStream<Path> found = Files.newDirectoryStream(files, PREFIX + "*")) {
       for (Path leftover : found) {

@@ -4,15 +4,19 @@ import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.CheckedValue;
 import io.troupe.persistence.database.Compactor;
 import io.troupe.persistence.database.DatabaseFiles;
+import io.troupe.persistence.database.KeyRanges;
 import io.troupe.persistence.database.Scrub;
+import io.troupe.persistence.database.SortedEntries;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.persistence.database.StateDatabase.Visitor;
+import io.troupe.persistence.database.TableRound;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +40,7 @@ final class RocksdbStateDatabase implements StateDatabase {
   private final Cleanup cleanup;
   private final Compactor compactor;
   private final Tables tables;
+  private final TableRound<Path> round;
 
   RocksdbStateDatabase(Handle handle, Runnable onClose) {
     this.handle = handle;
@@ -44,6 +49,7 @@ final class RocksdbStateDatabase implements StateDatabase {
     this.cleanup = new Cleanup(handle, writes);
     this.compactor = new Compactor(handle.files(), cleanup::freeSpace);
     this.tables = new Tables(handle);
+    this.round = new TableRound<>(new Tables(handle)::liveFiles, Files::notExists);
     LOG.info("Opened RocksDB {}, version {}", handle.files(), RocksDB.rocksdbVersion());
   }
 
@@ -159,11 +165,8 @@ final class RocksdbStateDatabase implements StateDatabase {
 
   @Override
   public Optional<Path> missingFile() throws IOException {
-    return DatabaseFiles.missingManifest(handle.files())
-        .or(
-            () ->
-                new Tables(handle)
-                    .liveFiles().stream().filter(Files::notExists).min(Path::compareTo));
+    Optional<Path> manifest = DatabaseFiles.missingManifest(handle.files());
+    return manifest.isPresent() ? manifest : round.missing();
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.troupe.persistence.database.StateDatabase.Changes;
 import io.troupe.persistence.database.StateEngine;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
@@ -38,7 +39,6 @@ final class Writes {
   private final Object counting = new Object();
 
   private final AtomicLong written = new AtomicLong();
-
 
   /** The mark for which somebody has waited longest, and since when. */
   private long awaitedMark;
@@ -124,24 +124,24 @@ final class Writes {
   private boolean tryWrite(RocksDB db, WriteBatch batch) throws RocksDBException {
     handle.room().update();
     synchronized (counting) {
-    try {
-      db.write(AT_ONCE, batch);
-    } catch (RocksDBException e) {
-      if (!Failures.has(e, Status.Code.Incomplete)) {
-        throw e;
-      } else if (db.getLongProperty("rocksdb.is-write-stopped") != 0) {
-        return false;
+      try {
+        db.write(AT_ONCE, batch);
+      } catch (RocksDBException e) {
+        if (!Failures.has(e, Status.Code.Incomplete)) {
+          throw e;
+        } else if (db.getLongProperty("rocksdb.is-write-stopped") != 0) {
+          return false;
+        }
+        db.write(PACED, batch);
       }
-      db.write(PACED, batch);
-    }
-    written.addAndGet(batch.count());
+      written.addAndGet(batch.count());
     }
     return true;
   }
 
   long mark() {
     handle.requireOpen();
- return written.get();
+    return written.get();
   }
 
   /** Whoever waits may refuse all changes meanwhile, so a buffer that does not fill is flushed. */

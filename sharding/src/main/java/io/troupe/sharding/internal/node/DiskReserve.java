@@ -3,9 +3,13 @@ package io.troupe.sharding.internal.node;
 import com.typesafe.config.Config;
 import io.troupe.persistence.DiskSpace;
 import io.troupe.sharding.internal.common.StoreSettings;
-import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -40,18 +44,27 @@ final class DiskReserve {
       return disk;
     }
     if (stored == null || nowNanos - stored.nanos() >= FRESH_NANOS) {
-      File[] all = directories.stream().map(Path::toFile).toArray(File[]::new);
-      stored = new Count(bytesOf(all, LARGE_STORE_BYTES), nowNanos);
+      long bytes = 0;
+      for (Path directory : directories) {
+        bytes += bytesOf(directory, LARGE_STORE_BYTES - bytes);
+      }
+      stored = new Count(bytes, nowNanos);
     }
     return disk.forStoreOf(stored.bytes());
   }
 
   /** A file that is deleted meanwhile counts as empty. */
-  private static long bytesOf(File[] files, long enough) {
+  private static long bytesOf(Path path, long enough) {
+    if (!Files.isDirectory(path)) {
+      return path.toFile().length();
+    }
     long bytes = 0;
-    for (int i = 0; i < files.length && bytes < enough; i++) {
-      File[] inside = files[i].listFiles();
-      bytes += inside == null ? files[i].length() : bytesOf(inside, enough - bytes);
+    try (DirectoryStream<Path> inside = Files.newDirectoryStream(path)) {
+      for (Iterator<Path> next = inside.iterator(); bytes < enough && next.hasNext(); ) {
+        bytes += bytesOf(next.next(), enough - bytes);
+      }
+    } catch (IOException | DirectoryIteratorException deleted) {
+      return bytes;
     }
     return bytes;
   }

@@ -10,6 +10,7 @@ import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.cluster.health.Notes;
 import io.troupe.sharding.internal.node.OwnRoom.Level;
 import io.troupe.sharding.internal.shard.client.ShortNodes;
+import io.troupe.sharding.internal.shard.database.EngineAdvice;
 import io.troupe.sharding.internal.shard.database.ShardDatabase;
 import io.troupe.sharding.ring.Finding;
 import java.nio.file.Path;
@@ -116,8 +117,11 @@ final class DiskWatch {
         });
     database.hinder(lost.or(room::whyFull), blocking);
     problems =
-        Stream.concat(
-                room.problem().stream(), lost.isPresent() ? Stream.of() : files.problem().stream())
+        Stream.of(
+                room.problem(),
+                lost.isPresent() ? Optional.<Finding>empty() : files.problem(),
+                EngineAdvice.of(database))
+            .flatMap(Optional::stream)
             .toList();
     if (isShort != wasShort || (isShort && now - toldNanos >= REPEAT_NANOS)) {
       tell(isShort);

@@ -1,16 +1,13 @@
 package io.troupe.actors.internal.group.log;
 
-import io.troupe.actors.internal.wire.format.Fields;
-import io.troupe.actors.internal.wire.proto.RaftProto;
 import io.troupe.persistence.ScratchFile;
+import io.troupe.protocols.Bytes;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.raft.FrameArchive;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,6 +28,8 @@ import org.slf4j.LoggerFactory;
  */
 final class LogArchive {
   private static final Logger LOG = LoggerFactory.getLogger(LogArchive.class);
+
+  private static final List<Frame.Kind> KINDS = List.of(Frame.Kind.values());
 
   private record Segment(long firstIndex, long lastIndex, ScratchFile file) {}
 
@@ -173,14 +172,20 @@ final class LogArchive {
     }
 
     private void write() throws IOException {
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      for (Frame frame : Objects.requireNonNull(inMemory)) {
-        if (frame.lastIndex() > forgottenTo) { // else its commands may be gone
-          Fields.encode(frame).writeDelimitedTo(bytes);
-        }
+      long from = forgottenTo; // the commands of earlier frames may be gone
+      List<Frame> frames =
+          Objects.requireNonNull(inMemory).stream().filter(it -> it.lastIndex() > from).toList();
+      ByteBuffer bytes = ByteBuffer.allocate(frames.stream().mapToInt(Frame::sizeBytes).sum());
+      for (Frame frame : frames) { // its head has Frame.OVERHEAD_BYTES
+        bytes
+            .putLong(KINDS.indexOf(frame.kind()))
+            .putLong(frame.term())
+            .putLong(frame.firstIndex());
+        bytes.putInt(frame.count()).putInt(frame.commands().size());
+        bytes.put(frame.commands().sharedArray());
       }
       file = fileFor(this);
-      place = file.append(bytes.toByteArray());
+      place = file.append(bytes.array());
       inMemory = null;
     }
 
@@ -201,10 +206,15 @@ final class LogArchive {
     private List<Frame> read() {
       try {
         byte[] bytes = Objects.requireNonNull(file).read(Objects.requireNonNull(place));
-        InputStream in = new ByteArrayInputStream(bytes);
         List<Frame> frames = new ArrayList<>();
-        while (in.available() > 0) {
-          frames.add(Fields.decode(RaftProto.Frame.parseDelimitedFrom(in)));
+        for (ByteBuffer in = ByteBuffer.wrap(bytes); in.hasRemaining(); ) {
+          Frame.Kind kind = KINDS.get((int) in.getLong());
+          long term = in.getLong();
+          long first = in.getLong();
+          int count = in.getInt();
+          byte[] commands = new byte[in.getInt()];
+          in.get(commands);
+          frames.add(new Frame(kind, term, first, count, Bytes.wrap(commands)));
         }
         return frames;
       } catch (IOException failed) {

@@ -262,6 +262,18 @@ public final class ShardDatabase implements AutoCloseable {
     return inUse().map(now -> now.database().compactionDebtBytes()).orElse(0L);
   }
 
+  /** Returns about how many bytes the files of all shards have; 0 while that is not known. */
+  long sizeBytes() {
+    try {
+      byte[] end = new ShardKeys(Integer.MAX_VALUE).all();
+      return inUse()
+          .map(now -> now.database().approximateBytes(new ShardKeys(0).all(), end))
+          .orElse(0L);
+    } catch (JournalException closed) {
+      return 0;
+    }
+  }
+
   /** See {@link StateDatabase#missingFile}. Damage that is known is left to the repair. */
   public Optional<Path> missingFile() throws IOException {
     Opening now = inUse().orElse(null);

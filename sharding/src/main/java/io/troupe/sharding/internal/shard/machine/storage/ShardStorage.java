@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.shard.machine.storage;
 
+import io.troupe.persistence.database.SortedEntries;
 import io.troupe.persistence.database.StateDatabase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +20,7 @@ import java.util.function.LongSupplier;
 public final class ShardStorage implements StateDatabase {
   private final StateDatabase database;
   private final byte[] shardPrefix;
- private final byte[] behindShard;
+  private final byte[] behindShard;
   private final LargeValues largeValues;
   private final SparseRanges sparseRanges;
 
@@ -31,7 +33,7 @@ public final class ShardStorage implements StateDatabase {
     ShardKeys keys = new ShardKeys(shard);
     this.database = database;
     this.shardPrefix = keys.all();
- this.behindShard = new ShardKeys(shard + 1).all();
+    this.behindShard = new ShardKeys(shard + 1).all();
     this.largeValues = new LargeValues(keys, database, setsLargeValuesApart);
     this.sparseRanges = new SparseRanges(database, clock, (key, value) -> false);
   }

@@ -1,4 +1,4 @@
-package io.troupe.actors.internal.group.log;
+package io.troupe.actors.internal.group;
 
 import io.troupe.actors.spi.LogRoom;
 import io.troupe.protocols.raft.RaftInput;
