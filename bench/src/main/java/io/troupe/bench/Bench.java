@@ -13,6 +13,7 @@ import io.troupe.bench.events.IdleBenchmark;
 import io.troupe.bench.events.LatencyBenchmark;
 import io.troupe.bench.events.MigrateBenchmark;
 import io.troupe.bench.events.MoveBenchmark;
+import io.troupe.bench.events.SizeBenchmark;
 import io.troupe.bench.events.TripsBenchmark;
 import io.troupe.bench.events.ViewsBenchmark;
 import io.troupe.bench.group.GroupBenchmark;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Command;
       TripsBenchmark.class,
       BusyBenchmark.class,
       FillBenchmark.class,
+      SizeBenchmark.class,
       EnginesBenchmark.class,
       OnceBenchmark.class,
       CallsBenchmark.class,

@@ -135,6 +135,11 @@ public final class ForkedJvm implements AutoCloseable {
     return process.pid();
   }
 
+  /** Ends the JVM at once. Close it afterwards. */
+  public void kill() {
+    process.destroyForcibly();
+  }
+
   /** Sends one line to the program, and waits for its answer. */
   public MeasuredRun ask(String request) throws RunFailed, IOException {
     send(request);

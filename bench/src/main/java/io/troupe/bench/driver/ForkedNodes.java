@@ -68,7 +68,7 @@ public final class ForkedNodes implements AutoCloseable {
         .sum();
   }
 
-  private static long compilerCpuNanos(Path thread) {
+  static long compilerCpuNanos(Path thread) {
     try {
       return Files.readString(thread.resolve("comm")).contains("CompilerThre")
           ? Long.parseLong(Files.readString(thread.resolve("schedstat")).split(" ", -1)[0])

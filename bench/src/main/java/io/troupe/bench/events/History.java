@@ -19,7 +19,7 @@ import org.apache.pekko.persistence.typed.PersistenceId;
 
 /**
  * Stores the events of sleeping {@link Account}s as the journal plugins would, without starting the
- * entities: that would take most of the time. Each entity has one event.
+ * entities: that would take most of the time.
  */
 final class History {
   static final String PREFIX = "old";
@@ -43,17 +43,23 @@ final class History {
   }
 
   CompletionStage<?> add(int number, int textLength) {
+    return add(number, 1, textLength);
+  }
+
+  CompletionStage<?> add(int number, int events, int textLength) {
     PersistenceId id = PersistenceId.of(Account.TYPE.name(), entityId(number));
-    Tagged event = new Tagged(Posted.random(1, textLength), Set.of(Account.tagOf(id)));
+    Set<String> tags = Set.of(Account.tagOf(id));
     Append.Builder append =
         Append.newBuilder()
             .setPersistenceId(id.id())
             .setWriter(WRITER)
-            .setClock(run.currentMicros())
-            .addEvents(
-                codec.encode(
-                    PersistentRepr.apply(
-                        event, 1, id.id(), "", false, ActorRef.noSender(), WRITER)));
+            .setClock(run.currentMicros());
+    for (int next = 1; next <= events; next++) {
+      Tagged event = new Tagged(Posted.random(next, textLength), tags);
+      append.addEvents(
+          codec.encode(
+              PersistentRepr.apply(event, next, id.id(), "", false, ActorRef.noSender(), WRITER)));
+    }
     return shards
         .of(id.id())
         .write(Command.newBuilder().setAppend(append).build())

@@ -1,0 +1,188 @@
+package io.troupe.bench.events;
+
+import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.ForkedJvm;
+import io.troupe.bench.driver.ForkedNodes;
+import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.ProcessUse;
+import io.troupe.bench.driver.RunFailed;
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
+import io.troupe.testkit.multijvm.FreePorts;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/**
+ * The nodes of {@link SizeBenchmark}, each in a JVM, on a store that outlives them. Runs work on
+ * the store itself, as a copy would take as much disk again.
+ */
+final class SizedStore implements AutoCloseable {
+  private static final int SHARDS = 31;
+
+  /** The kinds of keys that are equal on all replicas: events, and the records of their ids. */
+  private static final String COMPARED_KINDS = "ens";
+
+  private static final List<String> FLAGS =
+      List.of(
+          "-Xmx512m",
+          "-XX:+UseG1GC",
+          "-XX:-UseDynamicNumberOfCompilerThreads",
+          "--add-opens=java.base/java.nio=ALL-UNNAMED");
+
+  private static final String SETTINGS =
+      """
+      pekko.cluster.min-nr-of-members = 1
+      pekko.cluster.sharding.passivation {
+        strategy = few
+        few { active-entity-limit = 5000, replacement.policy = least-recently-used }
+      }
+      troupe.sharding.replace-lost-disk-after = off
+      """;
+
+  private final ClusterSpec spec;
+  private final String engine;
+  private final int entities;
+  private final ForkedJvm.Options forks;
+  private final Map<Integer, ForkedJvm> running = new TreeMap<>();
+  private int lives;
+
+  SizedStore(Path directory, int nodes, String engine, int entities, ForkedJvm.Options forks)
+      throws IOException {
+    Path ports = Files.createDirectories(directory).resolve("ports");
+    if (Files.notExists(ports)) { // the nodes remember each other's
+      Files.write(ports, FreePorts.take(nodes).stream().map(String::valueOf).toList());
+    }
+    this.spec =
+        new ClusterSpec(
+            directory, Files.readAllLines(ports).stream().map(Integer::valueOf).toList());
+    this.engine = engine;
+    this.entities = entities;
+    this.forks = forks;
+  }
+
+  int nodes() {
+    return spec.ports().size();
+  }
+
+  Path directoryOf(int node) {
+    return spec.directoryOf(node);
+  }
+
+  static String idOf(int node) {
+    return "node-" + node;
+  }
+
+  double stateGigabytes(int node) {
+    return FillMain.gigabytesIn(directoryOf(node).resolve("shards").toFile());
+  }
+
+  /** Returns how many old entities are stored. A fill that was interrupted goes on from there. */
+  int filled() throws IOException {
+    Path file = spec.directory().resolve("filled");
+    return Files.exists(file) ? Integer.parseInt(Files.readString(file)) : 0;
+  }
+
+  void noteFilled(int count) throws IOException {
+    Files.writeString(spec.directory().resolve("filled"), String.valueOf(count));
+  }
+
+  void start(int node) throws IOException {
+    List<String> ids = IntStream.range(0, nodes()).mapToObj(SizedStore::idOf).toList();
+    String settings =
+        Application.settings(
+                new Deployment(Store.TROUPE, nodes(), 0, SHARDS), spec, Optional.empty())
+            + ForkedNodes.SETTINGS
+            + SETTINGS
+            + """
+            troupe { node-id = %s, data-dir = "%s" }
+            troupe.sharding { founding-nodes = %s, replicas = %d, state.engine = %s }
+            """
+                .formatted(idOf(node), directoryOf(node), ids, nodes(), engine);
+    running.put(
+        node,
+        new ForkedJvm(
+            forks,
+            idOf(node) + "-start-" + ++lives,
+            FLAGS,
+            ForkedJvm.CLASS_PATH,
+            SizeMain.class,
+            Stream.of(node, spec.ports().get(node), entities, settings)
+                .map(String::valueOf)
+                .toList()));
+  }
+
+  /** Stops a node in order. */
+  void stop(int node) throws IOException {
+    Objects.requireNonNull(running.remove(node)).close();
+  }
+
+  MeasuredRun ask(int node, SizeMain.Step step, Object... words) throws RunFailed, IOException {
+    return Objects.requireNonNull(running.get(node))
+        .ask(step + Stream.of(words).map(word -> " " + word).collect(Collectors.joining()));
+  }
+
+  void askAll(SizeMain.Step step) throws RunFailed, IOException {
+    for (int node : running.keySet()) {
+      ask(node, step);
+    }
+  }
+
+  ProcessUse useOf(int node) throws IOException {
+    return ProcessUse.of(Objects.requireNonNull(running.get(node)).pid());
+  }
+
+  /** Returns the use of all nodes that run. */
+  ProcessUse use() throws IOException {
+    ProcessUse all = ProcessUse.NONE;
+    for (int node : running.keySet()) {
+      all = all.plus(useOf(node));
+    }
+    return all;
+  }
+
+  /** Returns a checksum of each shard of a stopped node. */
+  List<Long> checksums(int node) throws IOException {
+    List<Long> sums = new ArrayList<>();
+    StateOptions options = new StateOptions(engine, true, 32 << 20, 128 << 20);
+    try (StateDatabase state = StateDatabase.open(directoryOf(node).resolve("shards"), options)) {
+      for (int shard = 0; shard < SHARDS; shard++) {
+        CRC32C sum = new CRC32C();
+        for (byte kind : COMPARED_KINDS.getBytes(StandardCharsets.US_ASCII)) {
+          byte[] prefix = ByteBuffer.allocate(Integer.BYTES + 1).putInt(shard).put(kind).array();
+          state.scan(
+              prefix,
+              prefix,
+              (key, value) -> {
+                sum.update(key);
+                sum.update(value);
+                return true;
+              });
+        }
+        sums.add(sum.getValue());
+      }
+    }
+    return sums;
+  }
+
+  /** Stops all nodes at once, so that none waits for its shards to be safe without it. */
+  @Override
+  public void close() throws IOException {
+    running.values().forEach(ForkedJvm::kill);
+    for (int node : List.copyOf(running.keySet())) {
+      stop(node);
+    }
+  }
+}
