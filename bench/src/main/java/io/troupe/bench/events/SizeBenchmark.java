@@ -81,7 +81,10 @@ public final class SizeBenchmark extends Benchmark {
   @Option(names = "--away", description = "Seconds of writes that the absent node misses.")
   private int away = 300;
 
-  @Option(names = "--jvm", split = " ", description = "Further flags of the nodes' JVMs, in one argument.")
+  @Option(
+      names = "--jvm",
+      split = " ",
+      description = "Further flags of the nodes' JVMs, in one argument.")
   private List<String> jvmFlags = List.of();
 
   @Option(

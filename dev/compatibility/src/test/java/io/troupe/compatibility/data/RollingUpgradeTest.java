@@ -15,6 +15,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -180,6 +183,49 @@ class RollingUpgradeTest {
     ofTls.add("-Dpekko.remote.artery.transport=tls-tcp");
     ofTls.add("-Dpekko.remote.artery.ssl.config-ssl-engine.key-store=" + keys);
     ofTls.add("-Dpekko.remote.artery.ssl.config-ssl-engine.trust-store=" + keys);
+  }
+
+  @Test
+  @Tag("soak")
+  void nodes_of_the_latest_release_give_and_take_copies_of_shards() throws Exception {
+    engines = List.of(NATIVE, NATIVE, NATIVE);
+    hasLongLease = true;
+    Build released = Build.of(Release.LATEST);
+    Build today = Build.todayWithoutArchive();
+    startAll(released, Release.LATEST.level());
+
+    returnWithCopy(1, today, "node 1 runs this build, and the others the release");
+    restart(2, today, "node 2 runs this build");
+    returnWithCopy(3, released, "node 3 runs the release, and the others this build");
+    stop(1);
+    awaitRequests("node 3 is needed for each majority");
+
+    running.values().forEach(JvmProcess::kill);
+    assertAllIsStored();
+  }
+
+  private void returnWithCopy(int node, Build build, String step) throws IOException {
+    stop(node);
+    awaitRequests("node " + node + " is away");
+    awaitRequests("the others have compacted their logs");
+    try (WatchService watch = directory.getFileSystem().newWatchService();
+        Stream<Path> groups = Files.list(directory.resolve("node-" + node + "/snapshots"))) {
+      for (Path group :
+          groups.filter(it -> it.getFileName().toString().startsWith("shard")).toList()) {
+        group.register(watch, StandardWatchEventKinds.ENTRY_CREATE);
+      }
+      start(node, build);
+      Waiting.until(
+          step + ": a copy arrives",
+          TIMEOUT,
+          () ->
+              Stream.ofNullable(watch.poll())
+                  .flatMap(key -> Stream.of(key.pollEvents()).peek(all -> key.reset()))
+                  .flatMap(List::stream)
+                  .filter(event -> String.valueOf(event.context()).endsWith(".snapshot"))
+                  .findAny());
+    }
+    awaitRequests(step);
   }
 
   private void startAll(Build released, int level) {

@@ -8,10 +8,10 @@ import java.util.Optional;
 /** Advises RocksDB well before a state is too large for LevelDB. No size is refused. */
 public final class EngineAdvice {
   /** See {@code docs/reference/limits.md} for the measurement. */
-  static final long LIMIT_GIB = 20;
+  static final long LIMIT_GIB = 50;
 
   /** A change of the engine needs room for the state twice, which is easier to find early. */
-  static final long ADVISED_FROM_GIB = LIMIT_GIB / 2;
+  static final long ADVISED_FROM_GIB = 20;
 
   private EngineAdvice() {}
 
