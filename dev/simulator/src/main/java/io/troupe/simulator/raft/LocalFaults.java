@@ -18,9 +18,13 @@ final class LocalFaults {
   private final List<RaftNode> nodes;
   private final RandomGenerator random;
   private final boolean mayLoseStates;
+ private final RandomGenerator sizes;
+ private final boolean hasLargeStates;
 
   LocalFaults(RaftScenario scenario, List<RaftNode> nodes) {
     this.nodes = nodes;
+ this.sizes = scenario.seed().stream("large states");
+ this.hasLargeStates = sizes.nextInt(3) == 0;
     this.random = scenario.seed().stream("local faults");
     // With one state lost at a time, and no disk, another replica has all that is committed.
     this.mayLoseStates = nodes.size() > 1 && scenario.plan().disksThatForget() == 0;
@@ -28,6 +32,9 @@ final class LocalFaults {
 
   /** Lets faults happen, or not. Called as often as clients act. */
   void strike() {
+ if (hasLargeStates) {
+ actAsLargeState(nodes.get(sizes.nextInt(nodes.size())));
+ }
     if (random.nextInt(STEPS_BETWEEN_REPORTS) == 0) {
       any().deliver(new RaftInput.RequestUnanswered());
     }
@@ -47,8 +54,23 @@ final class LocalFaults {
     }
   }
 
+  /** Changes the limits of the log, archives its old frames, and fills or empties the machine. */
+  private void actAsLargeState(RaftNode node) {
+    if (sizes.nextInt(4) == 0) {
+      boolean isShort = sizes.nextInt(10) == 0;
+      node.deliver(new RaftInput.LimitLog(isShort ? 0 : sizes.nextInt(40_000), isShort ? 0 : 50_000));
+    }
+    boolean isFull = sizes.nextInt(10) == 0;
+    node.ifRunning(
+        replica -> {
+          replica.archiveOldFrames();
+          replica.setMachineFull(isFull);
+        });
+  }
+
   /** Lets all replicas catch up. */
   void end() {
+    nodes.forEach(node -> node.ifRunning(replica -> replica.setMachineFull(false)));
     nodes.forEach(node -> node.allowCatchUp(true));
   }
 

@@ -11,6 +11,7 @@ import io.troupe.simulator.Sometimes;
 import io.troupe.simulator.group.SimulatedNode;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A node of a Raft group. Its disk holds snapshots beside the journal. */
@@ -39,6 +40,10 @@ final class RaftNode extends SimulatedNode<RaftLife, LogEvent, Post> {
   /** Returns the replica of a node that is up. */
   SimulatedReplica running() {
     return replica().orElseThrow(() -> new IllegalStateException(id() + " is down"));
+  }
+
+  void ifRunning(Consumer<SimulatedReplica> action) {
+    replica().ifPresent(action);
   }
 
   /** Returns whether {@code members} name this node with the log that it has. */

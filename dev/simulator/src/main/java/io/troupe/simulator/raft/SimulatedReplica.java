@@ -40,6 +40,12 @@ public interface SimulatedReplica {
   /** Has the replica ask {@code permit} from now on before it fetches a whole state. */
   default void limitCatchUp(CatchUpPermit permit) {}
 
+/** See {@link RaftReplica#setMachineFull}. */
+  default void setMachineFull(boolean isFull) {}
+
+  /** See {@link RaftReplica#archiveOldFrames}. */
+  default void archiveOldFrames() {}
+
   List<Output> on(RaftInput input, long nowNanos);
 
   long wakeAtNanos();
@@ -105,6 +111,16 @@ public interface SimulatedReplica {
       @Override
       public List<Output> stop(long nowNanos) {
         return replica.stop(nowNanos);
+      }
+
+      @Override
+      public void setMachineFull(boolean isFull) {
+        replica.setMachineFull(isFull);
+      }
+
+      @Override
+      public void archiveOldFrames() {
+        replica.archiveOldFrames(Long.MAX_VALUE, frames -> () -> frames);
       }
 
       @Override
