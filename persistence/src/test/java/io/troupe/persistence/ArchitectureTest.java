@@ -78,10 +78,12 @@ class ArchitectureTest {
               "Puts",
               "RecentEntries",
               "Scrub",
+              "SortedEntries",
               "StateDatabase",
               "StateEngine",
               "StateEngines",
-              "StateOptions"),
+              "StateOptions",
+              "TableRound"),
           "commit",
           Set.of(
               "BackgroundThread",
