@@ -16,7 +16,7 @@
 
   <properties>
     <javadoc.internalSources>
-      **/paxos/**,**/support/**,**/Outbox.java,
+      **/FrameArchive.java,**/paxos/**,**/support/**,**/Outbox.java,
       **/raft/Raft*,**/LogEvent.java,**/Output.java,**/PersistentState.java,**/Refusal.java,
       **/SnapshotFile.java,**/Vote.java,**/raft/Leader*,**/CatchUpPermit.java,**/CopyPermit.java
     </javadoc.internalSources>

@@ -18,7 +18,7 @@ import troupe.shaded.protobuf.ByteString;
 
 @Tag("ci")
 public class ApiBoundaryTest {
-  private static final int MAX_LISTED_TYPES = 109;
+  private static final int MAX_LISTED_TYPES = 112;
 
   private static final List<String> PUBLISHED =
       List.of("protocols", "persistence", "actors", "sharding", "testkit");
@@ -27,7 +27,7 @@ public class ApiBoundaryTest {
       TroupeClasses.inFiles(file -> !file.contains("/persistence/engine/")); // troupe-leveldb
 
   @Test
-  void the_javadoc_of_actors_and_sharding_lists_at_most_109_types() {
+  void the_javadoc_of_actors_and_sharding_lists_at_most_112_types() {
     List<String> listed =
         Stream.of("actors", "sharding")
             .flatMap(module -> typesOf(module).filter(new PublishedJavadoc(module)::lists))

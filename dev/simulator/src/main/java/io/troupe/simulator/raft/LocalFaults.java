@@ -18,13 +18,13 @@ final class LocalFaults {
   private final List<RaftNode> nodes;
   private final RandomGenerator random;
   private final boolean mayLoseStates;
- private final RandomGenerator sizes;
- private final boolean hasLargeStates;
+  private final RandomGenerator sizes;
+  private final boolean hasLargeStates;
 
   LocalFaults(RaftScenario scenario, List<RaftNode> nodes) {
     this.nodes = nodes;
- this.sizes = scenario.seed().stream("large states");
- this.hasLargeStates = sizes.nextInt(3) == 0;
+    this.sizes = scenario.seed().stream("large states");
+    this.hasLargeStates = sizes.nextInt(3) == 0;
     this.random = scenario.seed().stream("local faults");
     // With one state lost at a time, and no disk, another replica has all that is committed.
     this.mayLoseStates = nodes.size() > 1 && scenario.plan().disksThatForget() == 0;
@@ -32,9 +32,9 @@ final class LocalFaults {
 
   /** Lets faults happen, or not. Called as often as clients act. */
   void strike() {
- if (hasLargeStates) {
- actAsLargeState(nodes.get(sizes.nextInt(nodes.size())));
- }
+    if (hasLargeStates) {
+      actAsLargeState(nodes.get(sizes.nextInt(nodes.size())));
+    }
     if (random.nextInt(STEPS_BETWEEN_REPORTS) == 0) {
       any().deliver(new RaftInput.RequestUnanswered());
     }
@@ -58,7 +58,8 @@ final class LocalFaults {
   private void actAsLargeState(RaftNode node) {
     if (sizes.nextInt(4) == 0) {
       boolean isShort = sizes.nextInt(10) == 0;
-      node.deliver(new RaftInput.LimitLog(isShort ? 0 : sizes.nextInt(40_000), isShort ? 0 : 50_000));
+      node.deliver(
+          new RaftInput.LimitLog(isShort ? 0 : sizes.nextInt(40_000), isShort ? 0 : 50_000));
     }
     boolean isFull = sizes.nextInt(10) == 0;
     node.ifRunning(

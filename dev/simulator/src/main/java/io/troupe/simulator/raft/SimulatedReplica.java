@@ -40,7 +40,7 @@ public interface SimulatedReplica {
   /** Has the replica ask {@code permit} from now on before it fetches a whole state. */
   default void limitCatchUp(CatchUpPermit permit) {}
 
-/** See {@link RaftReplica#setMachineFull}. */
+  /** See {@link RaftReplica#setMachineFull}. */
   default void setMachineFull(boolean isFull) {}
 
   /** See {@link RaftReplica#archiveOldFrames}. */
