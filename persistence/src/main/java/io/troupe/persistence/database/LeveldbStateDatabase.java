@@ -12,13 +12,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A {@link StateDatabase} on LevelDB. Every value is stored with a checksum. */
 final class LeveldbStateDatabase implements StateDatabase {
-  private static final Logger LOG = LoggerFactory.getLogger(LeveldbStateDatabase.class);
-
   /** A replica that meets damage still leads while the file is looked for. */
   private static final long MAX_SEARCHED_BYTES = 32 << 20;
 
@@ -96,12 +92,7 @@ final class LeveldbStateDatabase implements StateDatabase {
 
   @Override
   public long approximateBytes(byte[] from, byte[] to) {
-    try {
-      return database.manifest().byKey().bytesBetween(from, to);
-    } catch (IOException | JournalException e) { // LevelDB may be writing the file
-      LOG.debug("The tables in {} could not be listed", database.path(), e);
-      return 0;
-    }
+    return database.manifest().bytesBetween(from, to);
   }
 
   @Override

@@ -51,6 +51,15 @@ final class LiveManifest {
     }
   }
 
+  /** Returns the size of the tables that begin between two keys, likewise. */
+  synchronized long bytesBetween(byte[] from, byte[] to) {
+    try {
+      return byKey().bytesBetween(from, to);
+    } catch (IOException | JournalException e) { // LevelDB may be writing the file
+      return known == null ? 0 : known.byKey().bytesBetween(from, to);
+    }
+  }
+
   /** Returns the sizes of the levels, or {@link LevelSizes#UNKNOWN}. */
   synchronized LevelSizes levels() {
     try {

@@ -116,6 +116,21 @@ class ManyTablesTest {
     }
   }
 
+  /** A shard that seemed empty for a moment would drop the log that it keeps for a member. */
+  @Test
+  void a_size_is_the_last_known_one_while_the_manifest_cannot_be_read() throws IOException {
+    try (StateDatabase database = open(20, true, 1 << 20)) {
+      long bytes = database.approximateBytes(TinyTables.key(1), TinyTables.key(9));
+      Path current = files().resolve("CURRENT");
+      Path aside = Files.move(current, directory.resolve("aside"));
+
+      assertThat(database.approximateBytes(TinyTables.key(1), TinyTables.key(9)))
+          .isPositive()
+          .isEqualTo(bytes);
+      Files.move(aside, current);
+    }
+  }
+
   /** An opening looks at the tables only, so it finds what a power loss would leave. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})

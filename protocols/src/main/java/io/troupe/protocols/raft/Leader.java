@@ -363,8 +363,8 @@ final class Leader implements RaftRole {
     return needs(nowNanos).stream().anyMatch(it -> it.isBeingFilled() && it.index() < compacted);
   }
 
-  void onSnapshotBeingRead(LogPosition position, long nowNanos) {
-    replication.onSnapshotBeingRead(position, nowNanos);
+  void onSnapshotBeingRead(long nowNanos) {
+    replication.onSnapshotBeingRead(nowNanos);
   }
 
   void onSnapshotUnavailable(NodeId to, LogPosition position, long nowNanos) {

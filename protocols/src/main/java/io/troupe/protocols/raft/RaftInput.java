@@ -189,10 +189,10 @@ public sealed interface RaftInput {
   }
 
   /**
-   * The shell has read more of a state whose first chunk it can send only when it has read all. It
-   * says so more often than {@link RaftSettings#diskStallTimeoutNanos}.
+   * The shell has read more of a state, and sends no chunk to any follower until it has read all.
+   * It says so more often than {@link RaftSettings#diskStallTimeoutNanos}.
    */
-  record SnapshotBeingRead(LogPosition position) implements RaftInput {
+  record SnapshotBeingRead() implements RaftInput {
     @Override
     public void accept(Handler handler) {
       handler.onSnapshotBeingRead(this);

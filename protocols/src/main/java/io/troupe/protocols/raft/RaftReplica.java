@@ -471,7 +471,7 @@ public final class RaftReplica {
     @Override
     public void onSnapshotBeingRead(RaftInput.SnapshotBeingRead input) {
       if (role instanceof Leader leader) {
-        leader.onSnapshotBeingRead(input.position(), nowNanos);
+        leader.onSnapshotBeingRead(nowNanos);
       }
     }
 

@@ -439,14 +439,11 @@ final class Replication {
     }
   }
 
-  /** Counts the reading of a snapshot as progress of the followers that wait for its beginning. */
-  void onSnapshotBeingRead(LogPosition position, long nowNanos) {
+  /** Counts the reading of a state as progress of all copies: none gets a chunk meanwhile. */
+  void onSnapshotBeingRead(long nowNanos) {
     for (Peer peer : peers.values()) {
-      if (peer.progress() instanceof Snapshotting waiting
-          && waiting.position().equals(position)
-          && waiting.offset() == 0
-          && !isAway(peer, nowNanos)) {
-        peer.become(waiting.grown(0, nowNanos));
+      if (peer.progress() instanceof Snapshotting waiting && !isAway(peer, nowNanos)) {
+        peer.become(waiting.grown(waiting.offset(), nowNanos));
       }
     }
   }

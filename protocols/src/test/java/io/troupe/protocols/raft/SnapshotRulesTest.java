@@ -129,11 +129,24 @@ class SnapshotRulesTest {
     leader.pass(3_600_000);
     leader.accept(B, 0);
     if (isRead) {
-      leader.on(new RaftInput.SnapshotBeingRead(at(3, 1)));
+      leader.on(new RaftInput.SnapshotBeingRead());
     }
     compactToFive(leader);
 
     assertThat(leader.replica.log().start().index()).isEqualTo(start);
+  }
+
+  /** Else two copies of one shard would make each other begin again, without end. */
+  @Test
+  void it_is_kept_for_a_copy_that_pauses_while_the_state_is_read_for_another_follower() {
+    ReplicaFixture leader = leaderSendingSnapshot();
+    leader.receive(B, new SnapshotChunkAccepted(2, 0, at(3, 1), 100));
+    leader.pass(3_600_000);
+    leader.accept(B, 0);
+    leader.on(new RaftInput.SnapshotBeingRead());
+    compactToFive(leader);
+
+    assertThat(leader.replica.log().start().index()).isEqualTo(3);
   }
 
   @Test

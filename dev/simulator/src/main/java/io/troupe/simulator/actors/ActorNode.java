@@ -112,6 +112,10 @@ final class ActorNode<P> implements FaultyNode {
     this.snapshots = new SpoiledFiles(parts.directory().resolve("snapshots"));
   }
 
+  List<Path> snapshotFiles() {
+    return snapshots.files();
+  }
+
   NodeId id() {
     return parts.id();
   }

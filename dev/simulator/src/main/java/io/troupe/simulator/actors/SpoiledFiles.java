@@ -62,12 +62,14 @@ final class SpoiledFiles {
     return wereSpoiled;
   }
 
-  private List<Path> files() throws IOException {
+  List<Path> files() {
     if (!Files.exists(directory)) {
       return List.of();
     }
     try (Stream<Path> all = Files.walk(directory)) {
       return all.filter(file -> file.toString().endsWith(".snapshot")).sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 }

@@ -129,6 +129,23 @@ class MissedLogTest extends StoreSteps {
     assertOneCopyOf(1);
   }
 
+  /** Else a node that is filled would need room for all its shards twice. */
+  @Test
+  @Tag("ci")
+  void the_file_of_a_copy_goes_although_nothing_is_written_afterwards() {
+    fillAndMiss(200);
+
+    comeBack();
+    world.pass(Duration.ofSeconds(20));
+
+    assertOneCopyOf(1);
+    assertThat(world.all().get(away).snapshotFiles())
+        .noneMatch(file -> file.getParent().endsWith("shard-0"));
+    world.node(away).crash(Loss.EVERYTHING);
+    comeBack();
+    assertOneCopyOf(1);
+  }
+
   @Test
   @OwnWorld
   void retained_bytes_that_a_user_has_set_are_all_that_is_kept() {

@@ -111,7 +111,7 @@ final class MachineActor {
       } else if (command instanceof MachineCommand.TakeSnapshot take) {
         snapshots.take(take.position(), runner.applied());
       } else if (command instanceof MachineCommand.CheckDurable) {
-        snapshots.compactIfDurable(runner.applied());
+        snapshots.onCheckDue(runner.applied());
       } else if (command instanceof MachineCommand.Freeze freeze) {
         snapshots.freeze(freeze.position(), runner.applied());
       } else if (command instanceof MachineCommand.Compacted compacted) {
@@ -135,6 +135,7 @@ final class MachineActor {
 
   private void restoredAt(LogPosition position) {
     runner.restoredAt(position.index());
+    snapshots.restoredAt(position);
     replica.tell(new MachineReply.Restored());
   }
 
@@ -143,7 +144,11 @@ final class MachineActor {
         .onMessage(
             MachineCommand.Restored.class,
             restored -> {
-              restoredAt(restored.position());
+              try {
+                restoredAt(restored.position());
+              } catch (MachineFailure failure) {
+                return stash.unstashAll(fail(replica, failure));
+              }
               return stash.unstashAll(running());
             })
         .onMessage(

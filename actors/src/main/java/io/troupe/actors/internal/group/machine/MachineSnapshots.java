@@ -28,6 +28,10 @@ final class MachineSnapshots {
   private final ActorRef<SnapshotCommand> files;
   private boolean wantsCompaction;
   private long compactable;
+  private boolean isCheckScheduled;
+
+  /** The index of a snapshot whose file is needed until the state on disk is durable; else 0. */
+  private long restoredIndex;
 
   MachineSnapshots(
       StateMachine<?, ?, ?> machine,
@@ -63,7 +67,7 @@ final class MachineSnapshots {
   void take(LogPosition position, long applied) {
     if (onDisk != null) {
       wantsCompaction = true;
-      compactIfDurable(applied);
+      checkDurable(applied);
       return;
     }
     try {
@@ -73,18 +77,43 @@ final class MachineSnapshots {
     }
   }
 
-  /** Lets the replica compact its log if more of a state on disk is durable, or looks later. */
-  void compactIfDurable(long applied) {
-    if (wantsCompaction && onDisk != null) {
-      long durable = Math.min(applied, durableIndex(onDisk, applied));
-      if (durable > compactable) {
-        wantsCompaction = false;
-        compactable = durable;
-        replica.tell(new MachineReply.Durable(durable, sizeBytes()));
-      } else {
-        actor.scheduleOnce(CHECK_DURABLE, actor.getSelf(), new MachineCommand.CheckDurable());
-      }
+  /** Has the file of a snapshot deleted as soon as a crash cannot take a state on disk away. */
+  void restoredAt(LogPosition position) {
+    if (onDisk != null) {
+      restoredIndex = position.index();
+      checkDurable(restoredIndex);
     }
+  }
+
+  /** Takes a {@link MachineCommand.CheckDurable}. */
+  void onCheckDue(long applied) {
+    isCheckScheduled = false;
+    checkDurable(applied);
+  }
+
+  /** Frees the log and the file that a durable state on disk does not need, or looks later. */
+  private void checkDurable(long applied) {
+    if (onDisk == null || !awaitsDurability()) {
+      return;
+    }
+    long durable = Math.min(applied, durableIndex(onDisk, applied));
+    if (restoredIndex > 0 && durable >= restoredIndex) {
+      files.tell(new SnapshotCommand.Prune(restoredIndex + 1, 0));
+      restoredIndex = 0;
+    }
+    if (wantsCompaction && durable > compactable) {
+      wantsCompaction = false;
+      compactable = durable;
+      replica.tell(new MachineReply.Durable(durable, sizeBytes()));
+    }
+    if (awaitsDurability() && !isCheckScheduled) {
+      isCheckScheduled = true;
+      actor.scheduleOnce(CHECK_DURABLE, actor.getSelf(), new MachineCommand.CheckDurable());
+    }
+  }
+
+  private boolean awaitsDurability() {
+    return wantsCompaction || restoredIndex > 0;
   }
 
   private long sizeBytes() {
@@ -121,11 +150,7 @@ final class MachineSnapshots {
    *     MachineCommand.Restored} or {@link MachineCommand.RestoreFailed}
    */
   boolean restore(LogPosition position) {
-    long index = position.index();
-    if (onDisk != null && onDisk.appliedIndex() >= index) {
-      if (durableIndex(onDisk, index) >= index) { // else a crash could take the state away
-        files.tell(new SnapshotCommand.Prune(index + 1, 0));
-      }
+    if (onDisk != null && onDisk.appliedIndex() >= position.index()) {
       return true;
     }
     ActorRef<MachineCommand> self = actor.getSelf();

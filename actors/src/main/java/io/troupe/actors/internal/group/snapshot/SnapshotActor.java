@@ -156,7 +156,7 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     awaitsFreezing = null;
     LogPosition position = command.position();
     try {
-      frozen.put(position, new FrozenSnapshot(position, command.state(), () -> onRead(position)));
+      frozen.put(position, new FrozenSnapshot(position, command.state(), this::onRead));
       watch();
     } catch (OutOfMemoryError memory) {
       throw memory;
@@ -173,11 +173,11 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
   }
 
   /** A large state takes long to read, and the leader keeps its log only for a copy that moves. */
-  private void onRead(LogPosition position) {
+  private void onRead() {
     long now = setup.clock().getAsLong();
     if (now - toldNanos >= setup.progressNanos()) {
       toldNanos = now;
-      tell(new RaftInput.SnapshotBeingRead(position));
+      tell(new RaftInput.SnapshotBeingRead());
     }
   }
 
