@@ -176,6 +176,8 @@ public enum Feature {
   LASTING_DECISIONS(7),
   /** A leader tells its followers how much log other members need. */
   KEPT_LOGS(7),
+  /** A full backup is read from one cut after the other, and goes on after an interruption. */
+  RESUMED_BACKUPS(7),
   ;
 
   private final int level;

@@ -24,6 +24,18 @@ public interface BackupTarget extends Closeable {
   record Entry(String name, long bytes, Instant written) {}
 
   /**
+   * A failure that may pass by itself, such as an overloaded server or a broken connection. A
+   * backup or a restore that is under way repeats such a request, and ends at any other failure.
+   */
+  final class UnavailableException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    public UnavailableException(String message) {
+      super(message);
+    }
+  }
+
+  /**
    * Stores an object durably, unless there is one with this name. No reader ever sees a part of it.
    * Of two calls at once with one name, only one stores its content.
    *

@@ -63,14 +63,21 @@ final class BackupContent {
 
   /** Adds the next backup of the chain. */
   void add(Catalog catalog, Manifest backup) throws IOException {
-    List<BackupRecord> records = new ArrayList<>();
-    for (int piece = 0; piece < backup.getPiecesCount(); piece++) {
-      records.addAll(catalog.records(backup, piece));
-    }
-    records.stream().filter(BackupRecord::hasErased).forEach(it -> erase(it.getErased().getHash()));
-    records.forEach(this::add);
+    addPieces(catalog, backup, 0, backup.getClosingFrom());
+    addPieces(catalog, backup, backup.getClosingFrom(), backup.getPiecesCount());
     byId.forEach(BackupContent::requireWhole);
     cut = CutPosition.parseFrom(backup.getMoment().getPosition()).getCut();
+  }
+
+  private void addPieces(Catalog catalog, Manifest backup, int from, int to) throws IOException {
+    List<BackupRecord> records = new ArrayList<>();
+    for (int piece = from; piece < to; piece++) {
+      records.addAll(catalog.records(backup, piece));
+    }
+    records.stream()
+        .filter(it -> it.hasErased() && it.getErased().getGeneration() == 0)
+        .forEach(it -> erase(it.getErased().getHash()));
+    records.forEach(this::add);
   }
 
   private void erase(ByteString hash) {

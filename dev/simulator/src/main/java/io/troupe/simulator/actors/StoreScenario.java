@@ -93,6 +93,11 @@ record StoreScenario(Set<Ingredient> ingredients, ActorScenario first, List<Outa
       settings.put(raft + "retained-bytes", logs.nextInt(500));
       settings.put(raft + "max-log-bytes", logs.nextBoolean() ? "1GiB" : "256KiB");
     }
+    if (seed.stream("cuts of full backups").nextBoolean()) {
+      // The increments of a schedule begin only while a cut is read.
+      settings.put(
+          "troupe-simulation.cut-interval", has.contains(Ingredient.SCHEDULE) ? "1s" : "0s");
+    }
     if (has.contains(Ingredient.OUTAGES)) {
       settings.put("troupe.sharding.state.scan-interval", "20s");
     }

@@ -28,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
         troupe.sharding.raft.snapshot-after-bytes = 2KiB
         as-default.troupe.sharding.raft { retained-bytes = 1KiB, max-log-bytes = 16KiB }
         """)
-@Tag("full")
 class MissedLogTest extends StoreSteps {
   private static final long GIB = 1L << 30;
   private static final Duration FORGOTTEN = Duration.ofSeconds(40);
@@ -78,6 +77,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @ParameterizedTest
+  @Tag("full")
   @ValueSource(booleans = {false, true})
   void nor_does_it_from_a_new_leader_or_after_a_power_loss(boolean losesPower) {
     fillAndMiss(10);
@@ -98,6 +98,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @Test
+  @Tag("full")
   void nor_does_the_leader_that_was_killed() {
     write(200, leader);
     world.kill(leader);
@@ -112,6 +113,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @Test
+  @Tag("full")
   @Given(settings = "troupe.compatibility.max-level = 6")
   void below_level_7_the_leader_keeps_the_log_all_the_same() {
     fillAndMiss(20);
@@ -120,6 +122,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @Test
+  @Tag("full")
   void a_node_that_has_missed_a_half_gets_one_copy() {
     fillAndMiss(200);
     assertThat(List.of(leader, other)).noneMatch(this::keeps);
@@ -147,6 +150,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @Test
+  @Tag("full")
   @OwnWorld
   void retained_bytes_that_a_user_has_set_are_all_that_is_kept() {
     String own =
@@ -163,6 +167,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @Test
+  @Tag("full")
   @Given(settings = StoreWorld.WITH_VOLUMES)
   void the_log_gives_way_to_a_disk_that_fills_although_nothing_is_written() {
     fillAndMiss(20);
@@ -180,6 +185,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @Test
+  @Tag("full")
   void the_log_gives_way_to_an_erasure() {
     fillAndMiss(20);
     long index = status(leader).commitIndex();
@@ -217,6 +223,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @Test
+  @Tag("full")
   @Given(settings = "troupe.sharding.shards = 7")
   void copies_take_turns() {
     world.kill(away);
@@ -244,6 +251,7 @@ class MissedLogTest extends StoreSteps {
   }
 
   @ParameterizedTest
+  @Tag("full")
   @ValueSource(ints = {1, 3, 6, 9, 12})
   void a_copy_ends_after_a_power_loss_or_under_a_new_leader(int second) {
     fillAndMiss(200);

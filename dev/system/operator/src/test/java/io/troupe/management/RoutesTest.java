@@ -133,7 +133,8 @@ class RoutesTest {
     JsonNode oldest = node.get(snapshots + "&from=" + newest.get("next")).json();
 
     assertThat(first.findValuesAsText("sequenceNr")).containsExactly("1", "2", "3");
-    assertThat(first.at("/events/0/payload/text").asText()).isEqualTo("{\"text\":\"one\"}");
+    assertThat(first.at("/events/0/payload/text").asText())
+        .isEqualTo("{\"text\":\"one\",\"@class\":\"Notes.Note\"}");
     assertThat(first.at("/events/0/tags/0").asText()).isEqualTo("notes");
     assertThat(last.findValuesAsText("sequenceNr")).containsExactly("4", "5", "6");
     assertThat(last.get("next").isNull()).isTrue();

@@ -1,9 +1,11 @@
 package io.troupe.s3.internal;
 
+import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.util.Optional;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
 import software.amazon.awssdk.core.exception.ApiCallAttemptTimeoutException;
+import software.amazon.awssdk.core.exception.SdkClientException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
@@ -39,7 +41,21 @@ final class Failures {
             ? (server + " answered " + refusal.statusCode() + " " + codeOf(refusal)).strip()
                 + advice(refusal)
             : "the request to " + server + " failed: " + withoutKeys(reason(failure));
-    return new IOException("cannot " + action + " " + location + ": " + why);
+    String message = "cannot " + action + " " + location + ": " + why;
+    return mayPass(failure)
+        ? new BackupTarget.UnavailableException(message)
+        : new IOException(message);
+  }
+
+  private static boolean mayPass(RuntimeException failure) {
+    if (!(failure instanceof S3Exception refusal)) {
+      return failure instanceof SdkClientException;
+    }
+    int status = refusal.statusCode();
+    return (status >= 500 && status != 501)
+        || status == 408
+        || status == 429
+        || codeOf(refusal).equals("RequestTimeout");
   }
 
   private String advice(S3Exception refusal) {

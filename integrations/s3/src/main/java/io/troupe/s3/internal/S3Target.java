@@ -1,11 +1,11 @@
 package io.troupe.s3.internal;
 
 import io.troupe.sharding.spi.BackupTarget;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -71,13 +71,14 @@ public final class S3Target implements BackupTarget {
   public boolean create(String name, byte[] content, int length) throws IOException {
     String key = keyOf(name);
     try {
-      return !exists(key) && upload(key, Arrays.copyOf(content, length));
+      return !exists(key) && upload(key, content, length);
     } catch (RuntimeException e) {
       throw failures.of("write " + name + " to", e);
     }
   }
 
-  private boolean upload(String key, byte[] content) {
+  private boolean upload(String key, byte[] content, int length) throws IOException {
+    String digest = Md5Utils.md5AsBase64(new ByteArrayInputStream(content, 0, length));
     try {
       client.putObject(
           put ->
@@ -86,8 +87,11 @@ public final class S3Target implements BackupTarget {
                   .ifNoneMatch(hasConditionalWrites ? "*" : null)
                   .serverSideEncryption(encryption)
                   .ssekmsKeyId(kmsKeyId)
-                  .contentMD5(Md5Utils.md5AsBase64(content)),
-          RequestBody.fromBytes(content));
+                  .contentMD5(digest),
+          RequestBody.fromContentProvider(
+              () -> new ByteArrayInputStream(content, 0, length),
+              length,
+              "application/octet-stream"));
       return true;
     } catch (S3Exception e) {
       if (e.statusCode() == PRECONDITION_FAILED) {

@@ -7,19 +7,25 @@ import io.troupe.s3.internal.FaultyProxy.Fault;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Backups;
+import io.troupe.sharding.Progress;
 import io.troupe.sharding.ShardingAdmin;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.state.DurableStateStoreRegistry;
 import org.apache.pekko.persistence.state.javadsl.DurableStateUpdateStore;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -70,6 +76,59 @@ class BackupInBucketTest {
   private static Backup done(CompletionStage<AdminResult<Backup>> stage) {
     assertThat(await(stage)).isInstanceOf(AdminResult.Done.class);
     return ((AdminResult.Done<Backup>) await(stage)).value();
+  }
+
+  @Test
+  void uploads_run_side_by_side_and_both_jobs_outlast_seconds_of_errors(@TempDir Path ofServer)
+      throws IOException {
+    try (SeaweedServer server = new SeaweedServer(ofServer);
+        FaultyProxy proxy = new FaultyProxy(server.port())) {
+      SeaweedServer.settings(proxy.port()).forEach(System::setProperty);
+      ActorSystem<Void> old = start("old", "shards = 3, backup.max-rate = 0");
+      for (int id = 0; id < 40; id++) {
+        await(states(old).upsertObject("Cart|" + id, 1, "x".repeat(1_000_000), ""));
+      }
+      proxy.delayUploads(Duration.ofSeconds(1));
+
+      CompletionStage<AdminResult<Backup>> backup =
+          ShardingAdmin.get(old).backup(TARGET, true, progress -> {});
+      Waiting.until("uploads are under way", () -> proxy.count("PUT") > 5);
+      proxy.goAway(Duration.ofSeconds(4));
+      Backup full = done(backup);
+      assertThat(proxy.mostUploadsAtOnce()).isBetween(2, 4);
+
+      ActorSystem<Void> restored = start("new", "await-restore = on");
+      AtomicBoolean hasFailed = new AtomicBoolean();
+      Consumer<Progress> failWhileLoading =
+          progress -> {
+            if (progress.step().startsWith("loading") && !hasFailed.getAndSet(true)) {
+              proxy.goAway(Duration.ofSeconds(4));
+            }
+          };
+      assertThat(done(ShardingAdmin.get(restored).restore(TARGET, failWhileLoading)))
+          .isEqualTo(full);
+      assertThat(hasFailed).isTrue();
+      assertThat(await(states(restored).getObject("Cart|39")).value()).isPresent();
+    }
+  }
+
+  @Test
+  void wrong_credentials_and_a_missing_bucket_fail_a_backup_at_once(@TempDir Path ofServer)
+      throws IOException {
+    try (SeaweedServer server = new SeaweedServer(ofServer);
+        FaultyProxy proxy = new FaultyProxy(server.port())) {
+      SeaweedServer.settings(proxy.port()).forEach(System::setProperty);
+      ShardingAdmin admin = ShardingAdmin.get(start("old", "shards = 3"));
+
+      assertThat(await(admin.backup(URI.create("s3://missing/shop"), true, progress -> {})))
+          .asString()
+          .contains("create the bucket");
+      System.setProperty("troupe.s3.secret-access-key", "wrong");
+      assertThat(await(admin.backup(TARGET, true, progress -> {})))
+          .asString()
+          .contains("403", "secret-access-key");
+      assertThat(proxy.count("GET")).isEqualTo(2);
+    }
   }
 
   @ParameterizedTest

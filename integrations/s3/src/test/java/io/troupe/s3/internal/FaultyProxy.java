@@ -2,6 +2,7 @@ package io.troupe.s3.internal;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +19,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -51,6 +55,11 @@ final class FaultyProxy implements AutoCloseable {
   private final Map<String, Queue<Fault>> faults = new ConcurrentHashMap<>();
   private final List<String> methods = new CopyOnWriteArrayList<>();
   private final int serverPort;
+  private final AtomicLong uploadedBytes = new AtomicLong();
+  private final AtomicInteger uploads = new AtomicInteger();
+  private final AtomicInteger mostUploads = new AtomicInteger();
+  private volatile Duration delay = Duration.ZERO;
+  private volatile long awayUntilNanos = System.nanoTime();
 
   FaultyProxy(int serverPort) throws IOException {
     this.serverPort = serverPort;
@@ -64,6 +73,29 @@ final class FaultyProxy implements AutoCloseable {
   /** Spoils the next requests with this method, each in one way. */
   void spoil(String method, Fault... next) {
     faults.put(method, new ConcurrentLinkedQueue<>(List.of(next)));
+  }
+
+  /** Answers all requests with 503 for a time. */
+  void goAway(Duration time) {
+    awayUntilNanos = System.nanoTime() + time.toNanos();
+  }
+
+  boolean isAway() {
+    return System.nanoTime() - awayUntilNanos < 0;
+  }
+
+  /** Has each upload take so much longer. */
+  void delayUploads(Duration time) {
+    delay = time;
+  }
+
+  /** Returns the bytes of the uploads that were passed on. */
+  long uploadedBytes() {
+    return uploadedBytes.get();
+  }
+
+  int mostUploadsAtOnce() {
+    return mostUploads.get();
   }
 
   long count(String method) {
@@ -108,7 +140,13 @@ final class FaultyProxy implements AutoCloseable {
     Fault fault =
         Objects.requireNonNullElse(
             faults.getOrDefault(method, new ConcurrentLinkedQueue<>()).poll(), Fault.NONE);
-    switch (fault) {
+    if (method.equals("PUT") && !isAway()) {
+      uploadedBytes.addAndGet(body.length);
+      mostUploads.accumulateAndGet(uploads.incrementAndGet(), Math::max);
+      Waiting.pause(delay.toNanos());
+      uploads.decrementAndGet();
+    }
+    switch (isAway() ? Fault.UNAVAILABLE : fault) {
       case UNAVAILABLE -> answer(out, 503, error("ServiceUnavailable", head));
       case CONFLICT -> answer(out, 409, error("ConditionalRequestConflict", ""));
       case WEB_PAGE -> answer(out, 200, "<html><body>Welcome</body></html>");

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.backup.cut.CutSettings;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreParts;
 import io.troupe.sharding.internal.shard.client.Shards;
@@ -26,6 +27,11 @@ public class BackupModule implements NodeModule {
   /** Opens a target with the keys of a configuration. Blocks. The caller closes the target. */
   public static BackupTarget open(URI target, Config config) throws IOException {
     return BackupSettings.read(config).open(target);
+  }
+
+  /** Does the same for long work, which waits while the target is unavailable. */
+  public static BackupTarget openRetrying(URI target, ActorSystem<?> system) throws IOException {
+    return BackupSettings.read(system.settings().config()).openRetrying(target, Steps.of(system));
   }
 
   /** Does the same, but also reads backups that are not encrypted. */

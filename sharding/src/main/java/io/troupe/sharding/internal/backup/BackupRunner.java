@@ -185,7 +185,7 @@ final class BackupRunner {
   private <T> CompletionStage<T> withTarget(
       URI uri, Function<BackupTarget, CompletionStage<T>> work) {
     return steps
-        .blocking(() -> setup.settings().open(uri))
+        .blocking(() -> setup.settings().openRetrying(uri, steps))
         .thenCompose(
             target -> {
               CompletionStage<T> done = work.apply(target);
@@ -220,6 +220,7 @@ final class BackupRunner {
             request.isScheduled() && last.isEmpty()
                 ? BackupTask.Full.UNLESS_EMPTY
                 : BackupTask.Full.ALLOWED,
+            request.isScheduled(),
             interim.isPresent() ? interim.get() : BackupTask.Listener.NONE,
             request.job());
     return store(request, order)
@@ -307,11 +308,17 @@ final class BackupRunner {
     return store(
         new Request(setup.settings().target().orElseThrow(), false, true, job),
         new BackupTask.Order(
-            target, setup.store(), Optional.of(parent), BackupTask.Full.REFUSED, listener, job));
+            target,
+            setup.store(),
+            Optional.of(parent),
+            BackupTask.Full.REFUSED,
+            /* isScheduled= */ true,
+            listener,
+            job));
   }
 
   private CompletionStage<BackupTask.Result> store(Request request, BackupTask.Order order) {
-    return new BackupTask(order, setup.cuts(), steps)
+    return new BackupTask(order, setup.settings(), setup.cuts(), steps)
         .run()
         .thenApply(
             result -> {

@@ -4,9 +4,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.troupe.actors.TroupeConfigurationException;
 import io.troupe.persistence.FileAccess;
+import io.troupe.persistence.internal.settings.Heap;
 import io.troupe.persistence.internal.settings.Section;
 import io.troupe.sharding.internal.backup.format.KeyFile;
+import io.troupe.sharding.internal.backup.format.RetryingTarget;
 import io.troupe.sharding.internal.backup.format.Targets;
+import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
@@ -16,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * The schedule and the keys of backups, from {@code troupe.sharding.backup}.
@@ -25,6 +29,7 @@ import java.util.function.Function;
  * @param keep a chain is deleted so long after its last backup
  * @param overdueAfter so long after it was due, a missing backup is a problem
  * @param keyFile empty if backups are not encrypted
+ * @param cutInterval a full backup reads from one cut for so long
  * @param ofTargets gives a target's provider any key of the node's configuration
  */
 record BackupSettings(
@@ -35,10 +40,20 @@ record BackupSettings(
     Duration overdueAfter,
     Optional<Path> keyFile,
     FileAccess fileAccess,
+    Duration cutInterval,
+    int uploadsAtOnce,
     Function<String, Optional<String>> ofTargets) {
   private static final String PREFIX = "troupe.sharding.backup.";
   private static final Duration SHORTEST = Duration.ofSeconds(1);
   private static final Duration LONGEST = Duration.ofDays(36_500);
+
+  /** An interruption costs so much work, and an erasure waits for so long. */
+  private static final Duration CUT_INTERVAL = Duration.ofSeconds(30);
+
+  /** The path at which a simulation or a test gives another one. It is no setting for users. */
+  private static final String SIMULATED_CUT_INTERVAL = "troupe-simulation.cut-interval";
+
+  private static final int UPLOADS_AT_ONCE = 4;
 
   static BackupSettings read(Config system) {
     Section store = StoreSettings.section(system);
@@ -50,6 +65,10 @@ record BackupSettings(
         store.duration("backup.overdue-after", SHORTEST, LONGEST),
         store.file("backup.key-file"),
         FileAccess.read(system),
+        system.hasPath(SIMULATED_CUT_INTERVAL)
+            ? system.getDuration(SIMULATED_CUT_INTERVAL)
+            : CUT_INTERVAL,
+        Heap.of(system).queue(UPLOADS_AT_ONCE),
         key -> textOf(system, key));
   }
 
@@ -64,7 +83,13 @@ record BackupSettings(
 
   /** Opens a target, which the caller closes. Blocks. */
   BackupTarget open(URI uri) throws IOException {
-    return Targets.open(uri, keyFile, fileAccess, ofTargets);
+    return Targets.open(uri, keyFile, fileAccess, ofTargets, UnaryOperator.identity());
+  }
+
+  /** Does the same for long work, which waits while the target is unavailable. */
+  BackupTarget openRetrying(URI uri, Steps steps) throws IOException {
+    return Targets.open(
+        uri, keyFile, fileAccess, ofTargets, it -> RetryingTarget.around(it, steps));
   }
 
   /** Does the same, but also reads backups that are not encrypted. */

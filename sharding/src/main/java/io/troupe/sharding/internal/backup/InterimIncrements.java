@@ -17,8 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Takes the schedule's increments while a long backup is copied under the same lock. No increment
- * runs while the long backup takes its cut. So the order of all cuts is known without a clock, and
- * between two long backups no cut is open, which lets an erasure's scrub end. Thread-safe.
+ * runs while the long backup takes a cut. So the order of all cuts is known without a clock, and
+ * between two cuts of long backups no cut is open, which lets an erasure's scrub end. Thread-safe.
  */
 final class InterimIncrements implements BackupTask.Listener {
   private static final Logger LOG = LoggerFactory.getLogger(InterimIncrements.class);
@@ -35,7 +35,7 @@ final class InterimIncrements implements BackupTask.Listener {
   }
 
   /** The long backup that is being copied. */
-  private record Copying(String attempt, long generation) {}
+  private record Copying(String attempt, long generation, long oldestBase) {}
 
   private final Duration interval;
   private final Taker taker;
@@ -49,7 +49,7 @@ final class InterimIncrements implements BackupTask.Listener {
   private BackupTask.@Nullable Result newest;
   private long lastTryNanos;
 
-  /** The generations that have begun since the cut of the long backup. */
+  /** The generations that have begun since the oldest base of the long backup. */
   private long generations;
 
   private String failure = "";
@@ -82,13 +82,13 @@ final class InterimIncrements implements BackupTask.Listener {
   }
 
   @Override
-  public synchronized void beforeCopy(BackupWriter writer, Moment moment) {
+  public synchronized void beforeCopy(BackupWriter writer, Moment moment, long oldestBase) {
     if (oldChainEnd != null) {
       writer.overlapAfter(oldChainEnd);
     }
-    Copying now = new Copying(writer.attemptName(), Manifests.generation(moment));
+    Copying now = new Copying(writer.attemptName(), Manifests.generation(moment), oldestBase);
     copying = now;
-    generations = 0;
+    generations = now.generation() - oldestBase;
     steps.repeat(() -> steps.pause(Schedule.CHECK_INTERVAL).thenCompose(paused -> takeIfDue(now)));
   }
 
@@ -108,13 +108,14 @@ final class InterimIncrements implements BackupTask.Listener {
     running =
         taker
             .take(
-                Optional.ofNullable(oldChainEnd), (writer, moment) -> onCut(backup, writer, moment))
+                Optional.ofNullable(oldChainEnd),
+                (writer, moment, base) -> onCut(backup, writer, moment))
             .handle(this::onEnd);
     return running;
   }
 
   private synchronized void onCut(Copying backup, BackupWriter writer, Moment moment) {
-    generations = Manifests.generation(moment) - backup.generation();
+    generations = Manifests.generation(moment) - backup.oldestBase();
     if (oldChainEnd != null) {
       writer.takeDuring(backup.attempt());
     }

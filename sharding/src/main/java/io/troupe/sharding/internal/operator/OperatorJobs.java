@@ -343,7 +343,7 @@ public final class OperatorJobs {
       throws IOException, InterruptedException {
     ShardAccess access = store.shards();
     LongSupplier nowMillis = ReplicaHost.get(system).surroundings()::currentTimeMillis;
-    BackupTarget target = BackupModule.open(source, system.settings().config());
+    BackupTarget target = BackupModule.openRetrying(source, system);
     try {
       Backup restored =
           new Restore(new ClusterShards(shards, access.maxObjectBytes()), target, nowMillis, job)

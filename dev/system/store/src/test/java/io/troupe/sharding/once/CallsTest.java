@@ -257,10 +257,14 @@ class CallsTest {
     provider.isMended = true;
     String level4 = "troupe.compatibility.max-level = 4\n";
     try (Rig early = oneNode(provider, level4 + AWAIT_RESTORE).startUnready()) {
-      requireLevel5(ShardingAdmin.get(early.system()).restore(backups, progress -> {}));
+      assertThat(get(ShardingAdmin.get(early.system()).restore(backups, progress -> {})))
+          .asString()
+          .contains("needs compatibility level 7");
     }
     try (Rig early = oneNode(provider, level4).start()) {
-      requireLevel5(ShardingAdmin.get(early.system()).importFrom(file, progress -> {}));
+      assertThat(get(ShardingAdmin.get(early.system()).importFrom(file, progress -> {})))
+          .asString()
+          .contains("has calls, which need compatibility level 7");
     }
 
     try (Rig restored = oneNode(provider, AWAIT_RESTORE).startUnready()) {
@@ -274,10 +278,6 @@ class CallsTest {
     }
 
     assertThat(provider.keysOfCards.get(card)).hasSize(1);
-  }
-
-  private static void requireLevel5(CompletionStage<?> job) {
-    assertThat(get(job)).asString().contains("has calls, which need compatibility level 5");
   }
 
   private static Rig.Builder oneNode(Provider provider, String settings) {

@@ -12,6 +12,7 @@ import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.store.CutStep;
+import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.shard.client.Shard;
 import io.troupe.sharding.internal.shard.machine.backup.FrozenCuts;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,12 +102,41 @@ public final class Cut implements AutoCloseable {
   }
 
   /**
-   * Returns the {@link #records} of a shard, or its {@link #changes} since a base, and after them
-   * the decisions of operators that only a backup has.
+   * Returns the {@link #records} of a shard from a cursor on, which may be that of an earlier cut.
+   * The {@link #changes} since that cut complete them.
+   *
+   * @param lastOffset later events are left out, as those changes have them
    */
-  public Pages forBackup(int shard, Optional<BaseCut> base) {
+  public Pages recordsFrom(int shard, CutCursor from, long lastOffset) {
+    return new Pages(request(shard, Optional.empty()), from, record -> upTo(lastOffset, record));
+  }
+
+  private static BackupRecord upTo(long lastOffset, BackupRecord record) {
+    List<EventRecord> events = record.getHistory().getEventsList();
+    if (events.isEmpty() || events.get(events.size() - 1).getOffset() <= lastOffset) {
+      return record;
+    }
+    List<EventRecord> early = events.stream().filter(it -> it.getOffset() <= lastOffset).toList();
+    return BackupRecord.newBuilder()
+        .setHistory(record.getHistory().toBuilder().clearEvents().addAllEvents(early))
+        .build();
+  }
+
+  /** Returns the {@link #changes} of a shard, and then the entities that are left out of views. */
+  public Pages increment(int shard, BaseCut base) {
     boolean withDecisions = shards.get(shard).supports(Feature.LASTING_DECISIONS);
-    return new Pages(request(shard, base).toBuilder().setWithDecisions(withDecisions).build());
+    return new Pages(
+        request(shard, Optional.of(base)).toBuilder().setWithDecisions(withDecisions).build());
+  }
+
+  /**
+   * Returns the entities of a shard that are left out of views, and its erasures. Needs level 7.
+   */
+  public Pages decisions(int shard) {
+    return new Pages(
+        request(shard, Optional.empty()).toBuilder().setWithDecisions(true).build(),
+        CutCursor.newBuilder().setSection(CutCursor.Section.LEFT_OUT).build(),
+        UnaryOperator.identity());
   }
 
   /** Describes a shard, and says whether it knows its changes since a base. Fails as pages do. */
@@ -133,10 +164,28 @@ public final class Cut implements AutoCloseable {
   /** Records of one shard. Ask for a page when the one before has come. */
   public final class Pages {
     private final ReadCut request;
-    private volatile @Nullable CutCursor next = CutCursor.getDefaultInstance();
+    private final UnaryOperator<BackupRecord> edit;
+    private volatile @Nullable CutCursor next;
+    private volatile boolean hasBegun;
 
     private Pages(ReadCut request) {
+      this(request, CutCursor.getDefaultInstance(), UnaryOperator.identity());
+    }
+
+    private Pages(ReadCut request, CutCursor from, UnaryOperator<BackupRecord> edit) {
       this.request = request;
+      this.next = from;
+      this.edit = edit;
+    }
+
+    /** Returns whether a page has been read. */
+    public boolean hasBegun() {
+      return hasBegun;
+    }
+
+    /** Returns where the next page begins; empty after the last. */
+    public Optional<CutCursor> cursor() {
+      return Optional.ofNullable(next);
     }
 
     /** Returns whether a page is left. There is at least one. */
@@ -163,7 +212,8 @@ public final class Cut implements AutoCloseable {
               page -> {
                 throttle.add(page.getSerializedSize());
                 next = page.hasNext() ? page.getNext() : null;
-                return page.getRecordsList();
+                hasBegun = true;
+                return page.getRecordsList().stream().map(edit).toList();
               });
     }
   }

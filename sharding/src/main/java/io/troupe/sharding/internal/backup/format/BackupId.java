@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.backup.format;
 
-import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.ManifestOrBuilder;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,11 +16,13 @@ import java.util.regex.Pattern;
  * @param number counts the backups of the chain, from 0
  */
 record BackupId(long store, int chain, int number) implements Comparable<BackupId> {
+  static final String CHECKPOINT_ENDING = ".checkpoint";
+
   private static final String CHAIN = "(0|[1-9]\\d{0,17})-([1-9]\\d{0,8})";
   private static final Pattern ID = Pattern.compile(CHAIN + "\\.(\\d{1,9})");
   private static final Pattern MANIFEST = Pattern.compile(CHAIN + "/(\\d{9})\\.manifest");
   private static final Pattern PIECE =
-      Pattern.compile(CHAIN + "/(\\d{9})-([0-9a-f]{16})-\\d+\\.piece");
+      Pattern.compile(CHAIN + "/(\\d{9})-([0-9a-f]{16})-\\d+\\.(?:piece|checkpoint)");
   private static final Comparator<BackupId> ORDER =
       Comparator.comparingLong(BackupId::store)
           .thenComparingInt(BackupId::chain)
@@ -30,15 +32,19 @@ record BackupId(long store, int chain, int number) implements Comparable<BackupI
   record Attempt(BackupId backup, String name) {
     /** Returns what the names of its pieces begin with. */
     String prefix() {
-      return backup.stem() + "-" + name + "-";
+      return backup.prefixOfPieces() + name + "-";
     }
 
-    String piece(int index) {
+    String piece(long index) {
       return prefix() + index + ".piece";
+    }
+
+    String checkpoint(int number) {
+      return prefix() + String.format(Locale.ROOT, "%09d", number) + CHECKPOINT_ENDING;
     }
   }
 
-  static BackupId of(Manifest manifest) {
+  static BackupId of(ManifestOrBuilder manifest) {
     return new BackupId(manifest.getStore(), manifest.getChain(), manifest.getNumber());
   }
 
@@ -51,6 +57,7 @@ record BackupId(long store, int chain, int number) implements Comparable<BackupI
     return match(MANIFEST, object).map(BackupId::in);
   }
 
+  /** A checkpoint counts as a piece of its attempt. */
   static Optional<Attempt> ofPiece(String object) {
     return match(PIECE, object).map(found -> new Attempt(in(found), found.group(4)));
   }
@@ -81,6 +88,11 @@ record BackupId(long store, int chain, int number) implements Comparable<BackupI
 
   String manifest() {
     return stem() + ".manifest";
+  }
+
+  /** Returns what the names of the pieces of all attempts begin with. */
+  String prefixOfPieces() {
+    return stem() + "-";
   }
 
   private String stem() {

@@ -5,21 +5,26 @@ import io.troupe.sharding.internal.proto.backup.BackupRecords;
 import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.proto.backup.Piece;
+import io.troupe.sharding.internal.proto.cut.Checkpoint;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
-import troupe.shaded.protobuf.ByteString;
+import java.util.stream.IntStream;
 import troupe.shaded.protobuf.CodedOutputStream;
 
 /**
- * Writes one backup: its records in pieces, and then its manifest. Holds about one piece in memory.
- * All methods block. Thread-safe.
+ * Writes one backup: its records in pieces, and then its manifest. Holds about one piece in memory,
+ * and one for each upload. All methods block. Thread-safe.
  *
  * <p>Of two backups that build on the same one, only the first to complete exists. After a failure
  * of any method, call {@link #abandon}.
@@ -38,33 +43,57 @@ public final class BackupWriter {
     COMPLETING
   }
 
+  /** Stores one piece. Blocks. */
+  public interface Upload {
+    void run() throws IOException;
+  }
+
+  /** Runs an upload, now or on another thread. */
+  public interface Uploader {
+    void start(Upload upload) throws IOException;
+  }
+
   private final BackupTarget target;
   private final Catalog catalog;
   private final Manifest.Builder manifest;
   private final BackupId.Attempt attempt;
   private final Pending records = new Pending(false);
   private final Pending erasures = new Pending(true);
-  private final boolean buildsOnRows;
+
+  /** Whoever goes on from a checkpoint draws this, as others may have stored pieces after it. */
+  private final long nameOffset;
+
+  /** The arrays of the uploads that have ended. */
+  private final Queue<byte[]> unused = new ConcurrentLinkedQueue<>();
+
+  /** The pieces that the manifest lists, and that are not known to be stored. */
+  private final AtomicInteger unstored = new AtomicInteger();
+
+  private Uploader uploader = Upload::run;
+  private boolean buildsOnRows;
+
+  /** So many pieces may belong to a checkpoint. */
+  private int keptPieces;
+
+  private int checkpoints;
   private Stage stage = Stage.WRITING;
 
-  private BackupWriter(
-      BackupTarget target, BackupId id, Optional<Manifest> parent, RandomGenerator random) {
+  private BackupWriter(BackupTarget target, Manifest.Builder manifest, long nameOffset) {
     this.target = target;
-    this.buildsOnRows = parent.filter(Manifest::getHasRows).isPresent();
     this.catalog = new Catalog(target);
-    this.attempt = new BackupId.Attempt(id, HexFormat.of().toHexDigits(random.nextLong()));
-    this.manifest =
-        Manifest.newBuilder()
-            .setStore(id.store())
-            .setChain(id.chain())
-            .setNumber(id.number())
-            .setParent(parent.map(Manifests::hash).orElse(ByteString.EMPTY))
-            .setHasDigests(parent.filter(Manifest::getHasDigests).isPresent())
-            .setHasCalls(parent.filter(Manifest::getHasCalls).isPresent())
-            .setNeedsLevel6(parent.filter(Manifest::getNeedsLevel6).isPresent())
-            .setNeedsLevel7(parent.filter(Manifest::getNeedsLevel7).isPresent())
-            .setHasRows(buildsOnRows)
-            .setAttempt(attempt.name());
+    this.manifest = manifest;
+    this.attempt = Manifests.attempt(manifest);
+    this.nameOffset = nameOffset;
+    this.buildsOnRows = manifest.getNumber() > 0 && manifest.getHasRows();
+    this.keptPieces = manifest.getPiecesCount();
+  }
+
+  private static Manifest.Builder newAttempt(BackupId id, RandomGenerator random) {
+    return Manifest.newBuilder()
+        .setStore(id.store())
+        .setChain(id.chain())
+        .setNumber(id.number())
+        .setAttempt(HexFormat.of().toHexDigits(random.nextLong()));
   }
 
   /**
@@ -74,16 +103,39 @@ public final class BackupWriter {
    */
   public static BackupWriter full(BackupTarget target, long store, RandomGenerator random)
       throws IOException {
-    NavigableSet<BackupId> ids = new Catalog(target).ids(BackupId.prefixOf(store));
-    int chain = ids.isEmpty() ? 1 : ids.last().chain() + 1;
-    return new BackupWriter(target, new BackupId(store, chain, 0), Optional.empty(), random);
+    return new BackupWriter(target, newAttempt(new Catalog(target).nextFull(store), random), 0);
+  }
+
+  /** Goes on with a full backup. */
+  public static BackupWriter after(BackupTarget target, Checkpoint from, RandomGenerator random) {
+    long nameOffset = random.nextLong(1L << 32, 1L << 61);
+    BackupWriter writer = new BackupWriter(target, from.getManifest().toBuilder(), nameOffset);
+    writer.checkpoints = from.getNumber();
+    return writer;
   }
 
   /** Begins the backup that follows another one in its chain. */
   public static BackupWriter increment(
       BackupTarget target, Manifest parent, RandomGenerator random) {
-    BackupId id = BackupId.of(parent).withNumber(parent.getNumber() + 1);
-    return new BackupWriter(target, id, Optional.of(parent), random);
+    Manifest.Builder manifest =
+        newAttempt(BackupId.of(parent).withNumber(parent.getNumber() + 1), random)
+            .setParent(Manifests.hash(parent))
+            .setHasRows(parent.getHasRows())
+            .setHasDigests(parent.getHasDigests())
+            .setHasCalls(parent.getHasCalls())
+            .setNeedsLevel6(parent.getNeedsLevel6())
+            .setNeedsLevel7(parent.getNeedsLevel7());
+    return new BackupWriter(target, manifest, 0);
+  }
+
+  /** Has another thread store full pieces. Await them before a checkpoint, and before any end. */
+  public synchronized void uploadBy(Uploader other) {
+    uploader = other;
+  }
+
+  /** Returns whether the backup has no record so far. */
+  public synchronized boolean isEmpty() {
+    return manifest.getPiecesCount() + records.count + erasures.count == 0;
   }
 
   /** Returns the random name of this attempt. */
@@ -112,11 +164,52 @@ public final class BackupWriter {
     stage = Stage.WRITING;
   }
 
+  /** Notes that further records of a full backup follow the earlier ones, as an increment does. */
+  public synchronized void beginClosing() throws IOException {
+    begin();
+    erasures.store(uploader);
+    records.store(uploader);
+    manifest.setClosingFrom(manifest.getPiecesCount());
+    buildsOnRows = manifest.getHasRows();
+    stage = Stage.WRITING;
+  }
+
+  /**
+   * Stores what is left, and then a checkpoint, from which another writer goes on. This one ends.
+   *
+   * @param progress has the cut and the shards
+   */
+  public synchronized Checkpoint interrupt(Checkpoint.Builder progress) throws IOException {
+    storeRest();
+    progress
+        .setNumber(checkpoints + 1)
+        .setManifest(manifest.setNeedsLevel7(true).clearOverlapFrom());
+    EncryptedTarget.keyOf(target).ifPresent(progress::setKey);
+    Checkpoint checkpoint = progress.build();
+    byte[] object = Envelope.wrap(checkpoint, Envelope.VERSION_OF_LEVEL_7);
+    keptPieces = manifest.getPiecesCount();
+    if (!create(Checkpoints.nameOf(checkpoint), object, object.length)) {
+      throw new IOException(
+          "another node writes %s to %s too: take this backup again if it is still needed"
+              .formatted(attempt.backup(), target));
+    } else if (checkpoints > 0) {
+      target.delete(attempt.checkpoint(checkpoints));
+    }
+    return checkpoint;
+  }
+
+  private void storeRest() throws IOException {
+    begin();
+    erasures.store(Upload::run);
+    records.store(Upload::run);
+    if (unstored.get() > 0) {
+      throw new IOException("backup " + attempt.backup() + " has a piece that is not stored");
+    }
+  }
+
   /** Stores what is left, and then the manifest. The backup exists when this returns. */
   public synchronized Manifest complete(Moment moment) throws IOException {
-    begin();
-    erasures.store();
-    records.store();
+    storeRest();
     Manifest complete = manifest.setMoment(moment).build();
     requireAllThatItNeeds(complete);
     stage = Stage.COMPLETING;
@@ -124,8 +217,30 @@ public final class BackupWriter {
     if (!create(attempt.backup().manifest(), object, object.length)) {
       stage = Stage.FAILED;
       throw overtaken();
+    } else if (complete.getNumber() == 0) {
+      deleteLeftovers();
     }
     return complete;
+  }
+
+  /** No other writer can complete this backup now, so nobody needs its other objects. */
+  private void deleteLeftovers() {
+    Set<String> needed = Set.copyOf(piecesFrom(0));
+    try {
+      for (BackupTarget.Entry object : target.list(attempt.backup().prefixOfPieces())) {
+        if (!needed.contains(object.name())) {
+          target.delete(object.name());
+        }
+      }
+    } catch (IOException e) {
+      // The backup is complete, and the rest goes with its chain.
+    }
+  }
+
+  private List<String> piecesFrom(int first) {
+    return IntStream.range(first, manifest.getPiecesCount())
+        .mapToObj(index -> Manifests.pieceName(manifest, index))
+        .toList();
   }
 
   /** Returns whether the backup may exist, also if {@link #complete} has failed. */
@@ -134,8 +249,8 @@ public final class BackupWriter {
   }
 
   /**
-   * Deletes the pieces, unless the backup may be complete. What cannot be deleted now is left to
-   * {@link Retention}.
+   * Deletes the pieces after the last checkpoint, unless the backup may be complete. What cannot be
+   * deleted now is left to {@link Retention}.
    */
   public synchronized void abandon() {
     if (stage == Stage.COMPLETING) {
@@ -143,8 +258,8 @@ public final class BackupWriter {
     }
     stage = Stage.FAILED;
     try {
-      for (BackupTarget.Entry piece : target.list(attempt.prefix())) {
-        target.delete(piece.name());
+      for (String piece : piecesFrom(keptPieces)) {
+        target.delete(piece);
       }
     } catch (IOException e) {
       // The caller reports the failure that made it give up.
@@ -180,11 +295,11 @@ public final class BackupWriter {
     for (int index = 0; index < complete.getPiecesCount(); index++) {
       int bytes = complete.getPieces(index).getBytes();
       try {
-        if (catalog.read(attempt.piece(index), bytes + 1).length != bytes) {
-          return Optional.of(attempt.piece(index));
+        if (catalog.read(Manifests.pieceName(complete, index), bytes + 1).length != bytes) {
+          return Optional.of(Manifests.pieceName(complete, index));
         }
       } catch (UnreadableBackupException e) {
-        return Optional.of(attempt.piece(index));
+        return Optional.of(Manifests.pieceName(complete, index));
       }
     }
     return Optional.empty();
@@ -199,6 +314,14 @@ public final class BackupWriter {
             + ": take this one again if it is still needed");
   }
 
+  private void upload(String name, byte[] object, int length) throws IOException {
+    if (!create(name, object, length)) {
+      throw new UnreadableBackupException(name, "exists already: take the backup again");
+    }
+    unused.add(object);
+    unstored.decrementAndGet();
+  }
+
   /** Returns whether the object has this content now. The target may have repeated the call. */
   private boolean create(String name, byte[] object, int length) throws IOException {
     if (target.create(name, object, length)) {
@@ -209,8 +332,8 @@ public final class BackupWriter {
   }
 
   /**
-   * The records of the next piece, encoded. All pieces use one array: in a small heap, G1 would
-   * begin to mark all objects whenever another of this size was made.
+   * The records of the next piece, encoded. Pieces use the arrays of earlier ones: in a small heap,
+   * G1 would begin to mark all objects whenever another of this size was made.
    */
   private final class Pending {
     private final boolean hasErasures;
@@ -230,7 +353,7 @@ public final class BackupWriter {
     private void add(BackupRecord record) throws IOException {
       int size = CodedOutputStream.computeMessageSize(BackupRecords.RECORDS_FIELD_NUMBER, record);
       if (bytes + size > PIECE_BYTES) {
-        store();
+        store(uploader);
       }
       if (Envelope.OWN_BYTES + bytes + size > object.length) {
         int room = Math.max(bytes + size, Math.min(2 * object.length, PIECE_BYTES));
@@ -247,7 +370,7 @@ public final class BackupWriter {
       needsLevel7 |= RowRecords.needsLevel7(record);
     }
 
-    private void store() throws IOException {
+    private void store(Uploader by) throws IOException {
       if (bytes == 0) {
         return;
       }
@@ -257,16 +380,13 @@ public final class BackupWriter {
               bytes,
               Envelope.versionOf(hasRows, hasDigests, hasCalls, needsLevel6, needsLevel7));
       int length = Envelope.OWN_BYTES + bytes;
-      String name = attempt.piece(manifest.getPiecesCount());
-      if (!create(name, object, length)) {
-        throw new UnreadableBackupException(name, "exists already: take the backup again");
-      }
       manifest.addPieces(
           Piece.newBuilder()
               .setBytes(length)
               .setChecksum(checksum)
               .setRecords(count)
-              .setHasErasures(hasErasures));
+              .setHasErasures(hasErasures)
+              .setNameOffset(nameOffset));
       manifest.setHasRows(manifest.getHasRows() || hasRows);
       manifest.setHasDigests(manifest.getHasDigests() || hasDigests);
       manifest.setHasCalls(manifest.getHasCalls() || hasCalls);
@@ -279,6 +399,11 @@ public final class BackupWriter {
       hasCalls = false;
       needsLevel6 = false;
       needsLevel7 = false;
+      String name = Manifests.pieceName(manifest, manifest.getPiecesCount() - 1);
+      byte[] full = object;
+      unstored.incrementAndGet();
+      by.start(() -> upload(name, full, length));
+      object = Objects.requireNonNullElse(unused.poll(), new byte[0]);
     }
   }
 }

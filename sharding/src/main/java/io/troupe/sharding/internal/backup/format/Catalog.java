@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * Thread-safe.
  */
 public final class Catalog {
-  private static final int MAX_MANIFEST_BYTES = 64 << 20;
+  static final int MAX_MANIFEST_BYTES = 64 << 20;
 
   private final BackupTarget target;
 
@@ -41,7 +41,7 @@ public final class Catalog {
     Map<String, Long> sizes = sizesIn(listing);
     for (Manifest backup : backups) {
       for (int index = 0; index < backup.getPiecesCount(); index++) {
-        String piece = Manifests.attempt(backup).piece(index);
+        String piece = Manifests.pieceName(backup, index);
         if (sizes.getOrDefault(piece, 0L) != backup.getPieces(index).getBytes()) {
           return Optional.of(piece);
         }
@@ -324,6 +324,12 @@ public final class Catalog {
     return later;
   }
 
+  /** Returns the id that the next full backup of a store gets. */
+  BackupId nextFull(long store) throws IOException {
+    NavigableSet<BackupId> ids = ids(BackupId.prefixOf(store));
+    return new BackupId(store, ids.isEmpty() ? 1 : ids.last().chain() + 1, 0);
+  }
+
   /** Returns the erasures that a backup lists. Reads none of its other pieces. */
   public List<Erased> erasures(Manifest backup) throws IOException {
     List<Erased> erasures = new ArrayList<>();
@@ -366,7 +372,7 @@ public final class Catalog {
   /** Reads a piece of a backup, and checks it. */
   public List<BackupRecord> records(Manifest manifest, int index) throws IOException {
     Piece piece = manifest.getPieces(index);
-    String name = Manifests.attempt(manifest).piece(index);
+    String name = Manifests.pieceName(manifest, index);
     byte[] object = read(name, piece.getBytes() + 1);
     if (object.length > piece.getBytes()) {
       throw new UnreadableBackupException(

@@ -10,7 +10,10 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +30,11 @@ final class EncryptedTarget implements BackupTarget {
   private final KeyFile keys;
   private final boolean trustsClear;
 
-  /** All objects use one array, for the reason that {@link BackupWriter} gives. */
-  private final Buffer buffer = new Buffer();
+  /**
+   * Arrays are used again, for the reason that {@link BackupWriter} gives. One for each upload at
+   * once.
+   */
+  private final Queue<Buffer> unused = new ConcurrentLinkedQueue<>();
 
   private static final class Buffer extends ByteArrayOutputStream {
     private byte[] array() {
@@ -62,6 +68,13 @@ final class EncryptedTarget implements BackupTarget {
     }
   }
 
+  /** Returns the id of the key with which a target encrypts; empty if it does not. */
+  static Optional<Integer> keyOf(BackupTarget target) {
+    return target instanceof EncryptedTarget encrypted
+        ? Optional.of(encrypted.keys.primaryId())
+        : Optional.empty();
+  }
+
   private static int keyIdIn(String name, byte[] id) throws UnreadableBackupException {
     if (id.length < KEY_ID_BYTES) {
       throw new UnreadableBackupException(name, "is damaged: it names no key");
@@ -74,7 +87,17 @@ final class EncryptedTarget implements BackupTarget {
   }
 
   @Override
-  public synchronized boolean create(String name, byte[] content, int length) throws IOException {
+  public boolean create(String name, byte[] content, int length) throws IOException {
+    Buffer buffer = Objects.requireNonNullElseGet(unused.poll(), Buffer::new);
+    try {
+      return create(name, content, length, buffer);
+    } finally {
+      unused.add(buffer);
+    }
+  }
+
+  private boolean create(String name, byte[] content, int length, Buffer buffer)
+      throws IOException {
     buffer.reset();
     buffer.writeBytes(new byte[Envelope.HEADER_BYTES]);
     buffer.writeBytes(ByteBuffer.allocate(KEY_ID_BYTES).putInt(keys.primaryId()).array());

@@ -32,7 +32,7 @@ final class Envelope {
   private static final int VERSION_OF_LEVEL_6 = 6;
 
   /** Likewise for level 7. From its seeds an earlier release would derive other keys. */
-  private static final int VERSION_OF_LEVEL_7 = 7;
+  static final int VERSION_OF_LEVEL_7 = 7;
 
   private static final byte[] MAGIC = "TROUPEBK".getBytes(US_ASCII);
   static final int HEADER_BYTES = MAGIC.length + 2 * Integer.BYTES;

@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.format;
 
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.proto.backup.Manifest;
+import io.troupe.sharding.internal.proto.backup.ManifestOrBuilder;
 import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.proto.backup.Piece;
 import io.troupe.sharding.internal.proto.cut.CutPosition;
@@ -62,13 +63,31 @@ public final class Manifests {
     return BackupId.ofPiece(attempt(manifest).piece(0)).isPresent()
         && moment.getShards() > 0
         && manifest.getOverlapFrom() >= 0
+        && manifest.getClosingFrom() >= 0
+        && manifest.getPiecesList().stream()
+            .allMatch(piece -> piece.getNameOffset() >= 0 && piece.getNameOffset() < 1L << 62)
         && LongStream.of(moment.getMillis(), moment.getPassedOffset(), moment.getClockShift())
             .allMatch(it -> it >= 0)
         && manifest.getPiecesList().stream()
             .allMatch(piece -> piece.getBytes() > 0 && piece.getBytes() < Integer.MAX_VALUE);
   }
 
-  static BackupId.Attempt attempt(Manifest manifest) {
+  /**
+   * Returns the layer of a piece: 0 for the records of a full backup, 1 for the changes that close
+   * it, and a larger one for each increment. Records replace those of lower layers.
+   */
+  public static int layerOf(Manifest manifest, int piece) {
+    if (manifest.getNumber() > 0) {
+      return manifest.getNumber() + 1;
+    }
+    return manifest.getClosingFrom() > 0 && piece >= manifest.getClosingFrom() ? 1 : 0;
+  }
+
+  static String pieceName(ManifestOrBuilder manifest, int index) {
+    return attempt(manifest).piece(index + manifest.getPieces(index).getNameOffset());
+  }
+
+  static BackupId.Attempt attempt(ManifestOrBuilder manifest) {
     return new BackupId.Attempt(BackupId.of(manifest), manifest.getAttempt());
   }
 }

@@ -14,6 +14,7 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Opens a target by the scheme of its URI. */
 public final class Targets {
@@ -26,7 +27,8 @@ public final class Targets {
    * all that is read must be.
    */
   public static BackupTarget open(URI target, Optional<Path> keyFile) throws IOException {
-    return open(target, keyFile, FileAccess.OWNER, key -> Optional.empty());
+    return open(
+        target, keyFile, FileAccess.OWNER, key -> Optional.empty(), UnaryOperator.identity());
   }
 
   /**
@@ -34,18 +36,20 @@ public final class Targets {
    *
    * @param access that of the new files of a directory
    * @param settings see {@link BackupTargetProvider#open(URI, Function)}
+   * @param wrapper lies beneath the encryption
    */
   public static BackupTarget open(
       URI target,
       Optional<Path> keyFile,
       FileAccess access,
-      Function<String, Optional<String>> settings)
+      Function<String, Optional<String>> settings,
+      UnaryOperator<BackupTarget> wrapper)
       throws IOException {
     if (keyFile.isEmpty()) {
-      return openWithoutKeys(target, access, settings);
+      return wrapper.apply(openWithoutKeys(target, access, settings));
     }
     KeyFile keys = KeyFile.read(keyFile.get());
-    return new EncryptedTarget(openWithoutKeys(target, access, settings), keys);
+    return new EncryptedTarget(wrapper.apply(openWithoutKeys(target, access, settings)), keys);
   }
 
   /** Opens a target to read both its encrypted backups and those from before the encryption. */

@@ -43,13 +43,13 @@ public final class ChainReader {
   private final List<Manifest> chain;
   private final Consumer<Progress> progress;
 
-  /** The number of the last backup that erases an id, by its hash. */
+  /** The last {@linkplain Manifests#layerOf layer} that erases an id, by its hash. */
   private final Map<ByteString, Integer> erasedIn = new HashMap<>();
 
   private final int piecesAhead;
   private final LaterErasures later;
 
-  /** The number of the last backup with a record that was erased later, by the hash of its id. */
+  /** The last layer with a record that was erased later, by the hash of its id. */
   private final Map<ByteString, Integer> erasedLater = new HashMap<>();
 
   private boolean leavesOutErasedLater;
@@ -97,10 +97,13 @@ public final class ChainReader {
     return reader;
   }
 
-  /** The erasures that a full backup lists cancel nothing of its own chain. */
+  /**
+   * An erasure is a change, and so belongs to the last layer of its backup. One with a generation
+   * is only listed, and cancels nothing of its own chain.
+   */
   private void noteErasure(Erased erased, Manifest backup) {
-    if (backup.getNumber() > 0) {
-      erasedIn.put(erased.getHash(), backup.getNumber());
+    if (erased.getGeneration() == 0) {
+      erasedIn.put(erased.getHash(), Manifests.layerOf(backup, backup.getPiecesCount()));
     }
   }
 
@@ -135,7 +138,7 @@ public final class ChainReader {
             if (record.hasErased()) {
               noteErasure(record.getErased(), manifest);
             } else if (isErasedLater(record)) {
-              erasedLater.put(IdHashes.of(keyOf(record)), manifest.getNumber());
+              erasedLater.put(IdHashes.of(keyOf(record)), Manifests.layerOf(manifest, index));
             }
             for (BackupRecord part : split(record)) {
               largestBytes = Math.max(largestBytes, part.getSerializedSize());
@@ -160,7 +163,7 @@ public final class ChainReader {
       for (Manifest manifest : chain) {
         for (int index = 0; index < manifest.getPiecesCount(); index++) {
           for (BackupRecord record : pieces.next()) {
-            pass(record, manifest.getNumber(), sink);
+            pass(record, Manifests.layerOf(manifest, index), sink);
           }
           done += manifest.getPieces(index).getRecords();
           progress.accept(new Progress("loading records", done, total));
@@ -169,15 +172,15 @@ public final class ChainReader {
     }
   }
 
-  private void pass(BackupRecord record, int backup, Sink sink)
+  private void pass(BackupRecord record, int layer, Sink sink)
       throws IOException, InterruptedException {
     if (record.hasErased()
         || (leavesOutErasedLater && isErasedLater(record))
-        || (!erasedIn.isEmpty() && erasedIn.getOrDefault(hashOf(record), 0) > backup)) {
+        || (!erasedIn.isEmpty() && erasedIn.getOrDefault(hashOf(record), 0) > layer)) {
       return;
     }
     for (BackupRecord part : split(record)) {
-      sink.accept(keyOf(record), part, backup == 0);
+      sink.accept(keyOf(record), part, layer == 0);
     }
   }
 

@@ -162,8 +162,11 @@ public final class Restore {
     Feature needed = backup.getHasDigests() ? Feature.COMMAND_DIGESTS : Feature.ROWS;
     needed = backup.getHasCalls() ? Feature.CALLS : needed;
     needed = backup.getNeedsLevel6() ? Feature.LISTED_MENDS : needed;
-    needed = backup.getNeedsLevel7() ? Feature.SORTED_EFFECTS : needed;
-    if (!needed.isIn(destination.level())) {
+    if (backup.getNeedsLevel7() && !Feature.RESUMED_BACKUPS.isIn(destination.level())) {
+      throw new Refusal(
+          Feature.RESUMED_BACKUPS.refusal(
+              "backup %s has format 7, which needs".formatted(Manifests.describe(backup).id())));
+    } else if (!needed.isIn(destination.level())) {
       throw new Refusal(
           needed.refusal(
               "backup %s holds mends or has %s, which need"

@@ -18,8 +18,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,25 +89,13 @@ class RowsFormatTest {
     Manifest second = increment(first, List.of(ended));
     Manifest withoutOwnRows = backups.increment(second, 3);
 
-    assertObjectsAre(GOLDEN);
+    backups.assertObjectsAre(GOLDEN);
     assertThat(formatOf(backups.manifest(full))).isEqualTo(1);
     assertThat(formatOf(backups.manifest(first))).isEqualTo(2);
     assertThat(formatOf(backups.piece(first))).isEqualTo(2);
     assertThat(formatOf(backups.manifest(withoutOwnRows))).isEqualTo(2);
     assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
     assertThat(backups.problems()).isEmpty();
-  }
-
-  private void assertObjectsAre(Path golden) throws IOException {
-    List<String> lines = new ArrayList<>();
-    for (String name : backups.objects()) {
-      byte[] object = Files.readAllBytes(backups.directory.resolve(name));
-      lines.add(name + " " + HexFormat.of().formatHex(object));
-    }
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
-      Files.write(golden, lines);
-    }
-    assertThat(lines).isEqualTo(Files.readAllLines(golden));
   }
 
   @Test
@@ -126,7 +112,7 @@ class RowsFormatTest {
     Manifest first = increment(backups.full(1), rows);
     Manifest later = backups.increment(first, 3);
 
-    assertObjectsAre(GOLDEN.resolveSibling("backup-3.txt"));
+    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-3.txt"));
     assertThat(formatOf(backups.piece(first))).isEqualTo(3);
     assertThat(formatOf(backups.manifest(later))).isEqualTo(3);
     assertThat(new Catalog(backups.target).records(first, 0)).isEqualTo(rows);
@@ -148,7 +134,7 @@ class RowsFormatTest {
     Manifest first = increment(backups.full(1), List.of(mended.build()));
     Manifest later = backups.increment(first, 3);
 
-    assertObjectsAre(GOLDEN.resolveSibling("backup-6-mends.txt"));
+    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-6-mends.txt"));
     assertThat(formatOf(backups.piece(first))).isEqualTo(6);
     assertThat(formatOf(backups.manifest(later))).isEqualTo(6);
     assertThat(new Catalog(backups.target).records(first, 0)).containsExactly(mended.build());
@@ -162,7 +148,7 @@ class RowsFormatTest {
     Manifest first = increment(backups.full(1), List.of(call.build()));
     Manifest later = backups.increment(first, 3);
 
-    assertObjectsAre(GOLDEN.resolveSibling("backup-5.txt"));
+    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-5.txt"));
     assertThat(formatOf(backups.piece(first))).isEqualTo(5);
     assertThat(formatOf(backups.manifest(later))).isEqualTo(5);
     assertThat(new Catalog(backups.target).records(first, 0)).containsExactly(call.build());
@@ -187,7 +173,7 @@ class RowsFormatTest {
     Manifest first = increment(backups.full(1), List.of(send.build()));
     Manifest second = increment(backups.full(2), List.of(call.build()));
 
-    assertObjectsAre(GOLDEN.resolveSibling("backup-6-seeds.txt"));
+    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-6-seeds.txt"));
     assertThat(formatOf(backups.piece(first))).isEqualTo(6);
     assertThat(formatOf(backups.piece(second))).isEqualTo(6);
   }
@@ -201,7 +187,7 @@ class RowsFormatTest {
     Manifest first = increment(backups.full(1), List.of(leftOut.build()));
     Manifest second = increment(backups.full(2), List.of(erased.build()));
 
-    assertObjectsAre(GOLDEN.resolveSibling("backup-7-decisions.txt"));
+    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-7-decisions.txt"));
     assertThat(formatOf(backups.piece(first))).isEqualTo(7);
     assertThat(formatOf(backups.piece(second))).isEqualTo(7);
   }
@@ -213,7 +199,7 @@ class RowsFormatTest {
     Manifest first = increment(backups.full(1), List.of(send.build()));
     Manifest later = backups.increment(first, 3);
 
-    assertObjectsAre(GOLDEN.resolveSibling("backup-7-seeds.txt"));
+    backups.assertObjectsAre(GOLDEN.resolveSibling("backup-7-seeds.txt"));
     assertThat(formatOf(backups.piece(first))).isEqualTo(7);
     assertThat(formatOf(backups.manifest(later))).isEqualTo(7);
   }

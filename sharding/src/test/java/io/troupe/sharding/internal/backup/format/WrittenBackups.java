@@ -1,5 +1,7 @@
 package io.troupe.sharding.internal.backup.format;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.troupe.persistence.FileAccess;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Backups;
@@ -11,7 +13,10 @@ import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -101,6 +106,19 @@ final class WrittenBackups {
 
   List<String> problems() throws IOException {
     return Backups.verify(directory.toUri(), progress -> {});
+  }
+
+  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  void assertObjectsAre(Path golden) throws IOException {
+    List<String> lines = new ArrayList<>();
+    for (String name : objects()) {
+      byte[] object = Files.readAllBytes(directory.resolve(name));
+      lines.add(name + " " + HexFormat.of().formatHex(object));
+    }
+    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+      Files.write(golden, lines);
+    }
+    assertThat(lines).isEqualTo(Files.readAllLines(golden));
   }
 
   List<String> objects() throws IOException {

@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.shard.machine.backup;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.sharding.internal.proto.cut.BaseCut;
+import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
@@ -17,7 +18,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.MessageLite;
 import troupe.shaded.protobuf.Parser;
 
@@ -86,9 +86,9 @@ final class FrozenShard {
         .map(stored -> stored.getLong(Long.BYTES));
   }
 
-  /** Returns the group of streams that begins at a key; the first group for an empty key. */
-  StreamGroup streams(ByteString from) {
-    if (streams == null || !streams.beginsAt(from)) {
+  /** Returns the group of streams in which a cursor stands. */
+  StreamGroup streams(CutCursor from) {
+    if (streams == null || !streams.beginsAt(from.getKey())) {
       streams = new StreamGroup(keys, frozen, from);
     }
     return streams;

@@ -72,12 +72,12 @@ final class RecordPage {
 
   /** Adds histories of one group of streams, and returns whether those were the last of all. */
   private boolean addHistories(CutCursor from) {
-    StreamGroup group = state.streams(from.getKey());
+    StreamGroup group = state.streams(from);
     for (StreamGroup.Member stream : group.from(from.getStream())) {
       long first = stream.number() == from.getStream() ? from.getNumber() : 0;
       Optional<Long> rest = isFull() ? Optional.of(first) : addHistory(stream, first);
       if (rest.isPresent()) {
-        page.setNext(from.toBuilder().setStream(stream.number()).setNumber(rest.get()));
+        page.setNext(group.cursorAt(stream, rest.get()));
         return false;
       }
     }

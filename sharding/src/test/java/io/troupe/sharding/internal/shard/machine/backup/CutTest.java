@@ -40,6 +40,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -254,6 +255,32 @@ class CutTest {
     assertThat(groups).hasSize(2);
     assertThat(read.stream().map(ids::indexOf).sorted())
         .containsExactlyElementsOf(IntStream.range(0, 150).boxed().toList());
+  }
+
+  @Test
+  void a_cursor_leads_to_each_older_history_once_in_a_later_cut_whose_groups_would_differ() {
+    IntFunction<String> idOf = number -> "%03d".formatted(number) + "x".repeat(60_000);
+    // The last ids of the second group have the first streams.
+    List<Integer> old = IntStream.range(0, 150).mapToObj(id -> 2 * (149 - id)).toList();
+    shard.applyAll(old.stream().map(id -> WRITER.append(idOf.apply(id), 1, 2)).toList());
+    ReadCut.Builder request = ReadCut.newBuilder().setCut(cut().getCut());
+
+    List<Integer> read = new ArrayList<>();
+    CutCursor at = CutCursor.getDefaultInstance();
+    for (int pages = 1; at.getSection() == CutCursor.Section.HISTORIES; pages++) {
+      CutPage page = page(shard, request.setFrom(at));
+      page.getRecordsList()
+          .forEach(
+              it -> read.add(Integer.valueOf(it.getHistory().getPersistenceId().substring(0, 3))));
+      at = page.getNext();
+      if (pages == 10) {
+        List.copyOf(read).subList(0, 5).forEach(id -> shard.apply(Commands.erase(idOf.apply(id))));
+        shard.apply(WRITER.append(idOf.apply(1), 1, 2));
+        request.setCut(cut().getCut());
+      }
+    }
+
+    assertThat(read).containsExactlyInAnyOrderElementsOf(old);
   }
 
   @Test
