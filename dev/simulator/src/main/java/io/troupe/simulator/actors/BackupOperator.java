@@ -5,6 +5,7 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.common.LeaseIds;
 import io.troupe.sharding.internal.common.ProjectionIds;
+import io.troupe.sharding.internal.proto.backup.Manifest;
 import io.troupe.sharding.spi.BackupTarget;
 import io.troupe.sharding.spi.StoreMetrics;
 import io.troupe.simulator.InvariantViolation;
@@ -179,7 +180,11 @@ final class BackupOperator implements Workload {
       BackupContent content = new BackupContent();
       for (Backup backup : catalog.list(BackupOperator::unreadable)) {
         content = backup.isFull() ? new BackupContent() : content;
-        content.add(catalog, catalog.find(backup.id()));
+        Manifest manifest = catalog.find(backup.id());
+        content.add(catalog, manifest);
+        if (manifest.getClosingFrom() > 0) {
+          world.count(BackupCase.BACKUP_OF_SEVERAL_CUTS_CHECKED);
+        }
         world.backups().check(backup.id(), content, began.getOrDefault(target + backup.id(), 0L));
         world.count(
             backup.isFull() ? BackupCase.FULL_BACKUP_CHECKED : BackupCase.INCREMENT_CHECKED);

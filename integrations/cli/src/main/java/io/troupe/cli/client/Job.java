@@ -41,7 +41,7 @@ public final class Job {
    */
   public JsonNode await(Printer out) throws CommandFailure {
     if (isRunning()) {
-      Polling.follow(node, out, this::look);
+      Polling.follow(node, out, () -> look(out));
     }
     String state = latest.path("state").asText();
     String message = latest.path("message").asText(state);
@@ -58,7 +58,7 @@ public final class Job {
     return latest.path("state").asText().equals("running");
   }
 
-  private Optional<String> look() throws CommandFailure {
+  private Optional<String> look(Printer out) throws CommandFailure {
     Request request = Request.get("/jobs/" + Request.encoded(id));
     Answer answer = node.answerTo(request);
     if (answer.status() == 404) {
@@ -75,13 +75,21 @@ public final class Job {
           ? e
           : new CommandFailure(ExitCode.UNKNOWN, "the job " + id + " has begun: " + e.getMessage());
     }
-    return isRunning() ? Optional.of(progress(latest)) : Optional.empty();
+    return isRunning() ? Optional.of(progress(latest, out::timedStep)) : Optional.empty();
+  }
+
+  private interface StepText {
+    String of(String step, long done, long total);
   }
 
   /** Returns a line about the step that a job is at. */
   public static String progress(JsonNode job) {
+    return progress(job, Printer::step);
+  }
+
+  private static String progress(JsonNode job, StepText text) {
     JsonNode progress = job.path("progress");
-    return Printer.step(
+    return text.of(
         progress.path("step").asText(job.path("kind").asText()),
         progress.path("done").asLong(),
         progress.path("total").asLong());

@@ -13,6 +13,7 @@ public final class Printer implements AutoCloseable {
   private final PrintWriter err;
   private final Screen screen;
   private final Ink ink = new Ink(Launcher.hasColours());
+  private final StepRate rate = new StepRate(System::nanoTime);
 
   public Printer(CommandSpec command) {
     this.out = command.commandLine().getOut();
@@ -62,6 +63,13 @@ public final class Printer implements AutoCloseable {
       return "%s: %,d of %,d%s".formatted(step, done, total, Screen.bar(done, total));
     }
     return done > 0 ? "%s: %,d".formatted(step, done) : step;
+  }
+
+  /**
+   * Does the same for the step that this printer follows, with its rate and the time that is left.
+   */
+  public String timedStep(String step, long done, long total) {
+    return step(step, done, total) + rate.after(step, done, total);
   }
 
   /** Ends the progress with a line that stays. */

@@ -117,7 +117,7 @@ public final class BackupCommand {
     URI uri = Arguments.here(target);
     try (Printer out = new Printer(spec)) {
       Consumer<Progress> progress =
-          now -> out.progress(Printer.step(now.step(), now.done(), now.total()));
+          now -> out.progress(out.timedStep(now.step(), now.done(), now.total()));
       List<String> problems;
       if (keyFile == null) {
         problems = id == null ? Backups.verify(uri, progress) : Backups.verify(uri, id, progress);

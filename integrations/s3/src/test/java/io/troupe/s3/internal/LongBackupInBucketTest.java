@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
 import io.troupe.sharding.Backups;
+import io.troupe.sharding.ReplicatedSharding;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.testkit.cluster.TestCluster;
 import io.troupe.testkit.multijvm.Waiting;
@@ -112,7 +113,11 @@ class LongBackupInBucketTest {
   }
 
   private TestCluster start(String name, int size, String settings) {
-    return TestCluster.in(directory.resolve(name)).size(size).settings(settings).start();
+    return TestCluster.in(directory.resolve(name))
+        .size(size)
+        .settings(settings)
+        .onStart(ReplicatedSharding::get)
+        .start();
   }
 
   private static CompletableFuture<AdminResult<Backup>> backUp(ActorSystem<?> node) {
