@@ -187,14 +187,16 @@ class TakingBackupsTest extends StoreSteps {
           put(0, "id", 1);
           world.await("no chain begins", () -> hasChain(1));
           Duration oldest = Duration.ZERO;
+          // The next full backup begins within an interval after it is due.
+          long beganMillis = lastFull().time().plusSeconds(300 + 10).toEpochMilli();
           long fullTookMillis = 0;
-          // The writes go on, so the new chain's first increment takes a minute too.
-          for (int second = 0; second < 540; second++) {
+          // The writes go on, so the changes that close it take a minute too.
+          for (int second = 0; second < 590; second++) {
             put(0, "id" + second, 28_000);
             world.pass(Duration.ofSeconds(1));
             oldest = Collections.max(List.of(oldest, ageOfNewest(), reportedAge(second % 3)));
             if (fullTookMillis == 0 && second > 400 && hasChain(2)) {
-              fullTookMillis = nowMillis() - lastFull().time().toEpochMilli();
+              fullTookMillis = nowMillis() - beganMillis;
             }
           }
 

@@ -9,7 +9,7 @@ import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /**
- * A cut that is a base, with what its shards have said of it.
+ * A cut that is a base, with the summaries of its shards.
  *
  * @param summaries by shard
  */

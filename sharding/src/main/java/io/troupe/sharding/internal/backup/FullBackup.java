@@ -28,6 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +51,7 @@ final class FullBackup {
   private final BackupSettings settings;
   private final Cuts cuts;
   private final Steps steps;
-  private Optional<Checkpoint> last = Optional.empty();
+  private @Nullable Checkpoint last;
   private int beginnings = 1;
 
   FullBackup(BackupTask.Order order, BackupSettings settings, Cuts cuts, Steps steps) {
@@ -62,7 +63,7 @@ final class FullBackup {
 
   /** Returns whether this task has a checkpoint. */
   boolean isUnderWay() {
-    return last.isPresent();
+    return last != null;
   }
 
   /** Copies from the next cut. After a failure, the next call goes on from the last checkpoint. */
@@ -70,15 +71,15 @@ final class FullBackup {
     boolean isResumable = cuts.supports(Feature.RESUMED_BACKUPS);
     CompletionStage<Optional<Checkpoint>> known =
         isUnderWay() || !isResumable
-            ? completedStage(last)
+            ? completedStage(Optional.ofNullable(last))
             : steps.blocking(() -> Checkpoints.find(order.target(), order.store()));
     return known
         .thenCompose(
             found -> found.map(it -> ifUsable(it, from.cut())).orElse(completedStage(found)))
         .thenCompose(
             usable -> {
-              last = usable;
-              return steps.blocking(() -> new Round(from, isResumable));
+              last = usable.orElse(null);
+              return steps.blocking(() -> new Round(from, usable.orElse(null), isResumable));
             })
         .thenCompose(Round::run);
   }
@@ -177,15 +178,16 @@ final class FullBackup {
     private final Map<Integer, Cut.Pages> records = new TreeMap<>();
 
     /** Blocks. */
-    private Round(DescribedCut from, boolean isResumable) throws IOException {
+    private Round(DescribedCut from, @Nullable Checkpoint after, boolean isResumable)
+        throws IOException {
       this.from = from;
       this.cut = from.cut();
       this.isResumable = isResumable;
       this.before =
-          last.map(Checkpoint::getShardsList).orElse(Collections.nCopies(cut.shards(), NOT_BEGUN));
+          after != null ? after.getShardsList() : Collections.nCopies(cut.shards(), NOT_BEGUN);
       this.writer =
-          last.isPresent()
-              ? BackupWriter.after(order.target(), last.get(), from.random())
+          after != null
+              ? BackupWriter.after(order.target(), after, from.random())
               : BackupWriter.full(order.target(), order.store(), from.random());
       this.copy = new PageCopy(from, writer, order.job(), settings.uploadsAtOnce(), steps);
       for (int number = 0; number < cut.shards(); number++) {
@@ -240,7 +242,7 @@ final class FullBackup {
       return copy.interrupt(progress)
           .thenApply(
               stored -> {
-                last = Optional.of(stored);
+                last = stored;
                 return PageCopy.Outcome.INTERRUPTED;
               });
     }

@@ -31,7 +31,7 @@ final class PageCopy {
   private static final int SHARDS_AT_ONCE = 4;
 
   /**
-   * What a cut has given.
+   * The result of reading one cut.
    *
    * @param manifest empty if the backup goes on, or is skipped
    */

@@ -60,7 +60,7 @@ public final class BackupWriter {
   private final Pending records = new Pending(false);
   private final Pending erasures = new Pending(true);
 
-  /** Whoever goes on from a checkpoint draws this, as others may have stored pieces after it. */
+  /** Random after a checkpoint, as other writers may have stored pieces after that. */
   private final long nameOffset;
 
   /** The arrays of the uploads that have ended. */

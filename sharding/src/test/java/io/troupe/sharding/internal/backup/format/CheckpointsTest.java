@@ -96,7 +96,7 @@ class CheckpointsTest {
     assertThat(backups.objects()).hasSize(2);
   }
 
-  /** Whoever retires a key asks only the manifests. */
+  /** The command that retires a key asks only the manifests. */
   @Test
   void no_backup_goes_on_with_another_key() throws IOException {
     Path keys = directory.resolve("keys.json");
