@@ -1,27 +1,19 @@
 package io.troupe.sharding.internal.pekko;
 
-import io.troupe.sharding.AskInterruptedException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.apache.pekko.actor.typed.internal.adapter.ActorRefAdapter;
 import org.apache.pekko.pattern.PromiseActorRef;
 import org.jspecify.annotations.Nullable;
 import scala.Some;
-import scala.concurrent.ExecutionContext;
-import scala.concurrent.Future;
-import scala.util.Try;
 
 /**
- * Follows the asks that Pekko makes to entities, as in {@code AskPattern}, until they end. Troupe
- * only ever interrupts such an ask, so any other exception of Troupe in its outcome is the entity's
- * reply. Thread-safe.
+ * Follows the asks that Pekko makes to entities, as in {@code AskPattern}, so that Troupe can
+ * interrupt them, and {@linkplain MarkingPromise sees their replies}. Thread-safe.
  *
  * <p>A local reply goes straight to the asker. So the asker's region follows such an ask if its
  * {@code replyTo} is the sender, or is in the fields of the message, also in an option, up to three
@@ -33,12 +25,6 @@ public final class PekkoAsks {
 
   private static final Pattern LIBRARY =
       Pattern.compile("(java|scala|org[.]apache[.]pekko|io[.]troupe[.]sharding[.]internal)[.].*");
-
-  /**
-   * The open asks, by the end of their ActorSystem, after which an ask never ends. A region must
-   * not wait while another thread looks at them.
-   */
-  private static final Map<Future<?>, Set<Future<Object>>> OPEN = new ConcurrentHashMap<>();
 
   private static final ClassValue<List<Field>> FIELDS =
       new ClassValue<>() {
@@ -67,7 +53,7 @@ public final class PekkoAsks {
     if (value instanceof ActorRefAdapter<?> typed) {
       return search(typed.classicRef(), depth);
     } else if (value instanceof PromiseActorRef ask) {
-      markAtEnd(ask.result().future(), ask.provider().terminationFuture());
+      MarkingPromise.putInto(ask);
       return ask;
     } else if (value instanceof Optional<?> optional) {
       return search(optional.orElse(null), depth);
@@ -88,47 +74,6 @@ public final class PekkoAsks {
       }
     }
     return first;
-  }
-
-  static void markAtEnd(Future<Object> ask, Future<?> endOfSystem) {
-    Set<Future<Object>> known = OPEN.get(endOfSystem);
-    Set<Future<Object>> open = known == null ? openUntil(endOfSystem) : known;
-    if (open.add(ask)) {
-      ask.onComplete(
-          outcome -> {
-            mark(outcome);
-            return open.remove(ask);
-          },
-          ExecutionContext.parasitic$.MODULE$);
-    }
-  }
-
-  private static Set<Future<Object>> openUntil(Future<?> endOfSystem) {
-    Set<Future<Object>> fresh = ConcurrentHashMap.newKeySet();
-    Set<Future<Object>> known = OPEN.putIfAbsent(endOfSystem, fresh);
-    if (known != null) {
-      return known;
-    }
-    endOfSystem.onComplete(
-        any -> OPEN.remove(endOfSystem, fresh), ExecutionContext.parasitic$.MODULE$);
-    return fresh;
-  }
-
-  /** Marks the asks that have ended. An asker may learn of that before the callback above runs. */
-  static void markEnded() {
-    for (Set<Future<Object>> open : OPEN.values()) {
-      for (Future<Object> ask : open) {
-        if (ask.isCompleted()) {
-          mark(ask.value().get());
-        }
-      }
-    }
-  }
-
-  private static void mark(Try<Object> outcome) {
-    if (outcome.isSuccess() || !(outcome.failed().get() instanceof AskInterruptedException)) {
-      RepliedErrors.markReply(outcome);
-    }
   }
 
   private static List<Field> fieldsOf(Class<?> type) {

@@ -42,24 +42,13 @@ public final class RepliedErrors {
     if (cause != null
         && (error instanceof CompletionException || error instanceof ExecutionException)) {
       mark(cause);
-    } else if (lacksNote(error)) {
+    } else if (error.getClass().getName().startsWith("io.troupe.") && !includes(error)) {
       error.addSuppressed(new Note());
     }
   }
 
   public static boolean includes(Throwable failure) {
-    if (lacksNote(failure)) {
-      PekkoAsks.markEnded();
-    }
-    return hasNote(failure);
-  }
-
-  private static boolean lacksNote(Throwable error) {
-    return error.getClass().getName().startsWith("io.troupe.") && !hasNote(error);
-  }
-
-  private static boolean hasNote(Throwable error) {
-    return Stream.of(error.getSuppressed()).anyMatch(Note.class::isInstance);
+    return Stream.of(failure.getSuppressed()).anyMatch(Note.class::isInstance);
   }
 
   private static final class Note extends Exception {

@@ -23,9 +23,10 @@ public enum StoreContract {
           + " LimitedEntityRef LosslessQueue MemberProbe ObservedRegion OpenAsk PekkoRegions"
           + " RecoveryTrace RegionStatus RepliedErrors StopSignal StoreMessages UnreachableMembers"
           + " AskNames FailedRecovery LoggedRecoveries PekkoAsks RecoveryListener RecoveryWatch"
-          + " RecoveryPermits",
+          + " MarkingPromise RecoveryPermits",
       system -> {
         AskNames.check(system);
+        MarkingPromise.check();
         PekkoRegions.check();
         LoggedRecoveries.check();
         StoreMessages.check(Artifact.PERSISTENCE_TYPED.isPresent);

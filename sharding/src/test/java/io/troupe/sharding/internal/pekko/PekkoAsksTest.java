@@ -3,36 +3,47 @@ package io.troupe.sharding.internal.pekko;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.AskFailure;
+import io.troupe.sharding.AskInterruptedException;
 import io.troupe.sharding.AskRefusedException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
+import org.apache.pekko.actor.ActorRef;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Status;
+import org.apache.pekko.pattern.PromiseActorRef;
 import org.apache.pekko.pattern.StatusReply;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
 
 class PekkoAsksTest {
-  private final Promise<Object> endOfSystem = Promise.apply();
+  private static final ActorSystem SYSTEM = ActorSystem.create("asks");
 
-  @AfterEach
-  void terminate() {
-    endOfSystem.trySuccess("terminated");
+  @AfterAll
+  static void terminate() {
+    SYSTEM.terminate();
+    SYSTEM.getWhenTerminated().toCompletableFuture().join();
+  }
+
+  private static PromiseActorRef askWith(Promise<Object> answer) {
+    return new PromiseActorRef(((ExtendedActorSystem) SYSTEM).provider(), answer, "Get", "cart");
   }
 
   /** Scala runs the later callback first, which is the asker's. */
   @Test
-  void a_passed_on_refusal_is_known_as_such_even_before_troupe_has_seen_the_ask_end() {
+  void a_passed_on_refusal_is_known_as_such_in_the_first_callback_of_the_ask() {
     Promise<Object> answer = Promise.apply();
-    PekkoAsks.markAtEnd(answer.future(), endOfSystem.future());
+    PromiseActorRef replyTo = askWith(answer);
+    PekkoAsks.follow(replyTo);
     List<AskFailure.Effect> seen = new ArrayList<>();
     answer
         .future()
@@ -42,7 +53,7 @@ class PekkoAsksTest {
     AskRefusedException refusal = new AskRefusedException("overloaded");
     seen.add(AskFailure.of(refusal).effect());
 
-    answer.failure(refusal);
+    replyTo.tell(new Status.Failure(refusal), ActorRef.noSender());
 
     assertThat(seen).containsExactly(AskFailure.Effect.NO, AskFailure.Effect.UNKNOWN);
   }
@@ -60,48 +71,41 @@ class PekkoAsksTest {
   }
 
   @Test
-  void a_region_follows_an_ask_while_another_thread_looks_at_the_open_ones() {
-    Runnable region = () -> PekkoAsks.markAtEnd(Promise.apply().future(), endOfSystem.future());
-    AtomicInteger followed = new AtomicInteger();
-    PekkoAsks.markAtEnd(
-        openAsk(
-            () -> {
-              CompletableFuture.runAsync(region).orTimeout(20, TimeUnit.SECONDS).join();
-              followed.incrementAndGet();
-            }),
-        endOfSystem.future());
+  void an_interruption_is_no_reply_also_if_two_regions_follow_the_ask() {
+    Promise<Object> answer = Promise.apply();
+    PromiseActorRef replyTo = askWith(answer);
+    PekkoAsks.follow(replyTo);
+    AskInterruptedException interruption = new AskInterruptedException("the node is gone");
 
-    AskFailure.of(new AskRefusedException("overloaded"));
+    Objects.requireNonNull(PekkoAsks.follow(replyTo)).fail(interruption);
 
-    assertThat(followed).hasValue(1);
+    assertThat(answer.future().value().get().failed().get()).isSameAs(interruption);
+    assertThat(AskFailure.of(interruption).repeat())
+        .isEqualTo(AskFailure.Repeat.ONLY_WITH_SAME_KEY);
   }
 
   @Test
-  void the_open_asks_of_an_actor_system_are_forgotten_when_it_terminates() {
+  void the_meaning_of_a_failure_is_found_without_a_look_at_any_open_ask() {
     AtomicInteger looks = new AtomicInteger();
-    PekkoAsks.markAtEnd(openAsk(looks::incrementAndGet), endOfSystem.future());
+    PekkoAsks.follow(askWith(openAsk(looks)));
+    looks.set(0);
+
     AskFailure.of(new AskRefusedException("overloaded"));
 
-    terminate();
-    AskFailure.of(new AskRefusedException("overloaded"));
-
-    assertThat(looks).hasValue(1);
+    assertThat(looks).hasValue(0);
   }
 
-  /** Returns an ask that never ends, and that tells when this thread looks at it. */
+  /** Returns a promise that is its own future, is never completed, and counts each call. */
   @SuppressWarnings("unchecked")
-  private static Future<Object> openAsk(Runnable onLook) {
-    Thread test = Thread.currentThread();
-    Future<Object> open = Promise.apply().future();
-    return (Future<Object>)
+  private static Promise<Object> openAsk(AtomicInteger calls) {
+    Promise<Object> open = Promise.apply();
+    return (Promise<Object>)
         Proxy.newProxyInstance(
             Future.class.getClassLoader(),
-            new Class<?>[] {Future.class},
+            new Class<?>[] {Promise.class, Future.class},
             (proxy, method, arguments) -> {
-              if (method.getName().equals("isCompleted") && test.equals(Thread.currentThread())) {
-                onLook.run();
-              }
-              return method.invoke(open, arguments);
+              calls.incrementAndGet();
+              return method.getName().equals("future") ? proxy : method.invoke(open, arguments);
             });
   }
 }
