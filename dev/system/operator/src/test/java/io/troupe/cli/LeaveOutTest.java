@@ -32,4 +32,34 @@ class LeaveOutTest {
       assertThat(node.run("views").toString()).contains("ready", "left out: 1 (Notes|sso|7)");
     }
   }
+
+  @Test
+  @Tag("full")
+  void an_export_names_its_entities_that_are_left_out(@TempDir Path directory) {
+    try (NotesApplication node = NotesApplication.start(directory.resolve("data"), directory, "")) {
+      node.add("anna", "one");
+      node.add("carl", "one");
+      node.run("backup", "create", directory.resolve("backups").toString()).done();
+      node.run("erase", "Notes", "carl", "--yes").done();
+      node.storeUnreadableEvent("Notes|ben");
+      Waiting.until(
+          "it is named", () -> node.run("views"), it -> it.toString().contains("Notes|ben"));
+      node.run("leave-out", "notes", "Notes", "ben", "--yes").done();
+
+      Ran all = node.run("export", directory.resolve("all").toString());
+      Ran anna =
+          node.run(
+              "export",
+              directory.resolve("anna").toString(),
+              "--type",
+              "Notes",
+              "--entity",
+              "anna");
+
+      all.done();
+      assertThat(all.toString()).contains("Notes|ben", "[notes]", "troupe views leave-out");
+      anna.done();
+      assertThat(anna.toString()).doesNotContain("leave-out");
+    }
+  }
 }

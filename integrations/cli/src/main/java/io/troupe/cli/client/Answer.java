@@ -32,7 +32,13 @@ public record Answer(NodeAddress from, int status, JsonNode body) {
           detail.isEmpty()
               ? from + " answered with status " + status + ". " + Request.MAY_HAVE_HAPPENED
               : detail);
-    } else if (detail.isEmpty() || (status == 404 && isUnknownPath())) {
+    } else if (status == 404 && isUnknownPath()) {
+      throw new CommandFailure(
+          ExitCode.UNAVAILABLE,
+          ("%s does not serve %s. If the node runs an earlier release than this command, upgrade"
+                  + " the node. Otherwise check the address that you name with --at")
+              .formatted(from, request.path()));
+    } else if (detail.isEmpty()) {
       throw new CommandFailure(
           ExitCode.UNAVAILABLE,
           ("%s answered %s with status %d, and not as Troupe does: name with --at the management"

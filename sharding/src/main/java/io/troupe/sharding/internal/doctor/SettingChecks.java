@@ -28,6 +28,7 @@ public final class SettingChecks {
           "troupe.compatibility.max-level",
           "troupe.gateway.lease",
           "troupe.management.doctor.accept",
+          "troupe.management.doctor.production",
           "troupe.raft.election-timeout",
           "troupe.raft.heartbeat-interval",
           "troupe.raft.leases",

@@ -201,6 +201,7 @@ class DoctorChecksTest {
           troupe.sharding.down-after; 1m; 60 seconds; 61s
           troupe.sharding.max-object-bytes; 1m; 1048576; 2 MiB
           troupe.sharding.raft.leases; on; true; off
+          troupe.management.doctor.production; on; true; auto
           troupe.sharding.founding-nodes; [a, b]; "b,a"; [a, c]
           troupe.sharding.shards; 7; "7"; 11
           troupe.sharding.replace-lost-disk-after; 1 minute; 60s; off

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.troupe.sharding.EventCopy.Copied;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.backup.LeftOutEntity;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.rows.Delivery;
 import io.troupe.sharding.internal.proto.store.Event;
@@ -14,6 +15,7 @@ import io.troupe.sharding.internal.proto.store.StateRecord;
 import io.troupe.sharding.internal.shard.machine.backup.RowRecords;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -34,10 +36,13 @@ final class ExportWriter {
   static final String END = "end";
 
   private static final int MAX_REFUSED_IDS = 1_000;
+  private static final int MAX_NAMED_IDS = 20;
 
   private final OutputStream out;
   private final SortedMap<String, String> refused = new TreeMap<>();
   private final Map<LineKind, Long> counts = new EnumMap<>(LineKind.class);
+  private final List<String> namedLeftOut = new ArrayList<>();
+  private long leftOutOfViews;
   private @Nullable String openHistory;
   private boolean needsLevel4;
   private boolean needsLevel6;
@@ -177,6 +182,23 @@ final class ExportWriter {
     }
   }
 
+  /** The file has no line for that decision of an operator, so the result names the entity. */
+  void noteLeftOutOfViews(LeftOutEntity entity) {
+    if (leftOutOfViews++ < MAX_NAMED_IDS) {
+      namedLeftOut.add(JsonLine.shown(entity.getPersistenceId()) + " of " + entity.getViewsList());
+    }
+  }
+
+  private List<String> warnings() {
+    return leftOutOfViews == 0
+        ? List.of()
+        : List.of(
+            ("entities that are left out of views: %d, such as %s. The file does not say so. After"
+                    + " an import, repeat `troupe views leave-out` for each, or those views stay"
+                    + " closed, and the entities' writes may fail")
+                .formatted(leftOutOfViews, String.join(", ", namedLeftOut)));
+  }
+
   boolean isEmpty() {
     return counts.isEmpty();
   }
@@ -200,7 +222,7 @@ final class ExportWriter {
         count(LineKind.SEND),
         count(LineKind.TIMER) + count(LineKind.CALL),
         count(LineKind.KEY),
-        List.of());
+        warnings());
   }
 
   private long count(LineKind kind) {

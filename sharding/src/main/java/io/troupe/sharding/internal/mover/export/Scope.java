@@ -68,6 +68,7 @@ public record Scope(Optional<String> type, Optional<String> entityId, String pre
           record.getRemembered().getType() + "|" + record.getRemembered().getEntityId();
       case RECEIPT -> record.getReceipt().getPersistenceId();
       case DELIVERY -> record.getDelivery().getId().getPersistenceId();
+      case LEFT_OUT -> record.getLeftOut().getPersistenceId();
       default -> throw new IllegalArgumentException("only increments have " + record.getBodyCase());
     };
   }

@@ -69,7 +69,12 @@ public final class StoreReader {
       job.onStop(file::abandon);
       ExportWriter writer = new ExportWriter(file.content());
       boolean hasSeeds = shards().all().get(0).supports(Feature.SEEDS_AND_GROUPS);
-      read(scope, record -> add(hasSeeds ? withSeed(record) : record, scope, writer), job::report);
+      boolean hasDecisions = shards().all().get(0).supports(Feature.LASTING_DECISIONS);
+      read(
+          scope,
+          hasDecisions,
+          record -> add(hasSeeds ? withSeed(record) : record, scope, writer),
+          job::report);
       if (writer.isEmpty()) {
         scope.refuseIfNamed();
       }
@@ -91,7 +96,9 @@ public final class StoreReader {
   private static void add(BackupRecord record, Scope scope, ExportWriter writer)
       throws IOException {
     DeliveryId id = record.getDelivery().getId();
-    if (id.hasReceiver() && !scope.contains(id.getReceiver())) {
+    if (record.hasLeftOut()) {
+      writer.noteLeftOutOfViews(record.getLeftOut());
+    } else if (id.hasReceiver() && !scope.contains(id.getReceiver())) {
       writer.leaveOut(
           id.getPersistenceId(),
           "its sends to entities outside this export still wait, and are not in the file: export"
@@ -143,25 +150,34 @@ public final class StoreReader {
    * asked for.
    */
   public void read(Scope scope, RecordSink sink, Consumer<Progress> progress) throws IOException {
+    read(scope, false, sink, progress);
+  }
+
+  /** With {@code withLeftOut}, also passes on the entities that are left out of views. */
+  private void read(Scope scope, boolean withLeftOut, RecordSink sink, Consumer<Progress> progress)
+      throws IOException {
     Shards shards = shards();
     Optional<Integer> only = scope.persistenceId().map(shards::numberOf);
     try (Cut cut = Blocking.await(cuts().take())) {
       for (int shard = 0; shard < cut.shards(); shard++) {
         progress.accept(new Progress("reading shards", shard, cut.shards()));
         if (only.orElse(shard) == shard) {
-          read(cut, shard, shards, scope, sink);
+          read(cut, cut.records(shard), shards, scope, sink);
+          if (withLeftOut) {
+            read(cut, cut.decisions(shard), shards, scope, sink);
+          }
         }
       }
       progress.accept(new Progress("reading shards", cut.shards(), cut.shards()));
     }
   }
 
-  private static void read(Cut cut, int shard, Shards shards, Scope scope, RecordSink sink)
+  private static void read(Cut cut, Cut.Pages pages, Shards shards, Scope scope, RecordSink sink)
       throws IOException {
-    Cut.Pages pages = cut.records(shard);
     while (pages.hasNext()) {
       List<BackupRecord> page =
           Blocking.await(pages.next()).stream()
+              .filter(record -> !record.hasErased())
               .filter(scope::contains)
               .filter(record -> !record.getState().getPersistenceId().equals(CopiedOffsets.ID))
               .filter(record -> !record.getState().getPersistenceId().equals(OwnStates.COPY_PLAN))
