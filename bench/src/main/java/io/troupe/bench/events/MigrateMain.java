@@ -13,12 +13,18 @@ import io.troupe.sharding.Migration;
 import io.troupe.sharding.ShardingAdmin;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -33,7 +39,15 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 /** One node of the {@link MigrateBenchmark}, old or new. A request begins with a {@link Step}. */
 final class MigrateMain implements ForkedJvm.Program {
   static final String SYSTEM = "migrate";
+  static final String URL_KEY = "pekko-persistence-jdbc.shared-databases.slick.db.url";
 
+  /**
+   * In SQL, the note of a new event: the time of its command in milliseconds, its asker and its
+   * ask.
+   */
+  static final String NOTE = "(convert_from(event_payload, 'UTF8')::json ->> 'note')";
+
+  private static final long ASKER = ProcessHandle.current().pid();
   private static final EntityTypeKey<Book> TYPE = EntityTypeKey.create(Book.class, "Account");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration PATIENCE = Duration.ofMinutes(3);
@@ -51,15 +65,21 @@ final class MigrateMain implements ForkedJvm.Program {
     VERIFY,
     CUTOVER,
     ROLLBACK,
-    HEAP
+    HEAP,
+    /**
+     * Compares this node's asks with the database, and is answered with the events of failed asks.
+     */
+    COUNT
   }
 
-  /** Stores an event, and is answered with its number. */
-  public record Book(ActorRef<Long> replyTo) {}
+  /** Stores an event that names the ask, and is answered with the event's number. */
+  public record Book(String ask, ActorRef<Long> replyTo) {}
 
   private final HeapWatch heap = new HeapWatch();
   private final ActorSystem<Void> system;
   private final int entities;
+  private final AtomicInteger asks = new AtomicInteger();
+  private final BitSet acknowledged = new BitSet();
   private final OfferedLoad load;
 
   private MigrateMain(Path directory, int node, int entities, String settings) {
@@ -98,6 +118,7 @@ final class MigrateMain implements ForkedJvm.Program {
       case CUTOVER -> await(admin().cutOver(Set.of(Migration.Option.UNVERIFIED), progress -> {}));
       case ROLLBACK -> await(admin().rollBack(Set.of(), progress -> {}));
       case HEAP -> heap.take();
+      case COUNT -> count();
     };
   }
 
@@ -125,10 +146,52 @@ final class MigrateMain implements ForkedJvm.Program {
 
   private CompletionStage<Long> book() {
     String id = String.valueOf(ThreadLocalRandom.current().nextInt(entities));
-    return ClusterSharding.get(system).entityRefFor(TYPE, id).ask(Book::new, TIMEOUT);
+    int ask = asks.getAndIncrement();
+    return ClusterSharding.get(system)
+        .entityRefFor(TYPE, id)
+        .<Long>ask(replyTo -> new Book(ASKER + " " + ask, replyTo), TIMEOUT)
+        .thenApply(
+            number -> {
+              synchronized (acknowledged) {
+                acknowledged.set(ask);
+              }
+              return number;
+            });
   }
 
-  /** The note of a new event is the time of its command, in milliseconds. */
+  /** Each acknowledged ask must have one event in the database, and any other at most one. */
+  private MeasuredRun count() {
+    BitSet stored = new BitSet();
+    String url = system.settings().config().getString(URL_KEY);
+    String query =
+        "select split_part(note, ' ', 3)::int from (select %s note from event_journal where sequence_number > %d) new where split_part(note, ' ', 2) = '%d'"
+            .formatted(NOTE, MigrateBenchmark.EVENTS_EACH, ASKER);
+    try (Connection connection = DriverManager.getConnection(url);
+        ResultSet rows = connection.createStatement().executeQuery(query)) {
+      while (rows.next()) {
+        if (stored.get(rows.getInt(1))) {
+          throw new IllegalStateException("the database has an ask twice: " + rows.getInt(1));
+        }
+        stored.set(rows.getInt(1));
+      }
+    } catch (SQLException e) {
+      throw new IllegalStateException(e);
+    }
+    synchronized (acknowledged) {
+      if (!acknowledged.stream().allMatch(stored::get)) {
+        throw new IllegalStateException("the database lacks an ask that was acknowledged");
+      }
+      stored.andNot(acknowledged);
+      return new MeasuredRun(
+          Map.of(
+              Figure.VERIFIED,
+              (double) acknowledged.cardinality(),
+              Figure.TROUBLED,
+              (double) stored.cardinality()),
+          "");
+    }
+  }
+
   private static final class Books extends EventSourcedBehavior<Book, Booked, Long> {
     private final int entity;
 
@@ -146,7 +209,7 @@ final class MigrateMain implements ForkedJvm.Program {
     public CommandHandler<Book, Booked, Long> commandHandler() {
       return (count, book) ->
           Effect()
-              .persist(new Booked(entity, count + 1, String.valueOf(System.currentTimeMillis())))
+              .persist(new Booked(entity, count + 1, System.currentTimeMillis() + " " + book.ask()))
               .thenReply(book.replyTo(), next -> next);
     }
 
