@@ -19,6 +19,8 @@ class CountersTest {
   /** The default suits a busy machine, and is still too short for a failover that needs downing. */
   private static final long FAILOVER_MILLIS = Long.getLong("failover.millis", 15_000);
 
+  private static final String COUNT_EVENTS = "SELECT COUNT(*) FROM \"event_journal\"";
+
   @TempDir Path data;
   private String url;
 
@@ -66,6 +68,22 @@ class CountersTest {
     }
   }
 
+  @Test
+  void there_for_good() throws IOException, InterruptedException {
+    try (Nodes old = Nodes.onDatabase(data)) {
+      increment(old, "On the database");
+    }
+    try (Nodes troupe = Nodes.onTroupe(data)) {
+      troupe.troupe("migrate start");
+      troupe.troupe("migrate cutover --unverified");
+      assertTrue(troupe.troupe("migrate complete --yes").contains("phase: complete"));
+      long events = database.run(COUNT_EVENTS);
+      increment(troupe, "On Troupe alone");
+      assertTrue(troupe.troupe("migrate complete --yes").contains("phase: complete"));
+      assertEquals(events, database.run(COUNT_EVENTS));
+    }
+  }
+
   /** Increments each counter, and checks that the projection counts each event once. */
   private List<Long> increment(Nodes nodes, String where) {
     nodes.askAll(1, "GET");
@@ -94,7 +112,7 @@ class CountersTest {
       assertEquals(acknowledged, found);
       assertTrue(millis <= FAILOVER_MILLIS, millis + " ms");
       assertTrue(nodes.askAll(3, "POST").stream().allMatch(count -> count > 1));
-      assertEquals(0, database.run("SELECT COUNT(*) FROM \"event_journal\""));
+      assertEquals(0, database.run(COUNT_EVENTS));
     }
   }
 }
