@@ -169,11 +169,13 @@ class CassandraMoveTest {
         written.add(old.write(CASSANDRA, "Cart|0", "carts"));
         step(admin.startMigration(List.of("carts"), Set.of(), it -> {}));
         written.add(old.write(CASSANDRA, "Cart|1", "carts"));
-        assertThat(step(admin.verifyMigration(it -> {})).isVerified()).isTrue();
+        Rehearsal.Result found = step(admin.verifyMigration(it -> {})).verification().orElseThrow();
+        assertThat(found.findings()).containsOnlyKeys("Cart|");
+        assertThat(found.findings().get("Cart|")).contains("stored alike", "no entity type");
         written.add(old.write(CASSANDRA, "Cart|0", "carts"));
         stored = old.tagged(CASSANDRA, "carts", Offset.noOffset()).get(2).offset();
       }
-      step(admin.cutOver(Set.of(), it -> {}));
+      step(admin.cutOver(Set.of(Migration.Option.UNVERIFIED), it -> {}));
       written.add(next.write(CASSANDRA, "Cart|0", "carts"));
       written.add(next.write(CASSANDRA, "Cart|2", "carts"));
       assertThat(names(next.tagged(CASSANDRA, "carts", stored)))

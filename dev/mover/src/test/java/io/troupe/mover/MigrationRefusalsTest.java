@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.sharding.typed.javadsl.EntityTypeKey;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.junit.jupiter.api.Tag;
@@ -172,6 +175,32 @@ class MigrationRefusalsTest {
       Shop.startProjection(next.system());
       next.awaitFinding("reader-behind");
       assertThat(Shop.total(url)).isZero();
+    }
+  }
+
+  @Test
+  void a_verification_counts_only_with_the_behaviors_of_the_application() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay(Shop.MOODY, 1);
+    }
+    try (ShopNode next = ShopNode.switched(url, data, ShopNode.KEY)) {
+      next.start();
+      Migration early = next.verify();
+      assertThat(early.isVerified()).isFalse();
+      assertThat(early.verification().orElseThrow().findings().get("Cart|"))
+          .contains("has called init");
+
+      ClusterSharding.get(next.system())
+          .init(
+              Entity.of(EntityTypeKey.create(String.class, "Other"), context -> Behaviors.empty()));
+      Migration withoutCarts = next.verify();
+      assertThat(withoutCarts.isVerified()).isTrue();
+      assertThat(withoutCarts.verification().orElseThrow().warnings())
+          .anyMatch(it -> it.endsWith(": Cart"));
+
+      Shop.startCarts(next.system());
+      assertThat(refusal(next.cutOver())).contains("is not verified");
+      assertThat(next.verify().verification().orElseThrow().different()).isEqualTo(1);
     }
   }
 

@@ -149,10 +149,10 @@ class MigrationStoryTest {
 
     assertThat(found.findings()).isEmpty();
     assertThat(found.same()).isEqualTo(4 + ledgers.size());
-    assertThat(found.warnings())
-        .singleElement()
-        .asString()
+    assertThat(found.warnings()).hasSize(2);
+    assertThat(found.warnings().get(0))
         .startsWith(ledgers.size() + " of the ids belong to no typed entity");
+    assertThat(found.warnings().get(1)).contains("has not called init", "CLASSIC, CLASSIC_HALVES");
   }
 
   @Test

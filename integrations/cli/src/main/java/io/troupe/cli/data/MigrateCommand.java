@@ -150,7 +150,7 @@ public final class MigrateCommand {
             ExitCode.NO,
             found.path("findings").isEmpty()
                 ? "no entity was at rest for a comparison: verify again under less load"
-                : "the entities that are listed differ, or cannot be recovered");
+                : "the entities that are listed differ, or could not be compared");
       }
       requireNoneRefused(migration);
     }

@@ -10,7 +10,6 @@ import io.troupe.sharding.internal.backup.format.BackupWriter;
 import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.Manifest;
-import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.spi.BackupTarget;
@@ -43,14 +42,15 @@ final class BackupTask {
 
   /** Is told of each cut that is copied. */
   interface Listener {
-    Listener NONE = (writer, moment, oldestBase) -> {};
+    Listener NONE = (writer, bases, oldestBase) -> {};
 
     /**
      * The cut is taken, and nothing of it is written yet.
      *
-     * @param oldestBase the earliest generation that the shards must still know for this backup
+     * @param bases the number of this cut among those of backups
+     * @param oldestBase that of the earliest cut that the shards must still know for this backup
      */
-    void beforeCopy(BackupWriter writer, Moment moment, long oldestBase);
+    void beforeCopy(BackupWriter writer, long bases, long oldestBase);
 
     /** The cut is closed, in whatever way. The task goes on when the result completes. */
     default CompletionStage<Boolean> afterCopy() {
@@ -169,7 +169,7 @@ final class BackupTask {
     Cut cut = from.cut();
     BackupWriter writer =
         BackupWriter.increment(order.target(), order.parent().orElseThrow(), from.random());
-    order.listener().beforeCopy(writer, from.moment(), Manifests.generation(from.moment()));
+    order.listener().beforeCopy(writer, from.bases(), from.bases());
     List<Cut.Pages> pages =
         IntStream.range(0, cut.shards())
             .mapToObj(shard -> cut.increment(shard, Cut.baseOf(base, shard)))

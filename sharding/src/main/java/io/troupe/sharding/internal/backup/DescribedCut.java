@@ -7,6 +7,7 @@ import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 /**
  * A cut that is a base, with the summaries of its shards.
@@ -20,6 +21,16 @@ record DescribedCut(Cut cut, List<ShardSummary> summaries) {
         .setCut(cut.id())
         .addAllGenerations(summaries.stream().map(ShardSummary::getGeneration).toList())
         .build();
+  }
+
+  /** Returns how many cuts of backups a shard has seen. The rounds of a migration do not count. */
+  long bases(int shard) {
+    return summaries.get(shard).getGeneration() - summaries.get(shard).getRounds();
+  }
+
+  /** Returns the most of any shard. */
+  long bases() {
+    return IntStream.range(0, summaries.size()).mapToLong(this::bases).max().orElse(0);
   }
 
   Moment moment() {

@@ -200,11 +200,9 @@ final class FullBackup {
     }
 
     private CompletionStage<PageCopy.Outcome> run() {
-      long generation = Manifests.generation(from.moment());
-      long oldestBase = generation - generationsSinceFirstCut();
-      order.listener().beforeCopy(writer, from.moment(), oldestBase);
-      Duration length =
-          InterimIncrements.intervalAfter(generation - oldestBase, settings.cutInterval());
+      long bases = basesSinceFirstCut();
+      order.listener().beforeCopy(writer, from.bases(), from.bases() - bases);
+      Duration length = InterimIncrements.intervalAfter(bases, settings.cutInterval());
       OptionalLong end =
           isResumable ? OptionalLong.of(steps.nowNanos() + length.toNanos()) : OptionalLong.empty();
       return copy.abandonIfFailed(
@@ -212,12 +210,12 @@ final class FullBackup {
               .thenCompose(isAll -> isAll ? close() : interrupt()));
     }
 
-    private long generationsSinceFirstCut() {
+    private long basesSinceFirstCut() {
       return begunEarlier()
           .mapToLong(
               it ->
-                  from.summaries().get(it).getGeneration()
-                      - before.get(it).getBase().getGeneration())
+                  from.bases(it)
+                      - (before.get(it).getBase().getGeneration() - before.get(it).getRounds()))
           .max()
           .orElse(0);
     }
@@ -236,6 +234,7 @@ final class FullBackup {
             if (pages.hasBegun() && !shard.hasBase()) {
               shard
                   .setBase(Cut.baseOf(position, number))
+                  .setRounds(from.summaries().get(number).getRounds())
                   .setPassedOffset(from.summaries().get(number).getPassedOffset());
             }
           });

@@ -2,10 +2,8 @@ package io.troupe.sharding.internal.backup;
 
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.backup.format.BackupWriter;
-import io.troupe.sharding.internal.backup.format.Manifests;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.proto.backup.Manifest;
-import io.troupe.sharding.internal.proto.backup.Moment;
 import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +33,7 @@ final class InterimIncrements implements BackupTask.Listener {
   }
 
   /** The long backup that is being copied. */
-  private record Copying(String attempt, long generation, long oldestBase) {}
+  private record Copying(String attempt, long bases, long oldestBase) {}
 
   private final Duration interval;
   private final Taker taker;
@@ -49,7 +47,7 @@ final class InterimIncrements implements BackupTask.Listener {
   private BackupTask.@Nullable Result newest;
   private long lastTryNanos;
 
-  /** The generations that have begun since the oldest base of the long backup. */
+  /** The generations that backups have begun since the oldest base of the long backup. */
   private long generations;
 
   private String failure = "";
@@ -82,13 +80,13 @@ final class InterimIncrements implements BackupTask.Listener {
   }
 
   @Override
-  public synchronized void beforeCopy(BackupWriter writer, Moment moment, long oldestBase) {
+  public synchronized void beforeCopy(BackupWriter writer, long bases, long oldestBase) {
     if (oldChainEnd != null) {
       writer.overlapAfter(oldChainEnd);
     }
-    Copying now = new Copying(writer.attemptName(), Manifests.generation(moment), oldestBase);
+    Copying now = new Copying(writer.attemptName(), bases, oldestBase);
     copying = now;
-    generations = now.generation() - oldestBase;
+    generations = bases - oldestBase;
     steps.repeat(() -> steps.pause(Schedule.CHECK_INTERVAL).thenCompose(paused -> takeIfDue(now)));
   }
 
@@ -109,13 +107,13 @@ final class InterimIncrements implements BackupTask.Listener {
         taker
             .take(
                 Optional.ofNullable(oldChainEnd),
-                (writer, moment, base) -> onCut(backup, writer, moment))
+                (writer, bases, base) -> onCut(backup, writer, bases))
             .handle(this::onEnd);
     return running;
   }
 
-  private synchronized void onCut(Copying backup, BackupWriter writer, Moment moment) {
-    generations = Manifests.generation(moment) - backup.oldestBase();
+  private synchronized void onCut(Copying backup, BackupWriter writer, long bases) {
+    generations = bases - backup.oldestBase();
     if (oldChainEnd != null) {
       writer.takeDuring(backup.attempt());
     }

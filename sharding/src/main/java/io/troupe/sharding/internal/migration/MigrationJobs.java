@@ -193,14 +193,7 @@ public final class MigrationJobs {
                 now -> {
                   requirePhase(
                       now, Set.of(Phase.FOLLOWING), Set.of(Phase.CUT_OVER, Phase.COMPLETE));
-                  if (!MigrationStatus.isVerified(now.build())
-                      && !options.contains(Option.UNVERIFIED)) {
-                    throw new Refusal(
-                        (now.hasVerification()
-                                ? "the last verification has not found all entities the same"
-                                : "the migration is not verified")
-                            + ": run `troupe migrate verify`, or go on with --unverified");
-                  }
+                  MigrationWorker.requireVerified(now.build(), options::contains);
                 }));
   }
 
@@ -382,8 +375,9 @@ public final class MigrationJobs {
     }
   }
 
+  /** A verification may take hours, so any other step ends it. */
   private static void requireNoRequest(MigrationRecord.Builder now) {
-    if (now.getRequest().getIsOpen()) {
+    if (now.getRequest().getIsOpen() && now.getRequest().getVerb() != Verb.VERIFY) {
       throw new Refusal(
           "the step %s is running: wait for its end"
               .formatted(now.getRequest().getVerb().name().toLowerCase(Locale.ROOT)));

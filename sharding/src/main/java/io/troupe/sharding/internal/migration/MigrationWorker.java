@@ -1,21 +1,17 @@
 package io.troupe.sharding.internal.migration;
 
 import io.troupe.actors.spi.Stages;
+import io.troupe.sharding.CopySource;
 import io.troupe.sharding.Migration.Option;
 import io.troupe.sharding.Progress;
-import io.troupe.sharding.Rehearsal;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.common.Backoff;
-import io.troupe.sharding.internal.entity.Regions;
 import io.troupe.sharding.internal.migration.ForwardCopy.Depth;
 import io.troupe.sharding.internal.mover.copy.Copies;
 import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
-import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
-import io.troupe.sharding.internal.mover.rehearsal.RehearsalRun;
-import io.troupe.sharding.internal.pekko.StoreContract;
 import io.troupe.sharding.internal.plugins.journal.Results;
 import io.troupe.sharding.internal.proto.cut.CutPosition;
 import io.troupe.sharding.internal.proto.migration.DatabasePosition;
@@ -31,9 +27,7 @@ import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Seal;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -45,11 +39,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.persistence.query.Offset;
 import org.apache.pekko.persistence.query.Sequence;
 import org.apache.pekko.persistence.query.TimeBasedUUID;
@@ -73,13 +65,16 @@ final class MigrationWorker implements Runnable {
   /** A rollback gives the projections so many pauses to handle the last events. */
   private static final int PAUSES_FOR_PROJECTIONS = 15;
 
-  private static final int MAX_FINDINGS = 100;
-
   private final ActorSystem<?> system;
   private final WorkerRecord record;
   private final Copies copies;
   private final ForwardCopy forward;
+  private final Verifier verifier;
   private Job job;
+
+  /** The number of the request with which the present step has begun. */
+  private long requestNumber;
+
   private final Semaphore wakeUps = new Semaphore(0);
   private @Nullable OldDatabase database;
   private @Nullable ReverseCopy reverse;
@@ -89,6 +84,7 @@ final class MigrationWorker implements Runnable {
     this.record = new WorkerRecord(store);
     this.copies = new Copies(system);
     this.forward = new ForwardCopy(copies, record);
+    this.verifier = new Verifier(system);
     this.job = jobOf(record.reporter());
   }
 
@@ -135,7 +131,11 @@ final class MigrationWorker implements Runnable {
   /** Returns whether the step has succeeded. */
   private boolean step() throws InterruptedException {
     MigrationRecord now = record.read();
+    if (verifier.isOutdated(now.getVerification())) {
+      now = record.update(MigrationRecord.Builder::clearVerification).record();
+    }
     MigrationRequest request = now.getRequest();
+    requestNumber = request.getNumber();
     job = jobOf(record.reporter());
     try {
       if (request.getIsOpen()) {
@@ -165,7 +165,10 @@ final class MigrationWorker implements Runnable {
         answer(next -> {});
       }
       case VERIFY -> verify(now);
-      case CUTOVER -> cutOver(allows);
+      case CUTOVER -> {
+        requireVerified(now, allows);
+        cutOver(allows);
+      }
       case ROLLBACK -> rollBack(now, allows);
       case UNRECOGNIZED ->
           throw new Refusal("a later release of Troupe has asked: upgrade all nodes");
@@ -183,11 +186,18 @@ final class MigrationWorker implements Runnable {
     }
   }
 
+  /** Another request may have taken the place of a verification. */
+  private boolean isStillAsked(MigrationRequest request) {
+    return request.getIsOpen() && request.getNumber() == requestNumber;
+  }
+
   private void answer(Consumer<MigrationRecord.Builder> change) {
     record.update(
         next -> {
-          change.accept(next.clearStep());
-          next.getRequestBuilder().setIsOpen(false);
+          if (isStillAsked(next.getRequest())) {
+            change.accept(next.clearStep());
+            next.getRequestBuilder().setIsOpen(false);
+          }
         });
   }
 
@@ -213,7 +223,7 @@ final class MigrationWorker implements Runnable {
           if (!(failure instanceof Refusal && request.getIsOpen())) {
             next.setProblem(why);
           }
-          if (request.getIsOpen()) {
+          if (isStillAsked(next.getRequest())) {
             next.setPhase(next.getPhase() == Phase.ROLLING_BACK ? Phase.CUT_OVER : next.getPhase());
             next.getRequestBuilder().setIsOpen(false).setFailure(why);
           }
@@ -228,16 +238,16 @@ final class MigrationWorker implements Runnable {
     } else {
       forward.round(database(), Depth.WHOLE, job); // so an id is behind only if it is in use
     }
-    RehearsalPlan plan = RehearsalPlan.ofAll(database().plugins(), registeredBehaviors());
+    CopySource plugins = database().plugins();
     Job comparing = jobOf(record.reporter());
-    FutureTask<Rehearsal.Result> comparison =
-        new FutureTask<>(() -> new RehearsalRun(system, plan, comparing, isCutOver).run());
+    FutureTask<MigrationVerification> comparison =
+        new FutureTask<>(() -> verifier.run(plugins, comparing, isCutOver));
     Blocking.newThread(comparison).start();
     try {
-      while (true) {
+      while (isStillAsked(record.read().getRequest())) {
         try {
-          Rehearsal.Result result = comparison.get(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
-          answer(next -> next.setVerification(verificationOf(result)));
+          MigrationVerification found = comparison.get(PAUSE.toNanos(), TimeUnit.NANOSECONDS);
+          answer(next -> next.setVerification(found));
           return;
         } catch (TimeoutException goesOn) {
           follow(now, jobOf(progress -> {}));
@@ -248,38 +258,6 @@ final class MigrationWorker implements Runnable {
     } finally {
       comparison.cancel(true);
     }
-  }
-
-  private Map<String, Function<String, Behavior<?>>> registeredBehaviors() {
-    Map<String, Function<String, Behavior<?>>> behaviors = new HashMap<>();
-    Regions.ifStarted(system)
-        .filter(any -> StoreContract.DURABLE_EFFECTS.fits(system.classicSystem()))
-        .ifPresent(
-            regions ->
-                regions
-                    .typeNames()
-                    .forEach(
-                        type ->
-                            regions.behaviorsOf(type).ifPresent(it -> behaviors.put(type, it))));
-    return behaviors;
-  }
-
-  /** An id that is behind is written to just now, and so is no finding. */
-  private static MigrationVerification verificationOf(Rehearsal.Result result) {
-    MigrationVerification.Builder found =
-        MigrationVerification.newBuilder()
-            .setSame(result.same())
-            .setDifferent(result.different())
-            .setBehind(result.behind())
-            .setFailed(result.failed())
-            .addAllWarnings(result.warnings().stream().map(OldDatabase::withUsersIds).toList());
-    result.findings().entrySet().stream()
-        .filter(finding -> !RehearsalRun.saysBehind(finding.getValue()))
-        .limit(MAX_FINDINGS)
-        .forEach(
-            finding ->
-                found.putFindings(finding.getKey(), OldDatabase.withUsersIds(finding.getValue())));
-    return found.build();
   }
 
   private void cutOver(Predicate<Option> allows) throws IOException, InterruptedException {
@@ -302,7 +280,9 @@ final class MigrationWorker implements Runnable {
         Stream.concat(projections().warnings().stream(), behind.stream()).toList();
     boolean follows = !allows.test(Option.NO_FOLLOW);
     Optional<CutPosition> base =
-        follows ? Optional.of(ReverseCopy.takeBase(system, record.shards())) : Optional.empty();
+        follows
+            ? Optional.of(ReverseCopy.takeBase(system, record.shards(), record.read()))
+            : Optional.empty();
     answer(
         next -> {
           next.setPhase(Phase.CUT_OVER)
@@ -318,13 +298,16 @@ final class MigrationWorker implements Runnable {
 
   private void rollBack(MigrationRecord now, Predicate<Option> allows)
       throws IOException, InterruptedException {
-    if (now.getPhase()
-        == Phase.CUT_OVER) { // so that most refusals cost no write, and the writes stop only for a
-      // moment
-      copyBack(allows, /* retriesRefused= */ true);
+    if (now.getPhase() == Phase.CUT_OVER) {
+      // So most refusals cost no write.
+      requireNothingWaiting(allows);
+      reverse().prepareRollback(job);
+      requireNoneRefused(record.read(), allows);
     }
     seal(/* isSealed= */ true);
-    copyBack(allows, /* retriesRefused= */ false);
+    requireNothingWaiting(allows);
+    reverse().round(/* retriesRefused= */ false, job);
+    requireNoneRefused(record.read(), allows);
     ProjectionOffsets projections = projections();
     SortedMap<String, Offset> ends = projections.endsNow(now.getAtCutover());
     ProjectionOffsets.WayBack way = awaitProjections(projections, ends, allows);
@@ -344,15 +327,10 @@ final class MigrationWorker implements Runnable {
     LOG.warn("The migration is rolled back, and the store takes no more writes: stop all nodes");
   }
 
-  private void copyBack(Predicate<Option> allows, boolean retriesRefused) throws IOException {
-    if (!allows.test(Option.LEAVE_SENDS_AND_TIMERS)) {
-      requireNothingWaiting();
+  private void requireNothingWaiting(Predicate<Option> allows) {
+    if (allows.test(Option.LEAVE_SENDS_AND_TIMERS)) {
+      return;
     }
-    reverse().round(retriesRefused, job);
-    requireNoneRefused(record.read(), allows);
-  }
-
-  private void requireNothingWaiting() {
     Query.Builder any =
         Query.newBuilder().setStuck(ReadStuck.newBuilder().setDueBy(Long.MAX_VALUE).setLimit(1));
     Query.Builder calls = Query.newBuilder().setCalls(ReadCalls.getDefaultInstance());
@@ -393,6 +371,16 @@ final class MigrationWorker implements Runnable {
             .build();
     Blocking.await(Stages.all(record.shards().all().stream().map(shard -> shard.write(seal))))
         .forEach(Results::done);
+  }
+
+  static void requireVerified(MigrationRecord now, Predicate<Option> allows) {
+    if (!MigrationStatus.isVerified(now) && !allows.test(Option.UNVERIFIED)) {
+      throw new Refusal(
+          (now.hasVerification()
+                  ? "the last verification has not found all entities the same"
+                  : "the migration is not verified")
+              + ": run `troupe migrate verify`, or go on with --unverified");
+    }
   }
 
   static void requireNoneRefused(MigrationRecord now, Predicate<Option> allows) {

@@ -1,7 +1,6 @@
 package io.troupe.sharding.internal.migration;
 
 import com.typesafe.config.Config;
-import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.actors.spi.Stages;
 import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
@@ -13,9 +12,12 @@ import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.mover.copy.Copies;
 import io.troupe.sharding.internal.mover.copy.core.Copy;
+import io.troupe.sharding.internal.mover.copy.core.Destination;
+import io.troupe.sharding.internal.mover.copy.core.OrderedTasks;
 import io.troupe.sharding.internal.mover.copy.core.Refusals;
 import io.troupe.sharding.internal.mover.copy.core.Staging;
 import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
+import io.troupe.sharding.internal.mover.copy.to.AnnouncedStates;
 import io.troupe.sharding.internal.mover.copy.to.ChangesDestination;
 import io.troupe.sharding.internal.mover.copy.to.PluginDestination;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
@@ -29,8 +31,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.persistence.query.Sequence;
 
@@ -40,15 +44,16 @@ import org.apache.pekko.persistence.query.Sequence;
  * from then on (I92). Not thread-safe; all methods block.
  */
 final class ReverseCopy implements AutoCloseable {
+  /** The last batch of an earlier worker stays known while the next worker writes its first. */
+  private static final int MAX_ANNOUNCED = 2 * AnnouncedStates.MAX_STATES;
+
   private final ActorSystem<?> system;
   private final Copies copies;
   private final WorkerRecord record;
   private final OldDatabase database;
   private final PluginDestination plugins;
   private final ChangesDestination changes;
-
-  /** Shards know a limited number of bases, which backups need too. So an idle store gets none. */
-  private boolean wasIdle;
+  private final AnnouncedStates states;
 
   ReverseCopy(ActorSystem<?> system, Copies copies, WorkerRecord record, OldDatabase database) {
     StoreRecords store = new StoreRecords(record.shards());
@@ -64,11 +69,17 @@ final class ReverseCopy implements AutoCloseable {
             store,
             /* comparesWriters= */ true);
     this.changes = new ChangesDestination(plugins, store);
+    this.states = new AnnouncedStates(plugins, store);
   }
 
-  /** Takes a cut from which on the shards list their changes. */
-  static CutPosition takeBase(ActorSystem<?> system, Shards shards) {
-    try (Cut cut = Blocking.await(cutsOf(system, shards).takeBase())) {
+  /**
+   * Takes a cut from which on the shards list their changes.
+   *
+   * @param now has the base that the shards must keep, if any
+   */
+  static CutPosition takeBase(ActorSystem<?> system, Shards shards, MigrationRecord now) {
+    try (Cut cut =
+        Blocking.await(cutsOf(system, shards).takeRound(now.getBase().getCut(), () -> {}))) {
       return positionOf(cut, summariesOf(cut, Optional.empty()));
     }
   }
@@ -86,6 +97,18 @@ final class ReverseCopy implements AutoCloseable {
   void round(boolean retriesRefused, Job job) throws IOException {
     MigrationRecord now = findOtherWriters();
     if (!now.hasBase() || (retriesRefused && now.getRefusedCount() > 0) || !copyChanges(now, job)) {
+      copyAll(now, job);
+    }
+  }
+
+  /**
+   * Does what must not wait until a rollback has ended the writes: it finds the ids to refuse, and
+   * copies all data if that is due. It leaves the changes, as the writers of an overloaded store
+   * break the cuts.
+   */
+  void prepareRollback(Job job) throws IOException {
+    MigrationRecord now = findOtherWriters();
+    if (!now.hasBase() || now.getRefusedCount() > 0) {
       copyAll(now, job);
     }
   }
@@ -109,15 +132,7 @@ final class ReverseCopy implements AutoCloseable {
                           refusals.unlessRefused(id, () -> changes.requireOwnEvent(id, number));
                         }
                       }));
-      database
-          .orderedStates(config)
-          .ifPresent(
-              table ->
-                  table.listChanges(
-                      checked.getState(),
-                      end.getState(),
-                      (id, revision) ->
-                          refusals.unlessRefused(id, () -> changes.requireOwnState(id, revision))));
+      checkStates(before, end.getState(), refusals);
     } catch (RuntimeException failure) {
       record.update(now -> now.putAllRefused(refusals.all())); // also if they are too many
       throw failure;
@@ -126,8 +141,43 @@ final class ReverseCopy implements AutoCloseable {
         end.equals(checked)
             ? before
             : record.update(now -> now.setChecked(end).putAllRefused(refusals.all())).record();
-    changes.forgetWrites(end.getState());
+    changes.forgetWrites();
     return after;
+  }
+
+  /** Checks the rows of durable states up to an offset. */
+  private void checkStates(MigrationRecord before, long end, Refusals refusals) {
+    Set<Long> announced = Set.copyOf(before.getAnnouncedList());
+    database
+        .orderedStates(system.settings().config())
+        .ifPresent(
+            table ->
+                table.listChanges(
+                    before.getChecked().getState(),
+                    end,
+                    (id, row) ->
+                        refusals.unlessRefused(
+                            id, () -> states.requireOwn(id, row, announced, end))));
+  }
+
+  private AnnouncedStates.Batches batchesFor(Destination others, Refusals refusals) {
+    return states.new Batches(others, refusals, fingerprints -> announce(fingerprints, refusals));
+  }
+
+  private long announce(List<Long> fingerprints, Refusals refusals) {
+    MigrationRecord before = record.read();
+    long end = database.position(system.settings().config()).getState();
+    checkStates(before, end, refusals);
+    List<Long> all =
+        Stream.concat(before.getAnnouncedList().stream(), fingerprints.stream()).toList();
+    record.update(
+        next -> {
+          next.clearAnnounced()
+              .addAllAnnounced(all.subList(Math.max(0, all.size() - MAX_ANNOUNCED), all.size()))
+              .putAllRefused(refusals.all());
+          next.getCheckedBuilder().setState(end);
+        });
+    return end;
   }
 
   private static Refusals refusalsOf(Map<String, String> refused) {
@@ -138,15 +188,16 @@ final class ReverseCopy implements AutoCloseable {
 
   /** Returns false if a shard no longer knows what has changed. */
   private boolean copyChanges(MigrationRecord now, Job job) throws IOException {
-    boolean isBase = !wasIdle;
     long beganMillis = record.nowMillis();
     Cuts cuts = cutsOf(system, record.shards());
     Refusals refusals = refusalsOf(now.getRefusedMap());
+    AnnouncedStates.Batches batches = batchesFor(changes, refusals);
     try (Staging staging = new Staging(changes, ScratchSpace.read(system.settings().config()));
-        Copy copy = new Copy(staging, changes, refusals, job, ReplicaHost.get(system).pace())) {
+        Copy copy = new Copy(staging, batches, refusals, job, OrderedTasks.unpaced())) {
       CutPosition position;
       long erasures;
-      try (Cut cut = Blocking.await(isBase ? cuts.takeBase() : cuts.take())) {
+      try (Cut cut =
+          Blocking.await(cuts.takeRound(now.getBase().getCut(), record::giveWayToRollback))) {
         List<ShardSummary> summaries = summariesOf(cut, Optional.of(now.getBase()));
         if (!summaries.stream().allMatch(ShardSummary::getHasBase)) {
           return false;
@@ -156,15 +207,13 @@ final class ReverseCopy implements AutoCloseable {
       }
       copy.check();
       copy.write();
+      batches.flush();
       record.endRound(
-          next -> {
-            next.setCurrentAt(beganMillis)
-                .putAllRefused(refusals.all())
-                .setHasErasures(next.getHasErasures() || erasures > 0);
-            if (isBase) {
-              next.setBase(position);
-            }
-          });
+          next ->
+              next.setBase(position)
+                  .setCurrentAt(beganMillis)
+                  .putAllRefused(refusals.all())
+                  .setHasErasures(next.getHasErasures() || erasures > 0));
       return true;
     }
   }
@@ -173,12 +222,11 @@ final class ReverseCopy implements AutoCloseable {
   private long stage(Cut cut, CutPosition base, Staging staging, Job job) {
     List<Cut.Pages> shards =
         IntStream.range(0, cut.shards())
-            .mapToObj(shard -> cut.changes(shard, Cut.baseOf(base, shard)))
+            .mapToObj(shard -> cut.urgentChanges(shard, Cut.baseOf(base, shard)))
             .toList();
     List<CompletionStage<List<BackupRecord>>> firstPages =
         shards.stream().map(Cut.Pages::next).toList();
     long erasures = 0;
-    wasIdle = true;
     for (int shard = 0; shard < shards.size(); shard++) {
       Cut.Pages pages = shards.get(shard);
       for (List<BackupRecord> page = Blocking.await(firstPages.get(shard));
@@ -187,7 +235,6 @@ final class ReverseCopy implements AutoCloseable {
         job.report(new Progress("reading the changes of shards", shard, shards.size()));
         for (BackupRecord change : page) {
           if (!OwnStates.include(change.getState().getPersistenceId())) {
-            wasIdle = false;
             erasures += change.hasErased() ? 1 : 0;
             changes.stage(change, staging);
           }
@@ -200,18 +247,17 @@ final class ReverseCopy implements AutoCloseable {
     return erasures;
   }
 
-  /**
-   * A foreign durable state looks like an earlier revision, so its id stays refused until its row
-   * is gone.
-   */
+  /** The id of a foreign durable state stays refused until its row is gone. */
   private void copyAll(MigrationRecord now, Job job) throws IOException {
     long beganMillis = record.nowMillis();
-    CutPosition base = takeBase(system, record.shards());
+    CutPosition base = takeBase(system, record.shards(), now);
     Map<String, String> withStates = new HashMap<>(now.getRefusedMap());
     withStates.keySet().removeIf(id -> !changes.hasState(id));
     Refusals refusals = refusalsOf(withStates);
     changes.expectOtherWrites();
-    copies.copyTo(database.plugins(), plugins, refusals, job);
+    AnnouncedStates.Batches batches = batchesFor(plugins, refusals);
+    copies.copyTo(database.plugins(), batches, plugins.collations(), refusals, job);
+    batches.flush();
     // The copy does not look at an id that only the database has.
     now.getRefusedMap()
         .forEach(

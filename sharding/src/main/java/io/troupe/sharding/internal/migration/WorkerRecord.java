@@ -1,8 +1,11 @@
 package io.troupe.sharding.internal.migration;
 
 import io.troupe.sharding.Progress;
+import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.node.MigrationGate.Stored;
 import io.troupe.sharding.internal.proto.migration.MigrationRecord;
+import io.troupe.sharding.internal.proto.migration.MigrationRecord.Phase;
+import io.troupe.sharding.internal.proto.migration.MigrationRequest.Verb;
 import io.troupe.sharding.internal.proto.migration.MigrationStep;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.time.Duration;
@@ -62,6 +65,18 @@ final class WorkerRecord {
         shownNanos[0] = nowNanos();
       }
     };
+  }
+
+  /** Throws if a rollback waits for the worker. Does not block. */
+  void giveWayToRollback() {
+    if (store
+        .gate()
+        .known()
+        .filter(now -> now.getPhase() == Phase.CUT_OVER && now.getRequest().getIsOpen())
+        .filter(now -> now.getRequest().getVerb() == Verb.ROLLBACK)
+        .isPresent()) {
+      throw new Refusal("the round has given way to a rollback");
+    }
   }
 
   /** Stores the progress. */

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -102,6 +103,16 @@ public final class Cut implements AutoCloseable {
   }
 
   /**
+   * Returns the {@link #changes} for a reader that must keep up with callers, and so takes no
+   * turns.
+   */
+  public Pages urgentChanges(int shard, BaseCut base) {
+    Pages pages = changes(shard, base);
+    pages.isPaced = false;
+    return pages;
+  }
+
+  /**
    * Returns the {@link #records} of a shard from a cursor on, which may be that of an earlier cut.
    * The {@link #changes} since that cut complete them.
    *
@@ -167,6 +178,7 @@ public final class Cut implements AutoCloseable {
     private final UnaryOperator<BackupRecord> edit;
     private volatile @Nullable CutCursor next;
     private volatile boolean hasBegun;
+    private volatile boolean isPaced = true;
 
     private Pages(ReadCut request) {
       this(request, CutCursor.getDefaultInstance(), UnaryOperator.identity());
@@ -199,15 +211,12 @@ public final class Cut implements AutoCloseable {
      */
     public CompletionStage<List<BackupRecord>> next() {
       CutCursor from = Objects.requireNonNull(next, "the last page has been read");
+      Supplier<CompletionStage<CutPage>> step =
+          () -> read(request.toBuilder().setFrom(from).build());
       return throttle
           .awaitTurn()
           .thenCompose(
-              allowed ->
-                  steps
-                      .pace()
-                      .run(
-                          BackgroundWork.BACKUPS,
-                          () -> read(request.toBuilder().setFrom(from).build())))
+              allowed -> isPaced ? steps.pace().run(BackgroundWork.BACKUPS, step) : step.get())
           .thenApply(
               page -> {
                 throttle.add(page.getSerializedSize());

@@ -34,6 +34,8 @@ public final class Cuts {
 
   private static final Duration LEVEL_PAUSE = Duration.ofMillis(200);
 
+  private static final CutStep BASE = CutStep.newBuilder().setIsBase(true).build();
+
   private final List<Shard> shards;
   private final CutSettings settings;
   private final Surroundings surroundings;
@@ -67,12 +69,25 @@ public final class Cuts {
    * compatibility level 2, if a shard does not answer, or if writers break every hold.
    */
   public CompletionStage<Cut> take() {
-    return awaitLevel().thenCompose(reached -> take(false, 0));
+    return awaitLevel().thenCompose(reached -> take(CutStep.getDefaultInstance(), 0, () -> {}));
   }
 
   /** Takes a cut at which an increment can begin. From the first on, shards list their changes. */
   public CompletionStage<Cut> takeBase() {
-    return awaitLevel().thenCompose(reached -> take(true, 0));
+    return awaitLevel().thenCompose(reached -> take(BASE, 0, () -> {}));
+  }
+
+  /**
+   * Takes the cut of a migration's round, at which its next round can begin. Shards forget the cuts
+   * of earlier rounds within seconds.
+   *
+   * @param needed the id of the one that they must keep; 0 for none
+   * @param beforeRetry throws if the cut is no longer wanted. Under overload the tries take minutes
+   */
+  public CompletionStage<Cut> takeRound(long needed, Runnable beforeRetry) {
+    CutStep round = BASE.toBuilder().setIsRound(true).setNeededRound(needed).build();
+    return await(Feature.MIGRATIONS, "a migration needs")
+        .thenCompose(reached -> take(round, 0, beforeRetry));
   }
 
   /** Completes at compatibility level 2, and fails as {@link #take} does without it. */
@@ -100,10 +115,10 @@ public final class Cuts {
   }
 
   /** No shard is held before all have answered: one without a leader would break every hold. */
-  private CompletionStage<Cut> take(boolean isBase, int attempt) {
+  private CompletionStage<Cut> take(CutStep purpose, int attempt, Runnable beforeRetry) {
     Duration hold = settings.holdIn(attempt);
-    CutStep.Builder step = CutStep.newBuilder().setCut(ids.getAsLong());
-    step.setIsBase(isBase).setWaitMillis((int) hold.toMillis());
+    CutStep.Builder step =
+        purpose.toBuilder().setCut(ids.getAsLong()).setWaitMillis((int) hold.toMillis());
     Cut cut = new Cut(step.getCut(), shards, transport, settings, steps);
     return Stages.all(shards.stream().map(Shard::findLeader))
         .thenCompose(answers -> writeToAll(shards, step.setKind(CutStep.Kind.HOLD)))
@@ -133,7 +148,8 @@ public final class Cuts {
               }
               return steps
                   .pause(hold.multipliedBy(PAUSE_FACTOR))
-                  .thenCompose(paused -> take(isBase, attempt + 1));
+                  .thenRun(beforeRetry)
+                  .thenCompose(paused -> take(purpose, attempt + 1, beforeRetry));
             });
   }
 

@@ -11,6 +11,7 @@ import io.troupe.sharding.internal.common.ScratchSpace;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.mover.copy.core.Copy;
 import io.troupe.sharding.internal.mover.copy.core.Counter;
+import io.troupe.sharding.internal.mover.copy.core.Destination;
 import io.troupe.sharding.internal.mover.copy.core.Refusals;
 import io.troupe.sharding.internal.mover.copy.core.Staging;
 import io.troupe.sharding.internal.mover.copy.core.TypeFilter;
@@ -293,7 +294,15 @@ public final class Copies {
                 RowsLeftBehind rows =
                     new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
                 DestinationIndex index = new DestinationIndex(system, plugins);
-                Copied written = copyTo(plugins, destination, index, rows, new Refusals(), job);
+                Copied written =
+                    copyTo(
+                        plugins,
+                        destination,
+                        destination.collations(),
+                        index,
+                        rows,
+                        new Refusals(),
+                        job);
                 return withWarnings(written, index.noteOffsets(records, store.run(), job));
               });
       return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
@@ -303,18 +312,30 @@ public final class Copies {
   /**
    * Copies all but the ids that are refused already, and leaves the store's notes of offsets alone.
    */
-  public void copyTo(CopySource plugins, PluginDestination destination, Refusals refusals, Job job)
+  public void copyTo(
+      CopySource plugins,
+      Destination destination,
+      Collations collations,
+      Refusals refusals,
+      Job job)
       throws IOException {
     RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), /* mayWait= */ true);
     reader.onLatestCut(
         () ->
             copyTo(
-                plugins, destination, new DestinationIndex(system, plugins), rows, refusals, job));
+                plugins,
+                destination,
+                collations,
+                new DestinationIndex(system, plugins),
+                rows,
+                refusals,
+                job));
   }
 
   private Copied copyTo(
       CopySource plugins,
-      PluginDestination destination,
+      Destination destination,
+      Collations collations,
       DestinationIndex index,
       RowsLeftBehind rows,
       Refusals refusals,
@@ -324,7 +345,7 @@ public final class Copies {
     types.requireLevel(new StoreRecords(reader.shards()).level());
     try (Staging staging = new Staging(destination, scratch);
         Copy copy = new Copy(staging, destination, refusals, job, store.shards().pace());
-        LookAlikes alike = new LookAlikes(destination.collations(), staging)) {
+        LookAlikes alike = new LookAlikes(collations, staging)) {
       reader.read(
           Scope.ALL,
           record -> {

@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class RehearsalRun {
   private static final int MAX_FAILURES_IN_ROW = 100;
 
   private static final int IDS_IN_REPORT = 100;
+  private static final int MAX_TYPES = 100;
 
   private static final String COPY_AGAIN = ": copy again, and see whether the copy refuses it";
 
@@ -70,6 +72,7 @@ public final class RehearsalRun {
   private final Queue<Trial> running = new ArrayDeque<>();
   private final Map<Verdict, Long> counts = new EnumMap<>(Verdict.class);
   private final SortedMap<String, String> findings = new TreeMap<>();
+  private final Map<String, Long> sameWithoutBehavior = new HashMap<>();
   private long listed;
   private long total;
   private long done;
@@ -177,7 +180,7 @@ public final class RehearsalRun {
   }
 
   private CompletionStage<Recovered> recoverNow(String id, TrialRecovery.Stores stores) {
-    if (plan.isOfAll() && plan.prefixOf(id).orElseThrow().isEmpty()) {
+    if (lacksBehavior(id)) {
       return recoverStored(id, stores);
     }
     return TrialRecovery.run(system, id, () -> plan.behaviorOf(id), stores)
@@ -187,6 +190,10 @@ public final class RehearsalRun {
                         && Results.causeOf(failure) instanceof TrialRecovery.UnfitBehaviorException
                     ? recoverStored(id, stores)
                     : CompletableFuture.failedStage(failure));
+  }
+
+  private boolean lacksBehavior(String id) {
+    return plan.isOfAll() && plan.prefixOf(id).orElseThrow().isEmpty();
   }
 
   private CompletionStage<Recovered> recoverStored(String id, TrialRecovery.Stores stores) {
@@ -248,9 +255,23 @@ public final class RehearsalRun {
   }
 
   private void note(Verdict verdict, String id, String finding) {
+    String type = id.substring(0, Math.max(0, id.indexOf('|')));
+    if (!type.isEmpty()
+        && lacksBehavior(id)
+        && (sameWithoutBehavior.size() < MAX_TYPES || sameWithoutBehavior.containsKey(type))) {
+      sameWithoutBehavior.merge(type, verdict == Verdict.SAME ? 1L : 0L, Long::sum);
+    }
     if (counts.merge(verdict, 1L, Long::sum) <= MAX_FINDINGS_OF_KIND && verdict != Verdict.SAME) {
       findings.put(id, finding.substring(0, Math.min(finding.length(), MAX_FINDING_CHARS)));
     }
+  }
+
+  /**
+   * Returns up to 100 types of the ids {@code TYPE|ID} for which the plan had no behavior, each
+   * with the number of its ids that were the same.
+   */
+  public Map<String, Long> sameWithoutBehavior() {
+    return Map.copyOf(sameWithoutBehavior);
   }
 
   /** Returns whether a finding is that of an id that is behind. */

@@ -4,11 +4,11 @@ import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.proto.store.Event;
 import io.troupe.sharding.internal.proto.store.EventRecord;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.SortedMap;
 import org.apache.pekko.persistence.query.Offset;
 
 /** The tables of events and of tags of {@code pekko-persistence-jdbc}. */
@@ -118,24 +118,30 @@ public final class JdbcEventTable extends EventTable {
         "SELECT COUNT(*) FROM {table} WHERE {persistenceId} = ? AND NOT {deleted}", id);
   }
 
-  /** Writes events with their tags, all or none. The database gives them their orderings. */
-  public void append(String id, List<EventRecord> records) {
+  /** An event with its persistence id. */
+  public record NewEvent(String id, EventRecord record) {}
+
+  /**
+   * Writes events with their tags, all or none. The database gives them their orderings, in the
+   * order of the list.
+   */
+  public void append(List<NewEvent> events) {
     table
         .database()
         .run(
             transaction -> {
-              for (EventRecord record : records) {
-                table.insert(transaction, rowOf(id, record, /* isDeleted= */ false));
-                if (record.getEvent().getTagsCount() > 0) {
-                  insertTags(transaction, id, record.getEvent());
-                }
-              }
+              table.insertAll(
+                  transaction,
+                  events.stream()
+                      .map(it -> rowOf(it.id(), it.record(), /* isDeleted= */ false))
+                      .toList());
+              insertTags(transaction, events);
             });
   }
 
-  private static Map<String, Object> rowOf(String id, EventRecord record, boolean isDeleted) {
+  private static SortedMap<String, Object> rowOf(String id, EventRecord record, boolean isDeleted) {
     Event event = record.getEvent();
-    Map<String, Object> row = Table.valuesOf("event", event.getEvent());
+    SortedMap<String, Object> row = Table.valuesOf("event", event.getEvent());
     if (event.hasMetadata()) {
       row.putAll(Table.valuesOf("meta", event.getMetadata()));
     }
@@ -148,21 +154,27 @@ public final class JdbcEventTable extends EventTable {
     return row;
   }
 
-  private void insertTags(Transaction transaction, String id, Event event) {
-    Map<String, Object> row = new TreeMap<>();
-    if (key != TagKey.NUMBER) {
-      String query =
-          "SELECT {ordering} FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber} = ?";
-      row.put("eventId", transaction.number(table.sql(query), id, event.getSequenceNr()));
+  /** Each row takes the ordering, or the id and the number, or all three, from the event's row. */
+  private void insertTags(Transaction transaction, List<NewEvent> events) {
+    List<Object[]> rows = new ArrayList<>();
+    for (NewEvent each : events) {
+      Event event = each.record().getEvent();
+      Set.copyOf(event.getTagsList())
+          .forEach(tag -> rows.add(new Object[] {tag, each.id(), event.getSequenceNr()}));
     }
-    if (key != TagKey.ORDERING) {
-      row.put("persistenceId", id);
-      row.put("sequenceNumber", event.getSequenceNr());
+    if (rows.isEmpty()) {
+      return;
     }
-    for (String tag : Set.copyOf(event.getTagsList())) {
-      row.put("tag", tag);
-      tags.insert(transaction, row);
-    }
+    String number = key == TagKey.ORDERING ? "" : ", {persistenceId}, {sequenceNumber}";
+    boolean hasOrdering = key != TagKey.NUMBER;
+    transaction.updateAll(
+        tags.sql(
+                "INSERT INTO {table} ({tag}%s%s) "
+                    .formatted(hasOrdering ? ", {eventId}" : "", number))
+            + table.sql(
+                "SELECT ?%s%s FROM {table} WHERE {persistenceId} = ? AND {sequenceNumber} = ?"
+                    .formatted(hasOrdering ? ", {ordering}" : "", number)),
+        rows);
   }
 
   /**

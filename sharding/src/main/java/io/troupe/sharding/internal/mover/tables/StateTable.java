@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.function.ObjLongConsumer;
 
 /** The durable states of another plugin, as its table has them. Thread-safe; all methods block. */
 public final class StateTable {
@@ -44,14 +43,20 @@ public final class StateTable {
   }
 
   /**
-   * Lists the ids and revisions in JDBC's table between two offsets, of which the second is
-   * inclusive.
+   * Lists the ids in JDBC's table between two offsets, of which the second is inclusive. Each
+   * record has only the revision and the timestamp.
    */
-  public void listChanges(long after, long to, ObjLongConsumer<String> each) {
+  public void listChanges(long after, long to, BiConsumer<String, StateRecord> each) {
     table.query(
-        "SELECT {persistenceId}, {revision} FROM {table} e WHERE {globalOffset} > ? AND"
+        "SELECT {persistenceId}, {revision}, {stateTimestamp} FROM {table} e WHERE {globalOffset} > ? AND"
             + " {globalOffset} <= ?",
-        row -> each.accept(row.text(1), row.number(2)),
+        row ->
+            each.accept(
+                row.text(1),
+                StateRecord.newBuilder()
+                    .setRevision(row.number(2))
+                    .setTimestamp(row.number(3))
+                    .build()),
         after,
         to);
   }

@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -103,7 +105,7 @@ record Table(Database database, String name, UnaryOperator<String> columns) {
   }
 
   /** Returns the values of an object's columns by their keys, in a map that takes further ones. */
-  static Map<String, Object> valuesOf(String kind, Serialized object) {
+  static SortedMap<String, Object> valuesOf(String kind, Serialized object) {
     return new TreeMap<>(
         Map.of(
             kind + "SerId",
@@ -116,13 +118,30 @@ record Table(Database database, String name, UnaryOperator<String> columns) {
 
   /** Inserts a row. The columns whose keys are not in the map get their defaults. */
   void insert(Transaction transaction, Map<String, Object> values) {
-    transaction.update(
-        sql(
-            "INSERT INTO {table} ({%s}) VALUES (%s)"
-                .formatted(
-                    String.join("}, {", values.keySet()),
-                    String.join(", ", Collections.nCopies(values.size(), "?")))),
-        values.values().toArray());
+    transaction.update(insertOf(values.keySet()), values.values().toArray());
+  }
+
+  /**
+   * Inserts rows in their order. Those with the same columns that follow each other go together.
+   */
+  void insertAll(Transaction transaction, List<SortedMap<String, Object>> rows) {
+    List<Object[]> alike = new ArrayList<>();
+    for (int at = 0; at < rows.size(); at++) {
+      Set<String> keys = rows.get(at).keySet();
+      alike.add(rows.get(at).values().toArray());
+      if (at + 1 == rows.size() || !rows.get(at + 1).keySet().equals(keys)) {
+        transaction.updateAll(insertOf(keys), alike);
+        alike.clear();
+      }
+    }
+  }
+
+  private String insertOf(Set<String> keys) {
+    return sql(
+        "INSERT INTO {table} ({%s}) VALUES (%s)"
+            .formatted(
+                String.join("}, {", keys),
+                String.join(", ", Collections.nCopies(keys.size(), "?"))));
   }
 
   /** Returns false only if the database says that it has no such table. */

@@ -1,9 +1,11 @@
 package io.troupe.sharding.internal.mover.tables;
 
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -108,6 +110,21 @@ final class Transaction {
     try (PreparedStatement statement = connection.prepareStatement(sql)) {
       bind(statement, values);
       statement.executeUpdate();
+    } catch (SQLException e) {
+      throw new Failed(e);
+    }
+  }
+
+  /** Runs a statement once for each row of values, in their order, and in few round trips. */
+  void updateAll(String sql, List<Object[]> rows) {
+    try (PreparedStatement statement = connection.prepareStatement(sql)) {
+      for (Object[] values : rows) {
+        bind(statement, values);
+        statement.addBatch();
+      }
+      statement.executeBatch();
+    } catch (BatchUpdateException e) { // its own message shows the values of a row
+      throw new Failed(Objects.requireNonNullElse(e.getNextException(), e));
     } catch (SQLException e) {
       throw new Failed(e);
     }

@@ -30,9 +30,10 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
       Replies.refused(Refused.Reason.NOT_NEXT, "no such send or timer waits");
 
   Reply apply(Command command, long index) {
-    Reply reply = parts.holds.defers(command) ? parts.holds.status() : carryOut(command, index);
-    noteIfErased(command, index);
     Command inner = command.hasRequest() ? command.getRequest().getCommand() : command;
+    boolean waits = parts.holds.defers(command) && !parts.sealing.refuses(inner);
+    Reply reply = waits ? parts.holds.status() : carryOut(command, index);
+    noteIfErased(command, index);
     if (CommandTraits.has(inner, Trait.COUNTS_AS_CHANGE)) {
       parts.digest.decided(reply);
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.troupe.sharding.internal.common.OwnStates;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.proto.store.Seal;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
@@ -64,6 +65,15 @@ class SealingTest {
     }
     assertThat(shard.events(ANNA)).containsExactly(1L);
     assertThat(apply(putState(OwnStates.MIGRATION, 1, 1, "record")).hasRefused()).isFalse();
+  }
+
+  @Test
+  void a_refused_writer_does_not_wait_for_a_cut_and_so_breaks_none() {
+    apply(seal(5, true));
+    apply(Commands.cutStep(CutStep.Kind.HOLD, 1));
+    assertThat(apply(WRITER.append(ANNA, 1, 1))).isEqualTo(Sealing.REFUSAL);
+    assertThat(apply(putState(OwnStates.MIGRATION, 1, 1, "record")).getRefused().hasHold())
+        .isTrue();
   }
 
   @Test

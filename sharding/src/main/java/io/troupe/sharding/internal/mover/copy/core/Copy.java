@@ -54,7 +54,13 @@ public final class Copy implements Closeable {
   }
 
   public Copy(Staging staging, Destination destination, Refusals refusals, Job job, Pace pace) {
-    this.tasks = new OrderedTasks(pace);
+    this(staging, destination, refusals, job, new OrderedTasks(pace));
+  }
+
+  /** Takes the tasks that do the work, and closes them in the end. */
+  public Copy(
+      Staging staging, Destination destination, Refusals refusals, Job job, OrderedTasks tasks) {
+    this.tasks = tasks;
     this.staging = staging;
     this.destination = destination;
     this.refusals = refusals;

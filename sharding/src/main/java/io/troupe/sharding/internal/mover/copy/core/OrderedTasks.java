@@ -22,22 +22,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderedTasks implements AutoCloseable {
   private static final int THREADS = 16;
+  private static final int UNPACED_THREADS = 4;
   private static final int MAX_WAITING_BYTES = Heap.ofJvm().budget(16 << 20);
   private static final int MIN_TASK_BYTES = 32 << 10;
   private static final int SMALL_TASK_BYTES = 16 << 10;
 
-  private final ExecutorService threads =
-      Executors.newFixedThreadPool(THREADS, Blocking::newThread);
+  private final ExecutorService threads;
   private final Semaphore room = new Semaphore(MAX_WAITING_BYTES);
   private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
   /** The newest task of each key, until it has ended. */
   private final Map<Object, CompletableFuture<Void>> newest = new HashMap<>();
 
-  private final Pace pace;
+  private final @Nullable Pace pace;
 
   public OrderedTasks(Pace pace) {
+    this(pace, THREADS);
+  }
+
+  private OrderedTasks(@Nullable Pace pace, int threadCount) {
     this.pace = pace;
+    this.threads = Executors.newFixedThreadPool(threadCount, Blocking::newThread);
+  }
+
+  /**
+   * Returns tasks that take no turns, for work that callers make and that must keep up with them.
+   */
+  public static OrderedTasks unpaced() {
+    return new OrderedTasks(null, UNPACED_THREADS);
   }
 
   /**
@@ -76,8 +88,12 @@ public final class OrderedTasks implements AutoCloseable {
     try {
       if (failure.get() == null) {
         Runnable endTurn =
-            Blocking.await(
-                isSmall ? pace.smallTurn(BackgroundWork.COPIES) : pace.turn(BackgroundWork.COPIES));
+            pace == null
+                ? () -> {}
+                : Blocking.await(
+                    isSmall
+                        ? pace.smallTurn(BackgroundWork.COPIES)
+                        : pace.turn(BackgroundWork.COPIES));
         try {
           if (failure.get() == null) {
             task.run();

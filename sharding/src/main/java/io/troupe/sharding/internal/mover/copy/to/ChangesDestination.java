@@ -12,13 +12,13 @@ import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
-import io.troupe.sharding.internal.proto.store.StateRecord;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Other plugins that have the store as it was at an earlier cut, as the destination of the changes
- * since then. It remembers what it writes, to tell that from the rows of other writers.
+ * since then. It remembers the events that it writes, to tell them from those of other writers.
+ * Durable states are only checked here, and written by {@link AnnouncedStates}.
  */
 public final class ChangesDestination implements Destination {
   private static final int MAX_REMEMBERED = 100_000;
@@ -29,12 +29,9 @@ public final class ChangesDestination implements Destination {
   private final PluginDestination plugins;
   private final StoreRecords store;
   private final Map<String, Numbers> events = new ConcurrentHashMap<>();
-  private final Map<String, Long> revisions = new ConcurrentHashMap<>();
 
   /** Whether this object has made, and remembers, all writes since {@link #forgetWrites}. */
   private volatile boolean knowsAllWrites;
-
-  private volatile long checkedState;
 
   public ChangesDestination(PluginDestination plugins, StoreRecords store) {
     this.plugins = plugins;
@@ -91,17 +88,17 @@ public final class ChangesDestination implements Destination {
       throw new RefusedIdException("the database lacks its events up to number " + before);
     } else if (stored > Math.max(before, history.getDeletedTo())
         && entity.event(stored).filter(event -> journal.has(entity.id(), event)).isEmpty()) {
-      throw new RefusedIdException(ofOtherWriter("event", stored));
+      throw new RefusedIdException(ofOtherWriter(stored));
     }
     if (stored < history.getHighest()) {
-      remember(events, entity.id(), new Numbers(stored + 1, history.getHighest()));
+      remember(entity.id(), new Numbers(stored + 1, history.getHighest()));
     }
     return stored;
   }
 
-  private <T> void remember(Map<String, T> written, String id, T what) {
-    if (written.size() < MAX_REMEMBERED) {
-      written.put(id, what);
+  private void remember(String id, Numbers numbers) {
+    if (events.size() < MAX_REMEMBERED) {
+      events.put(id, numbers);
     } else {
       knowsAllWrites = false;
     }
@@ -126,13 +123,6 @@ public final class ChangesDestination implements Destination {
           if (entity.history().getDeletedTo() > 0) {
             plugins.journal().orElseThrow().delete(entity.history());
           }
-          entity
-              .state()
-              .ifPresent(
-                  state -> {
-                    remember(revisions, id, state.getRevision());
-                    plugins.states().orElseThrow().saveUnlessChanged(id, state, checkedState);
-                  });
           return true;
         });
   }
@@ -154,21 +144,8 @@ public final class ChangesDestination implements Destination {
     // The node that copied before this one may still have written, so the rows decide.
     if (store.events(id, number, number).stream().noneMatch(event -> journal.has(id, event))
         && (knowsAllWrites || number > store.describe(id).getDeletedTo())) {
-      throw new RefusedIdException(ofOtherWriter("event", number));
+      throw new RefusedIdException(ofOtherWriter(number));
     }
-  }
-
-  /** Does the same for a durable state. The store does not keep earlier revisions to compare. */
-  public void requireOwnState(String id, long revision) {
-    if (Long.valueOf(revision).equals(revisions.get(id))) {
-      return;
-    }
-    StateRecord ours =
-        store
-            .state(id)
-            .filter(any -> !knowsAllWrites)
-            .orElseThrow(() -> new RefusedIdException(ofOtherWriter("revision", revision)));
-    plugins.states().orElseThrow().check(id, ours);
   }
 
   /** Returns whether the plugins have a durable state of an id. */
@@ -184,15 +161,9 @@ public final class ChangesDestination implements Destination {
         .isPresent();
   }
 
-  /**
-   * Call it when all new rows are checked, and before the next changes are written.
-   *
-   * @param checkedState the offset of the last durable state that was checked
-   */
-  public void forgetWrites(long checkedState) {
-    this.checkedState = checkedState;
+  /** Call it when all new events are checked, and before the next changes are written. */
+  public void forgetWrites() {
     events.clear();
-    revisions.clear();
     knowsAllWrites = true;
   }
 
@@ -201,7 +172,7 @@ public final class ChangesDestination implements Destination {
     knowsAllWrites = false;
   }
 
-  private static String ofOtherWriter(String unit, long number) {
-    return "another writer has stored its %s %d in the database".formatted(unit, number);
+  private static String ofOtherWriter(long number) {
+    return "another writer has stored its event %d in the database".formatted(number);
   }
 }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -221,11 +222,22 @@ public final class PluginDestination implements Destination, AutoCloseable {
 
   @Override
   public Appender appender(OrderedTasks tasks, Refusals refusals, Written written) {
-    return new PluginAppender(
-        tasks,
-        (id, events) ->
-            refusals.unlessRefused(
-                id, () -> written.events().add(call(id, again -> append(id, events, again)))));
+    return journal instanceof TableJournal tables
+        ? new TableAppender(
+            tables.table(),
+            tasks,
+            refusals,
+            written.events(),
+            writer(refusals, written, /* hasFailed= */ true))
+        : new PluginAppender(tasks, writer(refusals, written, /* hasFailed= */ false));
+  }
+
+  private BiConsumer<String, List<EventRecord>> writer(
+      Refusals refusals, Written written, boolean hasFailed) {
+    return (id, events) ->
+        refusals.unlessRefused(
+            id,
+            () -> written.events().add(call(id, again -> append(id, events, hasFailed || again))));
   }
 
   /** A write that has failed may be stored all the same. */

@@ -72,7 +72,7 @@ record TableJournal(
 
   @Override
   public void append(String id, List<EventRecord> events) {
-    table.append(id, events);
+    table.append(events.stream().map(event -> new JdbcEventTable.NewEvent(id, event)).toList());
   }
 
   @Override

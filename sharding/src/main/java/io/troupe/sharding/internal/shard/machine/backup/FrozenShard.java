@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.proto.cut.BaseCut;
 import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
+import io.troupe.sharding.internal.proto.cut.RoundBases;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.rows.EntityKey;
 import io.troupe.sharding.internal.proto.rows.Receipt;
@@ -83,7 +84,16 @@ final class FrozenShard {
   private Optional<Long> offsetAt(BaseCut base) {
     return get(keys.base(base.getGeneration()))
         .filter(stored -> stored.getLong(0) == base.getCut())
-        .map(stored -> stored.getLong(Long.BYTES));
+        .map(stored -> stored.getLong(Long.BYTES))
+        .or(() -> offsetAtRound(base));
+  }
+
+  private Optional<Long> offsetAtRound(BaseCut base) {
+    return get(keys.roundBases()).stream()
+        .flatMap(stored -> Overlay.parse(stored, RoundBases.parser()).getKnownList().stream())
+        .filter(it -> it.getCut() == base.getCut() && it.getGeneration() == base.getGeneration())
+        .map(RoundBases.Base::getPassedOffset)
+        .findAny();
   }
 
   /** Returns the group of streams in which a cursor stands. */

@@ -101,11 +101,12 @@ public final class Holds {
     hold = step;
     overlay.put(keys.hold(), step);
     if (step.getIsBase()) {
-      changes.begin(step.getCut(), counters.passed());
+      changes.begin(step, counters.passed());
     }
     ShardSummary summary =
         ShardSummary.newBuilder()
             .setGeneration(changes.generation())
+            .setRounds(changes.rounds())
             .setPassedOffset(counters.passed())
             .setClockShift(counters.shift())
             .build();

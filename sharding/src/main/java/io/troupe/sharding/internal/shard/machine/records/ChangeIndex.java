@@ -2,6 +2,8 @@ package io.troupe.sharding.internal.shard.machine.records;
 
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.cut.ChangeRecord;
+import io.troupe.sharding.internal.proto.cut.RoundBases;
+import io.troupe.sharding.internal.proto.store.CutStep;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
@@ -17,12 +19,18 @@ import troupe.shaded.protobuf.ByteString;
  * <p>Keys hold only the hash of an id, so an erasure can be listed without it. Not thread-safe.
  */
 public final class ChangeIndex {
-  /** An increment can begin at so many of the last bases. After an older one, a backup is full. */
+  /**
+   * An increment can begin at so many of the last backups. After an older one, a backup is full.
+   */
   public static final int MAX_BASES = 10_000;
+
+  /** A node that wrongly thinks the migration's work its own may take a round in between. */
+  private static final int LAST_ROUNDS = 4;
 
   private final ShardKeys keys;
   private final Overlay overlay;
   private long generation;
+  private RoundBases rounds = RoundBases.getDefaultInstance();
 
   public ChangeIndex(ShardKeys keys, Overlay overlay) {
     this.keys = keys;
@@ -32,6 +40,8 @@ public final class ChangeIndex {
   /** Takes the generation that is stored. */
   public void read() {
     generation = overlay.get(keys.generation()).map(value -> value.getLong(0)).orElse(0L);
+    rounds =
+        overlay.get(keys.roundBases(), RoundBases.parser()).orElse(RoundBases.getDefaultInstance());
   }
 
   /** Returns the current generation; 0 before the first. */
@@ -39,18 +49,44 @@ public final class ChangeIndex {
     return generation;
   }
 
+  /** Returns how many of the generations the rounds of a migration have begun. */
+  public long rounds() {
+    return rounds.getCount();
+  }
+
   /**
-   * Begins the next generation.
+   * Begins the next generation. A migration begins one each second, so its bases are kept apart,
+   * and displace none of a backup.
    *
    * @param passedOffset all later offsets are larger
    */
-  public void begin(long cut, long passedOffset) {
+  public void begin(CutStep hold, long passedOffset) {
     generation++;
     overlay.putLongs(keys.generation(), generation);
-    overlay.putLongs(keys.base(generation), cut, passedOffset);
-    if (generation > MAX_BASES) {
-      overlay.delete(keys.base(generation - MAX_BASES));
+    if (hold.getIsRound()) {
+      addRound(hold, passedOffset);
+      return;
     }
+    overlay.putLongs(keys.base(generation), hold.getCut(), passedOffset);
+    if (generation - rounds() > MAX_BASES) {
+      overlay.firstKey(keys.allBases(), keys.allBases()).ifPresent(overlay::delete);
+    }
+  }
+
+  private void addRound(CutStep hold, long passedOffset) {
+    RoundBases.Builder next = RoundBases.newBuilder().setCount(rounds() + 1);
+    for (RoundBases.Base base : rounds.getKnownList()) {
+      if (base.getCut() == hold.getNeededRound()
+          || generation - base.getGeneration() < LAST_ROUNDS) {
+        next.addKnown(base);
+      }
+    }
+    next.addKnownBuilder()
+        .setCut(hold.getCut())
+        .setGeneration(generation)
+        .setPassedOffset(passedOffset);
+    rounds = next.build();
+    overlay.put(keys.roundBases(), rounds);
   }
 
   /** Events of an id are added or deleted, for the first time in this generation. */

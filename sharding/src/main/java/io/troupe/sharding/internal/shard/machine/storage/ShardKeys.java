@@ -246,9 +246,19 @@ public record ShardKeys(int shard) {
     return of('b', 1).put((byte) 1).array();
   }
 
-  /** The cut that began a generation, and the offset that the shard had passed then. */
+  /** Returns the prefix of the keys of {@link #base}. */
+  public byte[] allBases() {
+    return of('b', 1).put((byte) 2).array();
+  }
+
+  /** The cut of a backup that began a generation, and the offset that the shard had passed then. */
   public byte[] base(long generation) {
     return of('b', 1 + Long.BYTES).put((byte) 2).putLong(generation).array();
+  }
+
+  /** The RoundBases; there are none before the cutover of a migration. */
+  public byte[] roundBases() {
+    return of('b', 1).put((byte) 3).array();
   }
 
   /** A ChangeRecord without its subject, by the hash of an id. */

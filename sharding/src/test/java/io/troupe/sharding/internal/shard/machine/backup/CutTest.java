@@ -31,12 +31,15 @@ import io.troupe.sharding.internal.shard.machine.Commands;
 import io.troupe.sharding.internal.shard.machine.Commands.Writer;
 import io.troupe.sharding.internal.shard.machine.OneShard;
 import io.troupe.sharding.internal.shard.machine.RandomCommands;
+import io.troupe.sharding.internal.shard.machine.records.ChangeIndex;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -336,6 +339,63 @@ class CutTest {
     }
   }
 
+  @Test
+  void the_rounds_of_a_migration_and_the_backups_keep_their_own_bases() throws IOException {
+    BaseCut backup = cut();
+    BaseCut copied = round(0);
+    shard.apply(WRITER.append("a", 1, 1));
+    for (int failed = 0; failed <= ChangeIndex.MAX_BASES; failed++) {
+      round(copied.getCut());
+    }
+    shard.restart();
+    BaseCut next = round(copied.getCut());
+    assertThat(knows(backup, next)).isTrue();
+    assertThat(numbers(since(backup, next))).containsExactly(1L);
+    assertThat(numbers(since(copied, next))).containsExactly(1L);
+
+    BaseCut secondBackup = cut();
+    for (int backups = 2; backups < ChangeIndex.MAX_BASES; backups++) {
+      cut();
+    }
+    assertThat(knows(backup, round(next.getCut()))).isTrue();
+    BaseCut last = cut();
+    assertThat(knows(backup, last)).isFalse();
+    assertThat(knows(secondBackup, last)).isTrue();
+    assertThat(knows(next, last)).isTrue();
+    assertThat(knows(copied, last)).isFalse();
+  }
+
+  @Test
+  void the_bytes_of_a_round_are_those_of_level_7() {
+    BaseCut round = round(5);
+    byte[] key = new ShardKeys(7).roundBases();
+    ByteBuffer stored = shard.content().get(ByteBuffer.wrap(key).position(Integer.BYTES));
+    HexFormat hex = HexFormat.of();
+    assertThat(Path.of("src/test/resources/golden/shard-level-7-round.txt"))
+        .hasContent(
+            "command %s\nkey %s\nvalue %s\nsummary %s"
+                .formatted(
+                    hex.formatHex(holdOfRound(round.getCut(), 5).toByteArray()),
+                    hex.formatHex(key),
+                    hex.formatHex(stored.array()),
+                    hex.formatHex(
+                        page(shard, ReadCut.newBuilder().setCut(round.getCut()))
+                            .getSummary()
+                            .toByteArray())));
+  }
+
+  private boolean knows(BaseCut base, BaseCut cut) {
+    return page(shard, ReadCut.newBuilder().setCut(cut.getCut()).setBase(base))
+        .getSummary()
+        .getHasBase();
+  }
+
+  private static Command holdOfRound(long cut, long needed) {
+    Command.Builder hold = cutStep(HOLD, cut).toBuilder();
+    hold.getCutStepBuilder().setIsRound(true).setNeededRound(needed);
+    return hold.build();
+  }
+
   private static List<Command> erasure(Random random) {
     String id = "id " + random.nextInt(3);
     return List.of(Commands.erase(id), Commands.eraseEntity("type 0", id));
@@ -345,9 +405,16 @@ class CutTest {
     return record.getHistory().getPersistenceId().equals("id 0");
   }
 
+  private BaseCut round(long needed) {
+    return cut(holdOfRound(++lastCut, needed));
+  }
+
   private BaseCut cut() {
-    lastCut++;
-    shard.applyAll(List.of(cutStep(HOLD, lastCut), cutStep(RELEASE, lastCut)));
+    return cut(cutStep(HOLD, ++lastCut));
+  }
+
+  private BaseCut cut(Command hold) {
+    shard.applyAll(List.of(hold, cutStep(RELEASE, lastCut)));
     long generation =
         page(shard, ReadCut.newBuilder().setCut(lastCut)).getSummary().getGeneration();
     return BaseCut.newBuilder().setCut(lastCut).setGeneration(generation).build();

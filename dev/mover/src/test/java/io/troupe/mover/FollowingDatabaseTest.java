@@ -1,0 +1,240 @@
+package io.troupe.mover;
+
+import static io.troupe.mover.ShopNode.done;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.troupe.actors.spi.BackgroundWork;
+import io.troupe.actors.spi.Pace;
+import io.troupe.actors.spi.ReplicaHost;
+import io.troupe.mover.Ledgers.Kind;
+import io.troupe.sharding.AdminResult;
+import io.troupe.sharding.Mend;
+import io.troupe.sharding.Migration;
+import io.troupe.sharding.Migration.Option;
+import io.troupe.sharding.internal.backup.BackupModule;
+import io.troupe.sharding.internal.backup.cut.Cut;
+import io.troupe.sharding.internal.backup.cut.Cuts;
+import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.testkit.multijvm.Waiting;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
+import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.persistence.query.EventEnvelope;
+import org.apache.pekko.persistence.query.Offset;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The database follows the store after a cutover, through failures, mends and load. */
+@Tag("full")
+class FollowingDatabaseTest {
+  private static final String FOREIGN = Kind.STATE.id("foreign");
+  private static final String OWN = Kind.STATE.id("own");
+
+  @RegisterExtension static final DatabaseServer SERVER = new DatabaseServer();
+
+  private final String url = BothStores.newDatabase(SERVER.postgres());
+  @TempDir Path data;
+
+  private ShopNode cutOver() {
+    ShopNode next = ShopNode.onTroupe(url, data);
+    next.start();
+    done(next.cutOver(Option.UNVERIFIED));
+    return next;
+  }
+
+  private ShopNode cutOverWithOneCart() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+    }
+    return cutOver();
+  }
+
+  private long revisionOf(String id) {
+    return Shop.execute(
+        url,
+        "SELECT MAX(\"revision\") FROM \"durable_state\" WHERE \"persistence_id\" = '" + id + "'");
+  }
+
+  private void rename(String table, String to) {
+    Shop.execute(url, "ALTER TABLE \"%s\" RENAME TO \"%s\"".formatted(table, to));
+  }
+
+  /** Returns when a round that has begun after this call has ended. */
+  private static Migration afterRound(ShopNode node) {
+    Instant from = Instant.now().plusMillis(100);
+    Waiting.until(
+        "a round", () -> Instant.now().minus(node.migration().lag().orElseThrow()), from::isBefore);
+    return node.migration();
+  }
+
+  @Test
+  void the_state_of_an_old_node_is_kept_also_if_the_copy_has_failed_meanwhile() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.ledgers().add(FOREIGN, 1);
+      try (ShopNode next = cutOver()) {
+        next.ledgers().add(OWN, 1);
+        Waiting.until("the state is copied", () -> revisionOf(OWN) == 1);
+        rename("durable_state", "away"); // mostly before the next round has checked that row
+        next.ledgers().add(OWN, 2);
+        next.ledgers().add(FOREIGN, 3, 4);
+      }
+      rename("away", "durable_state");
+      old.ledgers().add(FOREIGN, 2);
+    }
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      assertThat(afterRound(next).refused()).containsOnlyKeys(FOREIGN);
+      assertThat(revisionOf(FOREIGN)).isEqualTo(2);
+      assertThat(revisionOf(OWN)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void a_late_write_of_an_earlier_worker_does_not_undo_a_deletion() {
+    String columns =
+        "\"persistence_id\", \"revision\", \"state_payload\", \"state_serial_id\", \"state_timestamp\"";
+    try (ShopNode next = cutOverWithOneCart()) {
+      next.ledgers().add(OWN, 1);
+      afterRound(next);
+      Shop.execute(url, "CREATE TABLE late AS SELECT * FROM \"durable_state\"");
+      next.ledgers().deleteState(OWN);
+      afterRound(next);
+      assertThat(revisionOf(OWN)).isZero();
+    }
+    Shop.execute(
+        url, "INSERT INTO \"durable_state\" (%1$s) SELECT %1$s FROM late".formatted(columns));
+    assertThat(revisionOf(OWN)).isEqualTo(1);
+    try (ShopNode next = ShopNode.onTroupe(url, data)) {
+      assertThat(afterRound(next).refused()).isEmpty();
+      assertThat(revisionOf(OWN)).isZero();
+    }
+  }
+
+  @Test
+  void rounds_wait_for_no_turn_and_commit_many_events_at_once_in_their_order() {
+    try (ShopNode next = cutOverWithOneCart()) {
+      Pace pace = ReplicaHost.get(next.system()).pace();
+      long turns = pace.begun(BackgroundWork.COPIES) + pace.begun(BackgroundWork.BACKUPS);
+      rename("event_journal", "away");
+      IntStream.range(0, 600).forEach(payment -> next.pay("c" + payment % 200, 1));
+      List<String> inOrder =
+          next.ledgers().currentEvents(Shop.TAG, Offset.noOffset()).stream()
+              .map(FollowingDatabaseTest::nameOf)
+              .toList();
+      rename("away", "event_journal");
+
+      assertThat(afterRound(next).refused()).isEmpty();
+      assertThat(pace.begun(BackgroundWork.COPIES) + pace.begun(BackgroundWork.BACKUPS))
+          .isEqualTo(turns);
+      if (SERVER.postgres().isPresent()) {
+        assertThat(Shop.execute(url, "SELECT COUNT(DISTINCT xmin::text) FROM event_journal"))
+            .isEqualTo(3);
+      }
+      try (ShopNode old = ShopNode.onDatabase(url)) {
+        assertThat(old.ledgers().liveEvents(Shop.TAG, Offset.noOffset(), 601))
+            .map(FollowingDatabaseTest::nameOf)
+            .isEqualTo(inOrder);
+      }
+    }
+  }
+
+  @Test
+  void rounds_use_up_no_base_of_a_backup() {
+    try (ShopNode next = cutOverWithOneCart()) {
+      next.pay("anna", 1);
+      afterRound(next);
+      try (Cut cut =
+          LedgerNode.await(BackupModule.backupsOf(next.system()).cuts().thenCompose(Cuts::take))) {
+        ShardSummary shard = LedgerNode.await(cut.summary(0, Optional.empty()));
+        assertThat(shard.getRounds()).isGreaterThan(1).isEqualTo(shard.getGeneration());
+      }
+    }
+  }
+
+  private static String nameOf(EventEnvelope event) {
+    return event.persistenceId() + ":" + event.sequenceNr();
+  }
+
+  @Test
+  void an_event_that_the_table_does_not_take_holds_up_no_other_id() {
+    try (ShopNode next = cutOverWithOneCart()) {
+      Shop.execute(
+          url, "ALTER TABLE \"event_journal\" ADD CHECK (\"persistence_id\" <> 'Cart|odd')");
+      rename("event_journal", "away");
+      Stream.of("anna", "odd", "ben", "odd", "anna").forEach(cart -> next.pay(cart, 1));
+      rename("away", "event_journal");
+
+      assertThat(afterRound(next).refused()).containsOnlyKeys("Cart|odd");
+      assertThat(Shop.execute(url, "SELECT COUNT(*) FROM \"event_tag\"")).isEqualTo(4);
+    }
+  }
+
+  @Test
+  void a_rollback_does_not_wait_for_a_verification() {
+    CompletableFuture<Boolean> isComparing = new CompletableFuture<>();
+    CompletableFuture<Boolean> mayGoOn = new CompletableFuture<>();
+    cutOverWithOneCart().close();
+    try (ShopNode next = ShopNode.switched(url, data, ShopNode.KEY)) {
+      ClusterSharding.get(next.system())
+          .init(
+              Entity.of(
+                  Shop.CART,
+                  context -> {
+                    isComparing.complete(true);
+                    LedgerNode.await(mayGoOn);
+                    return new Shop.Cart(context.getEntityId());
+                  }));
+      CompletionStage<AdminResult<Migration>> verification =
+          next.admin().verifyMigration(progress -> {});
+      try {
+        LedgerNode.await(isComparing);
+        assertThat(done(next.rollBack()).phase()).isEqualTo(Migration.Phase.ROLLED_BACK);
+        assertThat(LedgerNode.await(verification).toString())
+            .contains("another step has followed it");
+      } finally {
+        mayGoOn.complete(true);
+      }
+    }
+  }
+
+  @Test
+  void mends_and_their_undoing_reach_the_database() {
+    List<String> carts = List.of("before", "after", "undone", "dropped");
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      IntStream.range(0, 12).forEach(payment -> old.pay("before", 1));
+    }
+    try (ShopNode next = cutOver()) {
+      IntStream.range(0, 7)
+          .forEach(payment -> carts.subList(1, 3).forEach(cart -> next.pay(cart, 1)));
+      // The adapter makes cents of these only in a replay, so their snapshot is wrong.
+      IntStream.range(0, 7).forEach(payment -> next.payEuros("dropped", 1));
+      afterRound(next);
+      mend(next, Mend.toEvent("Cart", 3), "before", "after", "undone");
+      mend(next, Mend.dropSnapshots("Cart", Instant.EPOCH), "dropped");
+      afterRound(next);
+      mend(next, Mend.undo("Cart"), "undone");
+      next.pay("after", 100);
+
+      assertThat(next.verify().isVerified()).isTrue();
+      assertThat(done(next.rollBack()).refused()).isEmpty();
+    }
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      assertThat(carts).map(old::cents).containsExactly(3L, 103L, 7L, 700L);
+    }
+  }
+
+  private static void mend(ShopNode node, Mend mend, String... carts) {
+    Mend.Plan plan = done(node.admin().planMend(mend, List.of(carts), progress -> {}));
+    assertThat(done(node.admin().mend(mend, plan.versions(), progress -> {})).mended())
+        .as("%s", plan)
+        .containsExactlyInAnyOrder(carts);
+  }
+}

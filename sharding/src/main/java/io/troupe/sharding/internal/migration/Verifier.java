@@ -1,0 +1,100 @@
+package io.troupe.sharding.internal.migration;
+
+import io.troupe.sharding.CopySource;
+import io.troupe.sharding.Rehearsal;
+import io.troupe.sharding.internal.admin.job.Job;
+import io.troupe.sharding.internal.entity.Regions;
+import io.troupe.sharding.internal.mover.rehearsal.RehearsalPlan;
+import io.troupe.sharding.internal.mover.rehearsal.RehearsalRun;
+import io.troupe.sharding.internal.pekko.StoreContract;
+import io.troupe.sharding.internal.proto.migration.MigrationVerification;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+
+/**
+ * Compares the database with the store, by the behaviors that the application has registered on
+ * this node. An application may register a type at any time, so a result names the types that it
+ * lacked.
+ */
+record Verifier(ActorSystem<?> system) {
+  private static final int MAX_FINDINGS = 100;
+
+  /** Blocks, perhaps for hours. */
+  MigrationVerification run(CopySource database, Job job, boolean databaseFollows)
+      throws IOException {
+    Set<String> registered =
+        Set.copyOf(Regions.ifStarted(system).map(Regions::typeNames).orElse(Set.of()));
+    RehearsalRun run =
+        new RehearsalRun(system, RehearsalPlan.ofAll(database, behaviors()), job, databaseFollows);
+    MigrationVerification.Builder found = verificationOf(run.run());
+    SortedMap<String, Long> unknown = new TreeMap<>(run.sameWithoutBehavior());
+    unknown.keySet().removeAll(registered);
+    found.addAllUnknownTypes(unknown.keySet());
+    if (registered.isEmpty()) {
+      unknown.forEach((type, count) -> countAsFailed(type, count, found));
+    } else if (!unknown.isEmpty()) {
+      found.addWarnings(
+          "The application has not called init for these types on the node that verifies, so no behavior has recovered their ids: "
+              + String.join(", ", unknown.keySet()));
+    }
+    return found.build();
+  }
+
+  /**
+   * Ids of entities on a node without any entity type say that the application has yet to start.
+   */
+  private static void countAsFailed(String type, long count, MigrationVerification.Builder found) {
+    found.setSame(found.getSame() - count).setFailed(found.getFailed() + count);
+    if (found.getFindingsCount() < MAX_FINDINGS) {
+      found.putFindings(
+          type + "|",
+          "these ids are stored alike, but the node that verifies has no entity type: verify again when the application has called init. If it has no sharded entities, cut over with --unverified");
+    }
+  }
+
+  /** Returns whether the node has got a behavior that a verification has lacked. */
+  boolean isOutdated(MigrationVerification found) {
+    return found.getUnknownTypesCount() > 0
+        && !Collections.disjoint(found.getUnknownTypesList(), behaviors().keySet());
+  }
+
+  private Map<String, Function<String, Behavior<?>>> behaviors() {
+    Map<String, Function<String, Behavior<?>>> behaviors = new HashMap<>();
+    Regions.ifStarted(system)
+        .filter(any -> StoreContract.DURABLE_EFFECTS.fits(system.classicSystem()))
+        .ifPresent(
+            regions ->
+                regions
+                    .typeNames()
+                    .forEach(
+                        type ->
+                            regions.behaviorsOf(type).ifPresent(it -> behaviors.put(type, it))));
+    return behaviors;
+  }
+
+  /** An id that is behind is written to just now, and so is no finding. */
+  private static MigrationVerification.Builder verificationOf(Rehearsal.Result result) {
+    MigrationVerification.Builder found =
+        MigrationVerification.newBuilder()
+            .setSame(result.same())
+            .setDifferent(result.different())
+            .setBehind(result.behind())
+            .setFailed(result.failed())
+            .addAllWarnings(result.warnings().stream().map(OldDatabase::withUsersIds).toList());
+    result.findings().entrySet().stream()
+        .filter(finding -> !RehearsalRun.saysBehind(finding.getValue()))
+        .limit(MAX_FINDINGS)
+        .forEach(
+            finding ->
+                found.putFindings(finding.getKey(), OldDatabase.withUsersIds(finding.getValue())));
+    return found;
+  }
+}
