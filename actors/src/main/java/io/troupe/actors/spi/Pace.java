@@ -24,8 +24,9 @@ import scala.concurrent.ExecutionContextExecutor;
  * Gives the {@link BackgroundWork} of one node its turns, so that callers come first.
  *
  * <ul>
- *   <li>Without callers, enough steps run at a time to use all cores.
- *   <li>Beside callers, there is one turn for two cores, and it is used for a third of the time.
+ *   <li>While callers do not wait, enough steps run at a time to use all cores.
+ *   <li>The longer they wait, the fewer steps run: see {@link CallerWaits}. At the least, there is
+ *       one turn for two cores, and it is used for a third of the time.
  *   <li>Callers also make work, such as events for a projection. So a step begins at the latest
  *       after {@value #CALLS_FOR_TURN} calls, and the work keeps up on a node that is never idle.
  *   <li>The kind that has had the least time goes next.
@@ -43,11 +44,8 @@ public final class Pace {
 
   private static final int IDLE_TURNS_OF_CORE = 8;
 
-  /** Beside callers, a step and the pause after it take so many times as long as the step. */
+  /** At the least speed, a step and the pause after it take so many times as long as the step. */
   private static final int STRETCH = 3;
-
-  /** A node is idle when it has had no call for so long. */
-  private static final long QUIET_NANOS = Duration.ofMillis(200).toNanos();
 
   private static final long SLOW_NANOS = Duration.ofMillis(50).toNanos();
 
@@ -82,6 +80,7 @@ public final class Pace {
   private final LongSupplier clock;
   private final BiConsumer<Duration, Runnable> scheduler;
   private final Executor executor;
+  private final CallerWaits waits;
   private final AtomicLong calls = new AtomicLong();
   private final Map<BackgroundWork, Line> lines = new EnumMap<>(BackgroundWork.class);
 
@@ -89,9 +88,7 @@ public final class Pace {
   private final Set<Step> running = new LinkedHashSet<>();
 
   private int runningParts;
-  private long seenCalls;
   private long callsAtLastStep;
-  private long idleFromNanos;
   private long pauseUntilNanos;
 
   /** The used time of the kind that went last. A kind saves no time while it has no work. */
@@ -103,22 +100,44 @@ public final class Pace {
 
   /**
    * @param clock monotonic, in nanoseconds
-   * @param executor begins the steps that had to wait
+   * @param executor begins the steps that had to wait, and runs the work of callers
    */
   public Pace(
       int cores, LongSupplier clock, BiConsumer<Duration, Runnable> scheduler, Executor executor) {
+    this(cores, clock, scheduler, executor, List.of(executor));
+  }
+
+  private Pace(
+      int cores,
+      LongSupplier clock,
+      BiConsumer<Duration, Runnable> scheduler,
+      Executor executor,
+      List<Executor> ofCallers) {
     this.busyParts = Math.max(1, cores / 2) * PARTS_OF_TURN;
     this.idleParts = cores * IDLE_TURNS_OF_CORE * PARTS_OF_TURN;
     this.clock = clock;
     this.scheduler = scheduler;
     this.executor = executor;
-    this.idleFromNanos = clock.getAsLong();
-    this.pauseUntilNanos = idleFromNanos - SAVED_NANOS;
+    this.waits = new CallerWaits(clock, ofCallers);
+    this.pauseUntilNanos = clock.getAsLong() - SAVED_NANOS;
   }
 
   /** Returns the pace of a node. Steps that wait when the node stops may never begin. */
   public static Pace of(
       Surroundings surroundings, Scheduler scheduler, ExecutionContextExecutor executor) {
+    return of(surroundings, scheduler, executor, List.of(executor));
+  }
+
+  /**
+   * Does the same for a node whose calls pass several executors.
+   *
+   * @param ofCallers the pace follows how long a task waits for each of these in turn
+   */
+  public static Pace of(
+      Surroundings surroundings,
+      Scheduler scheduler,
+      ExecutionContextExecutor executor,
+      List<Executor> ofCallers) {
     return new Pace(
         surroundings.cores(),
         surroundings::nanoTime,
@@ -129,11 +148,13 @@ public final class Pace {
             // Nothing is left that a step could work on.
           }
         },
-        executor);
+        executor,
+        ofCallers);
   }
 
   /** Notes a request for which a caller waits. */
   public void noteCall() {
+    waits.noteCall();
     if (calls.incrementAndGet() % CALLS_FOR_TURN == 0 && hasWaiting) {
       executor.execute(this::advance);
     }
@@ -232,26 +253,26 @@ public final class Pace {
     long tookNanos = Math.min(now - step.beganNanos, SLOW_NANOS);
     runningParts -= step.parts;
     step.line.usedNanos += tookNanos * step.parts / PARTS_OF_TURN;
-    if (hasCallers(now)) {
+    if (tookNanos == SLOW_NANOS) {
+      waits.noteSlowStep(step.beganNanos, now);
+    }
+    int speed = speed(now);
+    if (speed < STRETCH * busyParts) {
       long owedNanos = Math.max(pauseUntilNanos - now, step.beganNanos - now - SAVED_NANOS);
-      owedNanos += STRETCH * tookNanos * step.parts / busyParts;
+      owedNanos += STRETCH * tookNanos * step.parts / speed;
       pauseUntilNanos = now + Math.min(owedNanos, (STRETCH - 1) * SLOW_NANOS);
     }
   }
 
-  /** A call reads no clock, so it counts from the moment at which it is seen here. */
-  private boolean hasCallers(long now) {
-    long count = calls.get();
-    if (count != seenCalls) {
-      seenCalls = count;
-      idleFromNanos = now + QUIET_NANOS;
-    }
-    return now - idleFromNanos < 0;
+  /** Returns the parts of turns that may be in use on average, times {@link #STRETCH}. */
+  private int speed(long now) {
+    return Math.max(busyParts, (STRETCH * idleParts) >> waits.halvings(now));
   }
 
   /** Gives out the turns that are free. Their steps must begin outside the lock. */
   private synchronized List<Step> takeReady() {
     long now = clock.getAsLong();
+    waits.noteWork(now);
     while (!running.isEmpty() && untilSlow(now) <= 0) {
       endTurn(running.iterator().next());
     }
@@ -262,7 +283,7 @@ public final class Pace {
       step.beganNanos = now;
       running.add(step);
       runningParts += step.parts;
-      callsAtLastStep = seenCalls;
+      callsAtLastStep = calls.get();
       floorNanos = next.usedNanos;
       next.usedNanos += LEAST_NANOS;
       next.begun++;
@@ -290,11 +311,10 @@ public final class Pace {
   }
 
   private boolean hasRoom(long now) {
-    boolean givesWay =
-        hasCallers(now) && seenCalls / CALLS_FOR_TURN == callsAtLastStep / CALLS_FOR_TURN;
-    return givesWay
-        ? runningParts < busyParts && pauseUntilNanos - now <= 0
-        : runningParts < idleParts;
+    if (calls.get() / CALLS_FOR_TURN != callsAtLastStep / CALLS_FOR_TURN) {
+      return runningParts < idleParts;
+    }
+    return runningParts < Math.max(busyParts, speed(now) / STRETCH) && pauseUntilNanos - now <= 0;
   }
 
   private void wakeWithin(long nanos, long now) {

@@ -41,6 +41,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
@@ -55,6 +56,7 @@ import org.apache.pekko.actor.typed.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import scala.concurrent.ExecutionContextExecutor;
 
 /**
  * Troupe in one ActorSystem, behind {@link io.troupe.actors.Troupe}: checks the settings, starts
@@ -106,8 +108,13 @@ public final class Node implements ReplicaHost, Extension {
     this.requests = new ByteBudget(settings.budget().requestBytes());
     this.groupSettings = new GroupSettingsReader(settings);
     this.scheduler = RealTime.schedulerOf(system);
-    this.pace =
-        Pace.of(surroundings, scheduler, system.dispatchers().lookup(TroupeDispatcher.SELECTOR));
+    ExecutionContextExecutor consensus = system.dispatchers().lookup(TroupeDispatcher.SELECTOR);
+    List<Executor> ofCallers =
+        List.of(
+            system.executionContext(),
+            consensus,
+            system.dispatchers().lookup(TroupeDispatcher.DISK_MACHINES));
+    this.pace = Pace.of(surroundings, scheduler, consensus, ofCallers);
     this.actors = new GroupActors(settings, surroundings, scheduler);
     this.groups = new LocalGroups(actors, surroundings, requests, pending);
     this.direct = others.isPresent() ? null : settings.direct().orElse(null);

@@ -99,7 +99,7 @@ class LongQueriesTest extends StoreSteps {
   private void takeAllTurns() {
     world.tell("a", "call");
     Pace pace = ReplicaHost.get(world.system(0)).pace();
-    for (int turn = 0; turn < 20; turn++) {
+    for (int turn = 0; turn < 1_000; turn++) {
       pace.turn(BackgroundWork.QUERIES); // each is used for as long as it may be
     }
   }

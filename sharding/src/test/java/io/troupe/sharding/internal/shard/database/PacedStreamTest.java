@@ -31,7 +31,10 @@ class PacedStreamTest {
 
   @Test
   void the_turn_of_a_receiver_lasts_while_it_installs_its_piece() throws IOException {
-    pace.noteCall();
+    // Of the 16 turns of an idle node, one is left.
+    for (int taken = 0; taken < 15; taken++) {
+      pace.turn(QUERIES);
+    }
     CompletionStage<Runnable> next;
 
     try (InputStream in = PacedStream.toInstall(new ByteArrayInputStream(new byte[] {7}), pace)) {
