@@ -4,9 +4,11 @@ import io.troupe.bench.driver.Benchmark;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.Release;
 import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.driver.Sample;
 import io.troupe.bench.driver.Table;
+import io.troupe.bench.events.ReadContest;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,7 +21,8 @@ import picocli.CommandLine.Option;
 /** Measures what a replica pays for an event on each engine, while its state grows. */
 @Command(
     name = "engines",
-    description = "CPU that a replica takes to apply an event, on RocksDB and on native LevelDB.")
+    description =
+        "CPU that a replica takes to apply or to read an event, on RocksDB and on native LevelDB.")
 public final class EnginesBenchmark extends Benchmark {
   /** The values of {@code troupe.sharding.state.engine}. */
   public static final List<String> ENGINES = List.of("rocksdb", "leveldb");
@@ -33,8 +36,26 @@ public final class EnginesBenchmark extends Benchmark {
   @Option(names = "--steps", description = "The engines take so many turns to that size.")
   private int steps = 5;
 
-  @Option(names = "--rounds", description = "Each begins with empty databases; medians count.")
+  @Option(
+      names = "--rounds",
+      description = "Medians count. Without --reads, each begins with empty databases.")
   private int rounds = 3;
+
+  @Option(
+      names = "--reads",
+      description = "Measure replays and the build of a view instead, beside a scan of PostgreSQL.")
+  private boolean isReads;
+
+  @Option(
+      names = "--events-in-write",
+      description = "With --reads: 1, 2, 5 or all 10 of an entity's events are written together.")
+  private int eventsInWrite = 10;
+
+  @Option(
+      names = "--builds",
+      split = ",",
+      description = "With --reads: troupe, or directories whose classes replace its classes.")
+  private List<String> builds = List.of(Release.PRESENT);
 
   /** A step of an engine, which is given by its place in {@code --engines}. */
   private record Key(int engine, int step) {}
@@ -47,9 +68,26 @@ public final class EnginesBenchmark extends Benchmark {
     require(gigabytes > 0, "--gigabytes", gigabytes, "must be above 0");
     requireAtLeast(1, "--steps", List.of(steps));
     requireAtLeast(1, "--rounds", List.of(rounds));
+    require(
+        eventsInWrite > 0 && 10 % eventsInWrite == 0,
+        "--events-in-write",
+        eventsInWrite,
+        "must be 1, 2, 5 or 10");
+    for (String build : builds) {
+      require(
+          build.equals(Release.PRESENT) || Release.isOtherBuild(build),
+          "--builds",
+          build,
+          "is not troupe, and no path of a directory");
+    }
     ForkedJvm.Options forks =
         new ForkedJvm.Options(List.of("-Xmx512m", "-XX:+UseG1GC"), scratch(), Optional.empty());
     try {
+      if (isReads) {
+        System.out.print(
+            new ReadContest(forks, gigabytes, eventsInWrite).run(engines, builds, rounds));
+        return true;
+      }
       for (int round = 0; round < rounds; round++) {
         fill(forks, round);
       }

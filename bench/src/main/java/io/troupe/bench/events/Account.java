@@ -97,7 +97,16 @@ final class Account extends EventSourcedBehavior<Account.Command, Account.Posted
   }
 
   static String tagOf(PersistenceId id) {
-    return Past.tagOf(id.entityId()).orElseGet(() -> "accounts-" + hashOf(id) % TAGS);
+    return Past.tagOf(id.entityId()).orElseGet(() -> tag(hashOf(id) % TAGS));
+  }
+
+  /** Returns the tags of all entities but those of the {@link Past}. */
+  static List<String> allTags() {
+    return IntStream.range(0, TAGS).mapToObj(Account::tag).toList();
+  }
+
+  private static String tag(int number) {
+    return "accounts-" + number;
   }
 
   private static String randomText(int bytes) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The nodes of a {@link Deployment} that run in this JVM: one of them, or all with their database.
  */
 final class Application implements AutoCloseable {
-  private static final String SYSTEM = "accounts";
+  static final String SYSTEM = "accounts";
 
   /** Entities whose ids begin with this take no snapshots. */
   static final String WITHOUT_SNAPSHOTS = "plain";

@@ -26,6 +26,27 @@ final class History {
 
   private static final String WRITER = UUID.randomUUID().toString();
 
+  /**
+   * Entities with ten events of 1 KB each. They take turns, with one write each.
+   *
+   * @param eventsInWrite a divisor of ten
+   */
+  record Shape(int entities, int eventsInWrite) {
+    static final int EVENTS_EACH = 10;
+    static final int EVENT_BYTES = 1_000;
+    static final int TEXT_LENGTH = EVENT_BYTES - Account.eventBytes(0);
+
+    static Shape of(double gigabytes, int eventsInWrite) {
+      return new Shape(
+          (int) Math.max(1, Math.round(gigabytes * 1e9 / EVENT_BYTES / EVENTS_EACH)),
+          eventsInWrite);
+    }
+
+    long events() {
+      return (long) entities * EVENTS_EACH;
+    }
+  }
+
   private final Shards shards;
   private final NodeRun run;
   private final EventCodec codec;
@@ -47,14 +68,19 @@ final class History {
   }
 
   CompletionStage<?> add(int number, int events, int textLength) {
+    return add(number, 0, events, textLength);
+  }
+
+  CompletionStage<?> add(int number, int after, int events, int textLength) {
     PersistenceId id = PersistenceId.of(Account.TYPE.name(), entityId(number));
     Set<String> tags = Set.of(Account.tagOf(id));
     Append.Builder append =
         Append.newBuilder()
             .setPersistenceId(id.id())
             .setWriter(WRITER)
+            .setAfter(after)
             .setClock(run.currentMicros());
-    for (int next = 1; next <= events; next++) {
+    for (int next = after + 1; next <= after + events; next++) {
       Tagged event = new Tagged(Posted.random(next, textLength), tags);
       append.addEvents(
           codec.encode(
