@@ -90,6 +90,10 @@ final class CallerWaits {
     owe(WEIGHT * (now - probeBeganNanos), now);
   }
 
+  boolean hasCallers(long now) {
+    return now - sampledNanos < RECENT_NANOS;
+  }
+
   synchronized void noteWork(long now) {
     workedNanos = now;
   }
@@ -99,7 +103,7 @@ final class CallerWaits {
    * and which callers need too. Steps that were slow together count once.
    */
   synchronized void noteSlowStep(long beganNanos, long now) {
-    if (now - sampledNanos < RECENT_NANOS && beganNanos - slowStepNanos >= 0) {
+    if (hasCallers(now) && beganNanos - slowStepNanos >= 0) {
       slowStepNanos = now;
       owe(HALVING_NANOS, now);
     }

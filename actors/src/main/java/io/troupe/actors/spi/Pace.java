@@ -61,6 +61,7 @@ public final class Pace {
     private final Queue<Step> waiting = new ArrayDeque<>();
     private long usedNanos;
     private long begun;
+    private int running;
   }
 
   private static final class Step {
@@ -68,6 +69,7 @@ public final class Pace {
     private final int parts;
     private final CompletableFuture<Boolean> turn = new CompletableFuture<>();
     private long beganNanos;
+    private int mostBesideCallers = Integer.MAX_VALUE;
 
     private Step(Line line, int parts) {
       this.parts = parts;
@@ -201,6 +203,21 @@ public final class Pace {
     return turnOf(new Step(lineOf(kind), PARTS_OF_TURN));
   }
 
+  /**
+   * Does the same for steps that use up something which callers need, such as permits.
+   *
+   * @param mostBesideCallers while the node has callers, the step waits until fewer steps of its
+   *     kind have a turn, or until calls have earned a turn. Positive
+   */
+  public CompletionStage<Runnable> turn(BackgroundWork kind, int mostBesideCallers) {
+    if (mostBesideCallers < 1) {
+      throw new IllegalArgumentException("allow at least one step, not " + mostBesideCallers);
+    }
+    Step own = new Step(lineOf(kind), PARTS_OF_TURN);
+    own.mostBesideCallers = mostBesideCallers;
+    return turnOf(own);
+  }
+
   /** Does the same for a {@linkplain #runSmall small} step. */
   public CompletionStage<Runnable> smallTurn(BackgroundWork kind) {
     return turnOf(new Step(lineOf(kind), 1));
@@ -252,6 +269,7 @@ public final class Pace {
     long now = clock.getAsLong();
     long tookNanos = Math.min(now - step.beganNanos, SLOW_NANOS);
     runningParts -= step.parts;
+    step.line.running--;
     step.line.usedNanos += tookNanos * step.parts / PARTS_OF_TURN;
     if (tookNanos == SLOW_NANOS) {
       waits.noteSlowStep(step.beganNanos, now);
@@ -277,8 +295,7 @@ public final class Pace {
       endTurn(running.iterator().next());
     }
     List<Step> ready = new ArrayList<>();
-    Line next = nextLine();
-    for (; next != null && hasRoom(now); next = nextLine()) {
+    for (Line next = nextLine(now); next != null && hasRoom(now); next = nextLine(now)) {
       Step step = next.waiting.remove();
       step.beganNanos = now;
       running.add(step);
@@ -287,9 +304,10 @@ public final class Pace {
       floorNanos = next.usedNanos;
       next.usedNanos += LEAST_NANOS;
       next.begun++;
+      next.running++;
       ready.add(step);
     }
-    hasWaiting = next != null;
+    hasWaiting = lines.values().stream().anyMatch(line -> !line.waiting.isEmpty());
     if (hasWaiting) {
       wakeWithin(pauseUntilNanos - now > 0 ? pauseUntilNanos - now : untilSlow(now), now);
     }
@@ -300,18 +318,25 @@ public final class Pace {
     return running.iterator().next().beganNanos + SLOW_NANOS - now;
   }
 
-  private @Nullable Line nextLine() {
+  private @Nullable Line nextLine(long now) {
+    boolean isLimited = waits.hasCallers(now) && !haveCallsEarnedTurn();
     Line next = null;
     for (Line line : lines.values()) {
-      if (!line.waiting.isEmpty() && (next == null || line.usedNanos < next.usedNanos)) {
+      Step first = line.waiting.peek();
+      boolean mayBegin = first != null && !(isLimited && line.running >= first.mostBesideCallers);
+      if (mayBegin && (next == null || line.usedNanos < next.usedNanos)) {
         next = line;
       }
     }
     return next;
   }
 
+  private boolean haveCallsEarnedTurn() {
+    return calls.get() / CALLS_FOR_TURN != callsAtLastStep / CALLS_FOR_TURN;
+  }
+
   private boolean hasRoom(long now) {
-    if (calls.get() / CALLS_FOR_TURN != callsAtLastStep / CALLS_FOR_TURN) {
+    if (haveCallsEarnedTurn()) {
       return runningParts < idleParts;
     }
     return runningParts < Math.max(busyParts, speed(now) / STRETCH) && pauseUntilNanos - now <= 0;

@@ -119,6 +119,22 @@ class PaceTest {
   }
 
   @Test
+  void a_limit_of_turns_holds_only_for_its_kind_and_beside_callers() {
+    pace.noteCall();
+    for (int step = 0; step < 100; step++) {
+      pace.turn(BACKUPS, 2);
+    }
+
+    assertThat(pace.begun(BACKUPS)).isEqualTo(2);
+    assertThat(pace.turn(QUERIES)).isCompleted();
+
+    work(VIEWS, 1, ofMillis(1));
+    pass(ofSeconds(4));
+
+    assertThat(pace.waiting(BACKUPS)).isZero();
+  }
+
+  @Test
   void calls_without_background_work_start_no_task() {
     pace.noteCall();
 

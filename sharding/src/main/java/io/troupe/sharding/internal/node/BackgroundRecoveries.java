@@ -27,6 +27,9 @@ public final class BackgroundRecoveries {
 
   private static final int MAX_BATCH = 32;
 
+  /** A turn has up to twelve deliveries, and beside callers, turns may take half of the permits. */
+  private static final int PERMITS_FOR_DELIVERY_TURN = 24;
+
   /** An entity that was started without a message. */
   public interface Start {
     /** Completes when the actor has asked for a permit, if it is persistent. */
@@ -40,6 +43,7 @@ public final class BackgroundRecoveries {
   private final RecoveryPermits permits;
   private final Steps steps;
   private final int batchSize;
+  private final int deliveryTurns;
 
   /** One batch at most of each host. */
   private final Queue<Runnable> waiting = new ArrayDeque<>();
@@ -55,6 +59,7 @@ public final class BackgroundRecoveries {
     this.permits = permits;
     this.steps = steps;
     this.batchSize = Math.max(1, Math.min(MAX_BATCH, permits.count() / 4));
+    this.deliveryTurns = Math.max(1, permits.count() / PERMITS_FOR_DELIVERY_TURN);
     this.room = Math.max(1, permits.count() / 4 * 3);
   }
 
@@ -62,7 +67,7 @@ public final class BackgroundRecoveries {
   public CompletionStage<Runnable> turnOfDeliveries() {
     return permits
         .whenQueueIsServed(DELIVERY_PATIENCE)
-        .thenCompose(served -> pace.turn(BackgroundWork.DELIVERIES));
+        .thenCompose(served -> pace.turn(BackgroundWork.DELIVERIES, deliveryTurns));
   }
 
   /**
