@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,6 +80,27 @@ public abstract class StateDatabaseContract {
       assertThat(numbers(database)).containsExactly(1L, 3L);
       assertThat(database.get(key(3)).map(ByteBuffer::getLong)).contains(30L);
       assertThat(database.get(key(2))).isEqualTo(Optional.empty());
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("engines")
+  void many_keys_are_read_together_until_the_visitor_has_enough(TestedEngine engine)
+      throws IOException {
+    try (StateDatabase database = open(engine)) {
+      Changes even = new Changes();
+      LongStream.range(0, 50).forEach(half -> even.put(key(2 * half), bytes(2 * half)));
+      database.write(even.delete(key(4)));
+      List<Long> found = new ArrayList<>();
+
+      database.getAll(
+          LongStream.range(0, 100).mapToObj(StateDatabaseContract::key).toList(),
+          (key, value) -> {
+            assertThat(key).isEqualTo(key(value.getLong(0)));
+            return found.add(value.getLong(0)) && value.getLong(0) < 80;
+          });
+
+      assertThat(found).hasSize(40).isSorted().startsWith(0L, 2L, 6L).endsWith(80L);
     }
   }
 

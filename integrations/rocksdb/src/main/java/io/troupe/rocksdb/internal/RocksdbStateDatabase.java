@@ -34,6 +34,9 @@ final class RocksdbStateDatabase implements StateDatabase {
   private static final Logger LOG = LoggerFactory.getLogger(RocksdbStateDatabase.class);
   private static final ReadOptions NEWEST = new ReadOptions();
 
+  /** As many as RocksDB looks up together. More would only take more memory. */
+  private static final int KEYS_AT_ONCE = 32;
+
   private final Handle handle;
   private final Runnable onClose;
   private final Writes writes;
@@ -115,6 +118,25 @@ final class RocksdbStateDatabase implements StateDatabase {
     return handle
         .call(db -> Optional.ofNullable(db.get(key)))
         .map(value -> CheckedValue.openIn(handle.files(), key, value));
+  }
+
+  @Override
+  public void getAll(List<byte[]> keys, Visitor visitor) {
+    for (int from = 0; from < keys.size(); from += KEYS_AT_ONCE) {
+      List<byte[]> some = keys.subList(from, Math.min(keys.size(), from + KEYS_AT_ONCE));
+      List<byte[]> values = handle.call(db -> db.multiGetAsList(NEWEST, some));
+      for (int i = 0; i < some.size(); i++) {
+        byte[] key = some.get(i);
+        // Not every release of RocksDB tells a failure from a missing key here.
+        Optional<ByteBuffer> value =
+            values.get(i) == null
+                ? get(key)
+                : Optional.of(CheckedValue.openIn(handle.files(), key, values.get(i)));
+        if (value.isPresent() && !visitor.visit(key, value.get())) {
+          return;
+        }
+      }
+    }
   }
 
   @Override

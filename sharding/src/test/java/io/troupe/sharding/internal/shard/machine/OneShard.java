@@ -98,7 +98,7 @@ public final class OneShard implements AutoCloseable {
           } else if (method.getName().equals("compact")) {
             compactions.increment();
             return null; // as if the node were stopped before it begins
-          } else if (method.getName().equals("scan")) {
+          } else if (method.getName().equals("scan") || method.getName().equals("getAll")) {
             StateDatabase.Visitor visitor = (StateDatabase.Visitor) arguments[arguments.length - 1];
             arguments[arguments.length - 1] =
                 (StateDatabase.Visitor)
@@ -109,6 +109,8 @@ public final class OneShard implements AutoCloseable {
           }
           if (method.getName().equals("get") || method.getName().equals("scan")) {
             reads.increment();
+          } else if (method.getName().equals("getAll")) {
+            reads.add(((List<?>) arguments[0]).size());
           }
           Object result;
           try {

@@ -92,6 +92,17 @@ public final class PageBuilder {
     return fits;
   }
 
+  /**
+   * Returns how many items to read next: those that fit if they are like the earlier ones, and one
+   * more.
+   */
+  int likelyItems() {
+    int count = page.getItemsCount();
+    return count == 0
+        ? 1
+        : 1 + Math.min(maxItems - count, Math.max(0, maxBytes() - bytes) / (bytes / count));
+  }
+
   private int maxBytes() {
     return page.getItemsCount() == 0
         ? MAX_BYTES

@@ -196,7 +196,7 @@ public final class ShardReader {
             ? keys.ofType(query.getSlices().getEntityType())
             : keys.tagged(query.getTag());
     writeChanges(index);
-    return new EventsByOffset(keys, database, events, streams.slices(), query, page)
+    return new EventsByOffset(keys, database, overlay, events, streams.slices(), query, page)
         .read(offsetIndex, index, counters.passed());
   }
 

@@ -62,6 +62,11 @@ public final class ShardStorage implements StateDatabase {
   }
 
   @Override
+  public void getAll(List<byte[]> keys, Visitor visitor) {
+    database.getAll(keys, (key, stored) -> visitor.visit(key, largeValues.resolve(key, stored)));
+  }
+
+  @Override
   public void scan(byte[] from, Visitor visitor) {
     scan(from, shardPrefix, visitor);
   }
