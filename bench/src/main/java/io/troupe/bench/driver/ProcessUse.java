@@ -17,6 +17,12 @@ public record ProcessUse(double cpuSeconds, double compilerSeconds, long written
   public static final ProcessUse NONE = new ProcessUse(0, 0, 0);
 
   private static final String WRITTEN = "write_bytes: ";
+  private static final double TICKS_PER_SECOND = 100;
+
+  /** Where the user's time and then the kernel's stand, behind the name of a process. */
+  private static final int OWN_TICKS = 12;
+
+  private static final int TICKS_OF_ENDED_CHILDREN = 14;
 
   public static ProcessUse of(long pid) throws IOException {
     Duration cpu = ProcessHandle.of(pid).flatMap(it -> it.info().totalCpuDuration()).orElseThrow();
@@ -31,6 +37,21 @@ public record ProcessUse(double cpuSeconds, double compilerSeconds, long written
             .mapToLong(line -> Long.parseLong(line.substring(WRITTEN.length())))
             .sum();
     return new ProcessUse((cpu.toNanos() - compilers) / 1e9, compilers / 1e9, written);
+  }
+
+  /** Returns the CPU of all processes that stem from this JVM, also of those that have ended. */
+  public static double cpuSecondsOfChildren() throws IOException {
+    long ticks = ticksOf(ProcessHandle.current(), TICKS_OF_ENDED_CHILDREN);
+    for (ProcessHandle child : ProcessHandle.current().descendants().toList()) {
+      ticks += ticksOf(child, OWN_TICKS) + ticksOf(child, TICKS_OF_ENDED_CHILDREN);
+    }
+    return ticks / TICKS_PER_SECOND;
+  }
+
+  private static long ticksOf(ProcessHandle process, int place) throws IOException {
+    String line = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
+    String[] fields = line.substring(line.lastIndexOf(')')).split(" ", -1);
+    return Long.parseLong(fields[place]) + Long.parseLong(fields[place + 1]);
   }
 
   public ProcessUse plus(ProcessUse other) {

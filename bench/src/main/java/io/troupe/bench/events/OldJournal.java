@@ -13,27 +13,37 @@ final class OldJournal {
 
   private static final String SCHEMA = "/schema/postgres/postgres-create-schema.sql";
   private static final int JACKSON_JSON = 31;
+  private static final int USUAL_NOTE_LENGTH = 64;
+  private static final int OTHER_FIELDS_BYTES = 45;
 
   /** About 100 bytes as JSON. It names its own place, so that it can be checked. */
   public record Booked(int entity, long number, String note) {}
 
   private final Postgres database;
   private final int entities;
+  private final int noteLength;
   private long sequenceNr;
 
-  private OldJournal(Postgres database, int entities) {
+  private OldJournal(Postgres database, int entities, int noteLength) {
+    this.noteLength = noteLength;
     this.database = database;
     this.entities = entities;
   }
 
   /** Creates the tables, in which the entities have taken turns to write their events. */
   static OldJournal filled(Postgres database, int entities, int eventsEach) throws IOException {
+    return filled(database, entities, eventsEach, USUAL_NOTE_LENGTH + OTHER_FIELDS_BYTES);
+  }
+
+  /** Does the same with events of about this size. PostgreSQL compresses none under 2 KB. */
+  static OldJournal filled(Postgres database, int entities, int eventsEach, int eventBytes)
+      throws IOException {
     try (InputStream schema = OldJournal.class.getResourceAsStream(SCHEMA)) {
       new String(Objects.requireNonNull(schema).readAllBytes(), UTF_8)
           .transform(all -> List.of(all.strip().split(";")))
           .forEach(database::execute);
     }
-    OldJournal journal = new OldJournal(database, entities);
+    OldJournal journal = new OldJournal(database, entities, eventBytes - OTHER_FIELDS_BYTES);
     for (int event = 0; event < eventsEach; event++) {
       journal.add(entities);
     }
@@ -56,7 +66,7 @@ final class OldJournal {
             adapter_manifest, event_ser_id, event_ser_manifest, event_payload)
           select 'Account|' || entity, %1$d, md5(entity::text)::uuid, %2$d, '', %3$d, '%4$s',
             convert_to(json_build_object('entity', entity, 'number', %1$d,
-              'note', md5(random()::text) || md5(random()::text))::text, 'UTF8')
+              'note', rpad(md5(random()::text), %8$d, md5(random()::text)))::text, 'UTF8')
           from (select turn * %5$d as entity from generate_series(0, %6$d) turn) entities
           returning ordering)
         insert into event_tag select ordering, '%7$s' from added
@@ -68,6 +78,7 @@ final class OldJournal {
                 Booked.class.getName(),
                 entities / count,
                 count - 1,
-                TAG));
+                TAG,
+                noteLength));
   }
 }

@@ -80,6 +80,11 @@ final class Postgres implements AutoCloseable {
                 .filter(String.valueOf(count)::equals));
   }
 
+  /** Copies the primary into a new directory by {@code pg_basebackup}. */
+  void copyTo(Path directory) {
+    PostgresServer.standby(directory, publishedPort).close();
+  }
+
   String url() {
     return PostgresServer.url(publishedPort);
   }

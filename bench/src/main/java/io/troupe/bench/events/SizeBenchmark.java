@@ -66,6 +66,11 @@ public final class SizeBenchmark extends Benchmark {
   @Option(names = "--engine", description = "Of the shards' state: leveldb or rocksdb.")
   private String engine = "leveldb";
 
+  @Option(
+      names = "--base-backup",
+      description = "Only measure pg_basebackup of as many events, to compare a refill with.")
+  private boolean isBaseBackup;
+
   @Option(names = "--stores", description = "The directory in which filled stores are kept.")
   private Path stores = Release.CHECKOUT.resolve("bench/target/stores");
 
@@ -124,6 +129,10 @@ public final class SizeBenchmark extends Benchmark {
       Files.createDirectories(recordings.get());
     }
     int entities = (int) (gigabytes * 1e9 / SizeMain.EVENT_BYTES / SizeMain.EVENTS_EACH);
+    if (isBaseBackup) {
+      System.out.printf("- %s.%n", BaseBackup.measure(scratch(), entities));
+      return true;
+    }
     ForkedJvm.Options forks = new ForkedJvm.Options(jvmFlags, scratch(), recordings);
     try (SizedStore store = new SizedStore(directory, nodes, engine, entities, forks)) {
       startAll(store);
