@@ -6,6 +6,7 @@ import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.plugins.journal.EventCodec;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
+import io.troupe.sharding.internal.proto.store.Refused;
 import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.Set;
 import java.util.UUID;
@@ -67,6 +68,7 @@ final class History {
     return add(number, 1, textLength);
   }
 
+  /** An entity that has events already stays as it is, so a fill can be repeated. */
   CompletionStage<?> add(int number, int events, int textLength) {
     return add(number, 0, events, textLength);
   }
@@ -91,7 +93,7 @@ final class History {
         .write(Command.newBuilder().setAppend(append).build())
         .thenAccept(
             reply -> {
-              if (reply.hasRefused()) {
+              if (reply.hasRefused() && reply.getRefused().getReason() != Refused.Reason.NOT_NEXT) {
                 throw new IllegalStateException(reply.toString());
               }
             });

@@ -184,11 +184,9 @@ public final class SizeBenchmark extends Benchmark {
     for (int from = first; from < entities; from += ENTITIES_PER_STEP) {
       int to = Math.min(entities, from + ENTITIES_PER_STEP);
       MeasuredRun step = store.ask(0, Step.FILL, from, to);
-      require(
-          step.get(Figure.TROUBLED) == 0,
-          "--stores",
-          stores,
-          "has a store whose fill has failed: delete it");
+      if (step.get(Figure.TROUBLED) > 0) {
+        throw new RunFailed("a write of the fill has failed: run the command again to go on");
+      }
       store.noteFilled(to);
       System.err.printf("%,d of %,d entities are stored%n", to, entities);
     }
