@@ -3,16 +3,19 @@ package io.troupe.sharding.internal.shard.machine;
 import io.troupe.persistence.ChunkStream;
 import io.troupe.persistence.database.StateDatabase.Frozen;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** A shard's whole state as {@link Transfer} describes it, read as needed. */
 final class ShardStream extends ChunkStream {
-  private static final int CHUNK_BYTES = 1 << 20;
+  private static final int CHUNK_BYTES = 128 << 10;
 
   private final byte[] shard;
   private final Frozen frozen;
+
+  /** Is used again for each chunk. */
+  private ByteBuffer chunk = ByteBuffer.allocate(0);
+
   private byte[] next;
   private boolean isEnd;
 
@@ -27,29 +30,29 @@ final class ShardStream extends ChunkStream {
 
   @Override
   protected ByteBuffer nextChunk() {
-    ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+    chunk.clear();
     if (!isEnd) {
       isEnd = true;
-      frozen.scan(next, (key, value) -> add(chunk, key, value));
+      frozen.scan(next, this::add);
       if (isEnd) {
-        writeInt(chunk, -1);
+        withRoomFor(Integer.BYTES).putInt(-1);
       }
     }
-    return ByteBuffer.wrap(chunk.toByteArray());
+    return chunk.flip();
   }
 
   /** Returns whether the next entry belongs to the same chunk. */
-  private boolean add(ByteArrayOutputStream chunk, byte[] key, ByteBuffer value) {
+  private boolean add(byte[] key, ByteBuffer value) {
     if (!ShardKeys.hasPrefix(key, shard)) {
       return false;
     }
-    writeInt(chunk, key.length - shard.length);
-    chunk.write(key, shard.length, key.length - shard.length);
-    byte[] bytes = new byte[value.remaining()];
-    value.get(bytes);
-    writeInt(chunk, bytes.length);
-    chunk.writeBytes(bytes);
-    if (chunk.size() < CHUNK_BYTES) {
+    int keyLength = key.length - shard.length;
+    withRoomFor(2 * Integer.BYTES + keyLength + value.remaining())
+        .putInt(keyLength)
+        .put(key, shard.length, keyLength)
+        .putInt(value.remaining())
+        .put(value);
+    if (chunk.position() < CHUNK_BYTES) {
       return true;
     }
     isEnd = false;
@@ -57,7 +60,10 @@ final class ShardStream extends ChunkStream {
     return false;
   }
 
-  private static void writeInt(ByteArrayOutputStream chunk, int number) {
-    chunk.writeBytes(ByteBuffer.allocate(Integer.BYTES).putInt(number).array());
+  private ByteBuffer withRoomFor(int bytes) {
+    if (chunk.remaining() < bytes) {
+      chunk = ByteBuffer.allocate(2 * chunk.position() + bytes).put(chunk.flip());
+    }
+    return chunk;
   }
 }

@@ -53,7 +53,10 @@ public final class Transfer {
    * between the state counts as empty, and is restored again.
    */
   void restore(InputStream snapshot) throws IOException {
-    database.write(new Changes().delete(keys.applied()));
+    // A needless deletion would overlap the new tables, and have the engine merge them.
+    if (database.get(keys.applied()).isPresent()) {
+      database.write(new Changes().delete(keys.applied()));
+    }
     Changes last = new Changes();
     database.replace(
         keys.all(),
