@@ -134,7 +134,13 @@ public final class SizeBenchmark extends Benchmark {
       return true;
     }
     ForkedJvm.Options forks = new ForkedJvm.Options(jvmFlags, scratch(), recordings);
-    try (SizedStore store = new SizedStore(directory, nodes, engine, entities, forks)) {
+    try (SizedStore first = new SizedStore(directory, 1, engine, entities, forks);
+        SizedStore store = new SizedStore(directory, nodes, engine, entities, forks)) {
+      if (nodes > 1 && first.filled() < entities) { // copies cost far less than writes
+        startAll(first);
+        fill(first, entities);
+        first.stop(0);
+      }
       startAll(store);
       fill(store, entities);
       for (Task task : EnumSet.copyOf(tasks)) {
@@ -148,8 +154,12 @@ public final class SizeBenchmark extends Benchmark {
   }
 
   private void startAll(SizedStore store) throws IOException, RunFailed {
-    for (int node = 0; node < nodes; node++) {
+    for (int node = 0; node < store.nodes(); node++) {
       store.start(node);
+    }
+    store.askAll(Step.STARTED);
+    if (store.nodes() > 1) {
+      store.ask(0, Step.GROW, store.nodes());
     }
     store.askAll(Step.WHOLE);
   }

@@ -37,6 +37,8 @@ final class SizeMain implements ForkedJvm.Program {
     WHOLE,
     /** FROM TO: stores these old entities. */
     FILL,
+    /** COUNT: gives each shard so many replicas, once as many nodes have joined. */
+    GROW,
     /** PER_SECOND SECONDS: writes to old entities in an open loop. */
     WRITE,
     /** PER_SECOND: writes to old entities until {@link #END}, slower if the store needs that. */
@@ -93,6 +95,11 @@ final class SizeMain implements ForkedJvm.Program {
       case STARTED -> after(() -> {});
       case WHOLE -> after(() -> await(this::isWhole));
       case FILL -> fill(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
+      case GROW ->
+          after(
+              () ->
+                  await(
+                      () -> isDone(admin.setReplicas(Integer.parseInt(words[1]), progress -> {}))));
       case WRITE -> write(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
       case BEGIN -> after(() -> begin(Integer.parseInt(words[1])));
       case END -> end(Long.parseLong(words[1]));

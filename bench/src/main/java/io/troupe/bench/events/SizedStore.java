@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -31,6 +30,7 @@ import java.util.zip.CRC32C;
  */
 final class SizedStore implements AutoCloseable {
   private static final int SHARDS = 31;
+  private static final int MAX_NODES = 3;
 
   /** The kinds of keys that are equal on all replicas: events, and the records of their ids. */
   private static final String COMPARED_KINDS = "ens";
@@ -63,11 +63,12 @@ final class SizedStore implements AutoCloseable {
       throws IOException {
     Path ports = Files.createDirectories(directory).resolve("ports");
     if (Files.notExists(ports)) { // the nodes remember each other's
-      Files.write(ports, FreePorts.take(nodes).stream().map(String::valueOf).toList());
+      Files.write(ports, FreePorts.take(MAX_NODES).stream().map(String::valueOf).toList());
     }
     this.spec =
         new ClusterSpec(
-            directory, Files.readAllLines(ports).stream().map(Integer::valueOf).toList());
+            directory,
+            Files.readAllLines(ports).stream().limit(nodes).map(Integer::valueOf).toList());
     this.engine = engine;
     this.entities = entities;
     this.forks = forks;
@@ -100,7 +101,6 @@ final class SizedStore implements AutoCloseable {
   }
 
   void start(int node) throws IOException {
-    List<String> ids = IntStream.range(0, nodes()).mapToObj(SizedStore::idOf).toList();
     String settings =
         Application.settings(
                 new Deployment(Store.TROUPE, nodes(), 0, SHARDS), spec, Optional.empty())
@@ -108,14 +108,14 @@ final class SizedStore implements AutoCloseable {
             + SETTINGS
             + """
             troupe { node-id = %s, data-dir = "%s" }
-            troupe.sharding { founding-nodes = %s, replicas = %d, state.engine = %s }
+            troupe.sharding { founding-nodes = [%s], replicas = 1, state.engine = %s }
             """
-                .formatted(idOf(node), directoryOf(node), ids, nodes(), engine);
+                .formatted(idOf(node), directoryOf(node), idOf(0), engine);
     running.put(
         node,
         new ForkedJvm(
             forks,
-            idOf(node) + "-start-" + ++lives,
+            idOf(node) + "-of-" + nodes() + "-start-" + ++lives,
             FLAGS,
             ForkedJvm.CLASS_PATH,
             SizeMain.class,
