@@ -18,9 +18,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -178,7 +181,7 @@ public final class MigrateBenchmark extends Benchmark {
     private final Postgres database;
     private final List<ForkedNodes> clusters;
     private ResourceUse before = ResourceUse.now();
-    private long ownNanos;
+    private Map<Long, Long> ownNanos;
 
     Watch(Postgres database, ForkedNodes... clusters) {
       this.database = database;
@@ -186,17 +189,24 @@ public final class MigrateBenchmark extends Benchmark {
       this.ownNanos = ownNanos();
     }
 
-    private long ownNanos() {
+    /** By process, as one that ends would take its time out of a sum. */
+    private Map<Long, Long> ownNanos() {
       return Stream.concat(database.processes(), clusters.stream().flatMap(ForkedNodes::processes))
-          .flatMap(process -> process.info().totalCpuDuration().stream())
-          .mapToLong(time -> time.toNanos())
-          .sum();
+          .collect(
+              Collectors.toMap(
+                  ProcessHandle::pid,
+                  process -> process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L),
+                  Math::max));
     }
 
     void print(String step) {
       ResourceUse used = ResourceUse.now().minus(before);
       double cores = (double) used.wallNanos() * Runtime.getRuntime().availableProcessors();
-      double others = used.shareOfOthers() - (ownNanos() - ownNanos) / cores;
+      long own =
+          ownNanos().entrySet().stream()
+              .mapToLong(it -> Math.max(0, it.getValue() - ownNanos.getOrDefault(it.getKey(), 0L)))
+              .sum();
+      double others = used.shareOfOthers() - own / cores;
       System.out.printf(
           Locale.ROOT,
           "%s: %.1f s (%.0f %% CPU of others)%n",
