@@ -3,6 +3,7 @@ package io.troupe.mover;
 import static io.troupe.mover.ShopNode.done;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import io.troupe.actors.spi.BackgroundWork;
 import io.troupe.actors.spi.Pace;
 import io.troupe.actors.spi.ReplicaHost;
@@ -23,15 +24,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.persistence.jdbc.snapshot.JdbcSnapshotStore;
 import org.apache.pekko.persistence.query.EventEnvelope;
 import org.apache.pekko.persistence.query.Offset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The database follows the store after a cutover, through failures, mends and load. */
 @Tag("full")
@@ -144,6 +149,45 @@ class FollowingDatabaseTest {
             .isEqualTo(inOrder);
       }
     }
+  }
+
+  /** A copy writes no table of a plugin with another class, and gives it objects. */
+  public static final class OwnSnapshotStore extends JdbcSnapshotStore {
+    public OwnSnapshotStore(Config config) {
+      super(config);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(classes = {JdbcSnapshotStore.class, OwnSnapshotStore.class})
+  void snapshots_that_the_retention_deletes_do_not_pile_up_in_the_database(Class<?> plugin) {
+    String settings = ShopNode.KEY + "jdbc-snapshot-store.class = \"" + plugin.getName() + "\"";
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      IntStream.range(0, 11).forEach(payment -> old.pay("anna", 1));
+      Waiting.until("two snapshots", this::snapshotNumbers, List.of(5L, 10L)::equals);
+    }
+    try (ShopNode next = ShopNode.switched(url, data, settings)) {
+      Shop.startCarts(next.system());
+      next.start();
+      done(next.cutOver(Option.UNVERIFIED));
+      for (int snapshots = 0; snapshots < 5; snapshots++) {
+        IntStream.range(0, 5).forEach(payment -> next.pay("anna", 1));
+        afterRound(next);
+      }
+
+      Waiting.until(
+          "the database has its own snapshots, and the store's",
+          this::snapshotNumbers,
+          List.of(5L, 10L, 30L, 35L)::equals);
+    }
+  }
+
+  private List<Long> snapshotNumbers() {
+    String query = "SELECT COUNT(*) FROM \"snapshot\" WHERE \"sequence_number\" = ";
+    return LongStream.iterate(5, number -> number <= 35, number -> number + 5)
+        .filter(number -> Shop.execute(url, query + number) > 0)
+        .boxed()
+        .toList();
   }
 
   @Test

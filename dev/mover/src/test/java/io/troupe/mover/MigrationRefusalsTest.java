@@ -179,6 +179,32 @@ class MigrationRefusalsTest {
   }
 
   @Test
+  void a_second_migration_is_refused_while_a_projection_has_an_offset_of_the_first() {
+    try (ShopNode old = ShopNode.onDatabase(url)) {
+      old.pay("anna", 1);
+    }
+    List<String> statements;
+    try (ShopNode first = ShopNode.onTroupe(url, data.resolve("first"))) {
+      first.start();
+      done(first.cutOver(Option.UNVERIFIED));
+      Shop.startProjection(first.system());
+      Waiting.until("the projection has caught up", () -> Shop.total(url) == 1);
+      statements = done(first.rollBack()).statements();
+    }
+    try (ShopNode second = ShopNode.onTroupe(url, data.resolve("second"))) {
+      second.start();
+      assertThat(refusal(second.cutOver(Option.UNVERIFIED)))
+          .contains("the worker carts of the projection totals", "of an earlier store");
+
+      statements.forEach(statement -> Shop.execute(url, statement));
+      done(second.cutOver(Option.UNVERIFIED));
+      Shop.startProjection(second.system());
+      second.pay("anna", 10);
+      Waiting.until("each event counts once", () -> Shop.total(url) == 11);
+    }
+  }
+
+  @Test
   void a_verification_counts_only_with_the_behaviors_of_the_application() {
     try (ShopNode old = ShopNode.onDatabase(url)) {
       old.pay(Shop.MOODY, 1);
@@ -324,6 +350,13 @@ class MigrationRefusalsTest {
 
       assertThat(restored.pay("anna", 1)).isEqualTo(2);
       assertThat(restored.migration().phase()).isEqualTo(Phase.NONE);
+      assertThat(refusal(restored.rollBack())).contains("from a backup");
+    }
+    try (ShopNode restarted = ShopNode.onTroupe(url, data.resolve("second"))) {
+      assertThat(restarted.migration().warnings())
+          .singleElement()
+          .asString()
+          .contains("restored", "the database does not follow");
     }
   }
 }

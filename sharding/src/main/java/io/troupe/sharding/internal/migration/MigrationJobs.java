@@ -397,7 +397,8 @@ public final class MigrationJobs {
     String anew = ". A new migration needs nodes with empty data directories";
     return new Refusal(
         switch (phase) {
-          case NONE, UNRECOGNIZED -> "this store has begun without a migration" + anew;
+          case NONE, UNRECOGNIZED ->
+              "this store has begun without a migration, or from a backup" + anew;
           case WAITING -> "no migration has begun: run `troupe migrate start`";
           case COPYING -> "the migration still copies: `troupe migrate start` shows its progress";
           case FOLLOWING -> "the migration waits for its cutover: see `troupe migrate status`";

@@ -274,10 +274,15 @@ final class MigrationWorker implements Runnable {
       throw new Refusal("the database still changes: stop all nodes of the old cluster first");
     }
     requireNoneRefused(record.read(), allows);
+    List<String> ofEarlierStore = projections().ofEarlierStore();
+    requireCaughtUp(
+        ofEarlierStore,
+        allows,
+        "It would handle all events again. Run the statements of that store's rollback, or set its offset yourself");
     List<String> behind = projections().behindDatabase();
     requireCaughtUp(behind, allows, "Let it catch up in the old cluster");
     List<String> warnings =
-        Stream.concat(projections().warnings().stream(), behind.stream()).toList();
+        Stream.of(projections().warnings(), ofEarlierStore, behind).flatMap(List::stream).toList();
     boolean follows = !allows.test(Option.NO_FOLLOW);
     Optional<CutPosition> base =
         follows
@@ -288,6 +293,7 @@ final class MigrationWorker implements Runnable {
           next.setPhase(Phase.CUT_OVER)
               .setDatabaseFollows(follows)
               .setAtCutover(position)
+              .setCutoverMillis(record.nowMillis())
               .setChecked(position);
           next.clearWarnings()
               .addAllWarnings(warnings)
@@ -397,7 +403,7 @@ final class MigrationWorker implements Runnable {
           "%s%s. %s, or go on with --leave-projections"
               .formatted(
                   behind.get(0),
-                  behind.size() > 1 ? ", and %d more are behind".formatted(behind.size() - 1) : "",
+                  behind.size() > 1 ? ", and %d more likewise".formatted(behind.size() - 1) : "",
                   fix));
     }
   }

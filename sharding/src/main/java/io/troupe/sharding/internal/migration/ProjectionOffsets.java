@@ -53,6 +53,17 @@ record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords 
     return ends;
   }
 
+  /** Describes the workers that have kept their offset from an earlier migration. */
+  List<String> ofEarlierStore() {
+    return workers().stream()
+        .filter(worker -> worker.offset() >= CopiedOffsets.LEAST_OWN_OFFSET)
+        .map(
+            worker ->
+                "%s has the offset %d of an earlier store of Troupe"
+                    .formatted(nameOf(worker), worker.offset()))
+        .toList();
+  }
+
   /** Describes the workers that have not handled all events of the database. */
   List<String> behindDatabase() {
     SortedMap<String, Offset> ends = endsAtCopy();

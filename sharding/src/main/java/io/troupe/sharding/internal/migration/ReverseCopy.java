@@ -68,7 +68,7 @@ final class ReverseCopy implements AutoCloseable {
             database.tables(),
             store,
             /* comparesWriters= */ true);
-    this.changes = new ChangesDestination(plugins, store);
+    this.changes = new ChangesDestination(plugins, store, record.read().getCutoverMillis());
     this.states = new AnnouncedStates(plugins, store);
   }
 

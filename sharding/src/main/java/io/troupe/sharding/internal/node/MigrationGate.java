@@ -216,10 +216,21 @@ public final class MigrationGate {
       StateRecord state = StateRecord.parseFrom(item.getBytes());
       MigrationRecord record = MigrationRecord.parseFrom(state.getState().getPayload());
       return new Stored(
-          state.getRevision(), record.getStore() == store() ? record : in(Phase.NONE));
+          state.getRevision(), record.getStore() == store() ? record : afterRestore(record));
     } catch (InvalidProtocolBufferException e) {
       throw new JournalException.Damaged("the state of the migration is not readable", e);
     }
+  }
+
+  private static MigrationRecord afterRestore(MigrationRecord ofOrigin) {
+    return ofOrigin.getPhase() == Phase.CUT_OVER && ofOrigin.getDatabaseFollows()
+        ? in(Phase.NONE).toBuilder()
+            .addWarnings(
+                "this store was restored from a backup that was taken during a migration: the"
+                    + " database does not follow it, and may have later writes. There is no"
+                    + " rollback; `troupe copy` can fill other tables")
+            .build()
+        : in(Phase.NONE);
   }
 
   private static MigrationRecord in(Phase phase) {
@@ -259,10 +270,11 @@ public final class MigrationGate {
   }
 
   private void writeFile() {
-    Phase phase = known().orElseThrow().getPhase();
+    MigrationRecord last = known().orElseThrow();
     try {
-      if (OPEN.contains(phase)) {
-        DurableFile.write(file, in(phase).toBuilder().setStore(store()).build()::writeTo);
+      if (OPEN.contains(last.getPhase())) {
+        last.getWarningsList().forEach(warning -> LOG.warn("The migration has ended: {}", warning));
+        DurableFile.write(file, last.toBuilder().setStore(store()).build()::writeTo);
       }
     } catch (IOException failed) {
       LOG.warn("{} could not be written; the next start asks the shards again", file, failed);

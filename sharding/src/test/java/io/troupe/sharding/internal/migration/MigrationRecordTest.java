@@ -83,6 +83,7 @@ class MigrationRecordTest {
             .setChecked(DatabasePosition.newBuilder().setEvent(13).setState(14))
             .setHasErasures(true)
             .addAnnounced(16)
+            .setCutoverMillis(17)
             .putOffsets("t", "15")
             .addStatements("sql")
             .build();

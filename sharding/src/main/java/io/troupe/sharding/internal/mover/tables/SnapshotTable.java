@@ -98,6 +98,12 @@ public final class SnapshotTable {
             });
   }
 
+  /** Deletes the snapshots before a number, but for those that were saved before a time. */
+  public void deleteBefore(String id, long number, long savedSinceMillis) {
+    String delete = table.sql(DELETE + " < ? AND {created} >= ?");
+    table.database().run(transaction -> transaction.update(delete, id, number, savedSinceMillis));
+  }
+
   public void deleteAfter(String id, long number) {
     table.database().run(transaction -> transaction.update(table.sql(DELETE + " > ?"), id, number));
   }

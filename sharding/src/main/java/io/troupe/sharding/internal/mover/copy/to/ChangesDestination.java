@@ -8,6 +8,7 @@ import io.troupe.sharding.internal.mover.copy.core.RefusedIdException;
 import io.troupe.sharding.internal.mover.copy.core.Staging;
 import io.troupe.sharding.internal.mover.copy.store.StoreRecords;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.sharding.internal.proto.backup.DeletedSnapshots;
 import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.export.StagedId;
 import io.troupe.sharding.internal.proto.store.EventRecord;
@@ -28,12 +29,17 @@ public final class ChangesDestination implements Destination {
 
   private final PluginDestination plugins;
   private final StoreRecords store;
+  private final long cutoverMillis;
   private final Map<String, Numbers> events = new ConcurrentHashMap<>();
 
   /** Whether this object has made, and remembers, all writes since {@link #forgetWrites}. */
   private volatile boolean knowsAllWrites;
 
-  public ChangesDestination(PluginDestination plugins, StoreRecords store) {
+  /**
+   * @param cutoverMillis since when the plugins get their snapshots from the store
+   */
+  public ChangesDestination(PluginDestination plugins, StoreRecords store, long cutoverMillis) {
+    this.cutoverMillis = cutoverMillis;
     this.plugins = plugins;
     this.store = store;
   }
@@ -41,11 +47,14 @@ public final class ChangesDestination implements Destination {
   /** Stages a record of an increment. The records of one shard must follow each other. */
   public void stage(BackupRecord record, Staging staging) {
     if (record.hasDeletedSnapshots()) {
+      DeletedSnapshots range = record.getDeletedSnapshots();
+      boolean hasOldest = range.getFrom() == 0 && range.getKeptCount() > 0;
       staging
           .ids()
           .add(
               StagedId.newBuilder()
-                  .setId(record.getDeletedSnapshots().getPersistenceId())
+                  .setId(range.getPersistenceId())
+                  .setOldestSnapshot(hasOldest ? range.getKept(0) : 0)
                   .setIsSnapshotStoreRead(true));
     } else if (record.hasHistory() && record.getHistory().getEventsCount() == 0 && takes(record)) {
       staging
@@ -127,11 +136,14 @@ public final class ChangesDestination implements Destination {
         });
   }
 
-  /** Older snapshots stay, as the store has never had those from before the migration. */
+  /** Older snapshots from before the cutover stay, as the store has only had the newest of them. */
   private void replaceSnapshots(Targets.Snapshots there, Entity entity) {
     entity.snapshots().forEachOrdered(snapshot -> there.save(entity.id(), snapshot));
     long newest = store.snapshotFrom(entity.id(), 0).map(Snapshot::getSequenceNr).orElse(-1L);
     there.deleteAfter(entity.id(), newest);
+    if (entity.staged().getOldestSnapshot() > 0) {
+      there.deleteBefore(entity.id(), entity.staged().getOldestSnapshot(), cutoverMillis);
+    }
   }
 
   /** Refuses the id of an event that is new in the journal, unless the event is the store's. */

@@ -83,4 +83,20 @@ final class OtherSnapshotStore implements Targets.Snapshots {
     }
     return deleted != null;
   }
+
+  /** Deletes one after the other, as some plugins ignore the lower bounds of criteria. */
+  @Override
+  public void deleteBefore(String id, long number, long savedSinceMillis) {
+    for (Optional<SnapshotMetadata> next = earlier(id, number);
+        next.isPresent() && next.get().timestamp() >= savedSinceMillis;
+        next = earlier(id, next.get().sequenceNr())) {
+      Blocking.await(store.delete(next.get()));
+    }
+  }
+
+  private Optional<SnapshotMetadata> earlier(String id, long number) {
+    return Blocking.await(store.newest(id, number - 1))
+        .map(SelectedSnapshot::metadata)
+        .filter(there -> there.sequenceNr() < number);
+  }
 }

@@ -49,4 +49,9 @@ record TableSnapshots(SnapshotTable table, StoredObjects objects) implements Tar
     }
     return hasLater;
   }
+
+  @Override
+  public void deleteBefore(String id, long number, long savedSinceMillis) {
+    table.deleteBefore(id, number, savedSinceMillis);
+  }
 }

@@ -53,6 +53,9 @@ final class Targets {
      * were any.
      */
     boolean deleteAfter(String id, long number);
+
+    /** Deletes the snapshots before a number, but for those that were saved before a time. */
+    void deleteBefore(String id, long number, long savedSinceMillis);
   }
 
   /** A state with a lower revision there is replaced. */
