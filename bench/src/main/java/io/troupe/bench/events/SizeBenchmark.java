@@ -284,7 +284,6 @@ public final class SizeBenchmark extends Benchmark {
   /** The CPU counts from when the new JVM has started its node. */
   private String refill(SizedStore store) throws IOException, RunFailed {
     int node = nodes - 1;
-    double state = store.stateGigabytes(0);
     store.stop(node);
     Directories.deleteAll(store.directoryOf(node));
     store.start(node);
@@ -296,6 +295,7 @@ public final class SizeBenchmark extends Benchmark {
     double took = secondsSince(began);
     settle(store);
     ProcessUse all = store.use().minus(before);
+    double state = store.stateGigabytes(node); // older nodes may have tables that are replaced
     return ("a refill takes %.0f s. The node writes %.2f times the state. All nodes use %.1f s of"
             + " CPU for each GB of state: %s")
         .formatted(
