@@ -105,7 +105,8 @@ class FollowingDatabaseTest {
   @Test
   void a_late_write_of_an_earlier_worker_does_not_undo_a_deletion() {
     String columns =
-        "\"persistence_id\", \"revision\", \"state_payload\", \"state_serial_id\", \"state_timestamp\"";
+        "\"persistence_id\", \"revision\", \"state_payload\", \"state_serial_id\","
+            + " \"state_timestamp\"";
     try (ShopNode next = cutOverWithOneCart()) {
       next.ledgers().add(OWN, 1);
       afterRound(next);

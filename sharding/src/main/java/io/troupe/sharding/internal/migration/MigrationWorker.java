@@ -278,7 +278,8 @@ final class MigrationWorker implements Runnable {
     requireCaughtUp(
         ofEarlierStore,
         allows,
-        "It would handle all events again. Run the statements of that store's rollback, or set its offset yourself");
+        "It would handle all events again. Run the statements of that store's rollback, or set its"
+            + " offset yourself");
     List<String> behind = projections().behindDatabase();
     requireCaughtUp(behind, allows, "Let it catch up in the old cluster");
     List<String> warnings =

@@ -42,7 +42,8 @@ record Verifier(ActorSystem<?> system) {
       unknown.forEach((type, count) -> countAsFailed(type, count, found));
     } else if (!unknown.isEmpty()) {
       found.addWarnings(
-          "The application has not called init for these types on the node that verifies, so no behavior has recovered their ids: "
+          "The application has not called init for these types on the node that verifies, so no"
+              + " behavior has recovered their ids: "
               + String.join(", ", unknown.keySet()));
     }
     return found.build();
@@ -56,7 +57,9 @@ record Verifier(ActorSystem<?> system) {
     if (found.getFindingsCount() < MAX_FINDINGS) {
       found.putFindings(
           type + "|",
-          "these ids are stored alike, but the node that verifies has no entity type: verify again when the application has called init. If it has no sharded entities, cut over with --unverified");
+          "these ids are stored alike, but the node that verifies has no entity type: verify again"
+              + " when the application has called init. If it has no sharded entities, cut over"
+              + " with --unverified");
     }
   }
 

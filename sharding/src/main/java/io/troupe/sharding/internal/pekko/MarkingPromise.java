@@ -55,9 +55,9 @@ final class MarkingPromise implements Promise<Object> {
     } catch (IllegalAccessException refused) {
       if (!HAS_WARNED.getAndSet(true)) {
         LOG.warn(
-            "Java lets Troupe set no final field, so AskFailure may take an exception that an entity"
-                + " has replied with for a failure of AskPattern or ActorContext.ask itself: start"
-                + " Java with --enable-final-field-mutation=ALL-UNNAMED");
+            "Java lets Troupe set no final field, so AskFailure may take an exception that an"
+                + " entity has replied with for a failure of AskPattern or ActorContext.ask itself:"
+                + " start Java with --enable-final-field-mutation=ALL-UNNAMED");
       }
       promise.future().onComplete(MarkingPromise::mark, ExecutionContext.parasitic$.MODULE$);
     }

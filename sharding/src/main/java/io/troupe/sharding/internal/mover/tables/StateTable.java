@@ -48,8 +48,8 @@ public final class StateTable {
    */
   public void listChanges(long after, long to, BiConsumer<String, StateRecord> each) {
     table.query(
-        "SELECT {persistenceId}, {revision}, {stateTimestamp} FROM {table} e WHERE {globalOffset} > ? AND"
-            + " {globalOffset} <= ?",
+        "SELECT {persistenceId}, {revision}, {stateTimestamp} FROM {table} e WHERE {globalOffset} >"
+            + " ? AND {globalOffset} <= ?",
         row ->
             each.accept(
                 row.text(1),
