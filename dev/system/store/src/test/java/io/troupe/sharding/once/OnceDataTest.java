@@ -330,17 +330,21 @@ class OnceDataTest {
     done(ShardingAdmin.get(old).export(file, UNSEEN));
     String level2 = "troupe.compatibility.max-level = 2\n";
     try (Rig cluster = newCluster(level2 + "troupe.sharding.await-restore = on").startUnready()) {
-      requireLevel3(ShardingAdmin.get(cluster.system("node-1")).restore(backups, UNSEEN));
+      requireRefused(
+          ShardingAdmin.get(cluster.system("node-1")).restore(backups, UNSEEN),
+          "has format 7, which needs");
     }
     try (Rig cluster = newCluster(level2).start()) {
-      requireLevel3(ShardingAdmin.get(cluster.system("node-1")).importFrom(file, UNSEEN));
+      requireRefused(
+          ShardingAdmin.get(cluster.system("node-1")).importFrom(file, UNSEEN),
+          "has keys, sends or timers, which need");
     }
   }
 
-  private static void requireLevel3(CompletionStage<?> job) {
+  private static void requireRefused(CompletionStage<?> job, String reason) {
     assertThat(get(job))
         .isInstanceOf(AdminResult.Refused.class)
         .asString()
-        .contains("has keys, sends or timers, which need compatibility level 7");
+        .contains(reason + " compatibility level 7");
   }
 }
