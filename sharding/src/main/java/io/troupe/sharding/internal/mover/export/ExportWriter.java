@@ -194,8 +194,8 @@ final class ExportWriter {
         ? List.of()
         : List.of(
             ("entities that are left out of views: %d, such as %s. The file does not say so. After"
-                 + " an import, repeat `troupe views leave-out VIEW TYPE ID` for each, or those"
-                 + " views stay closed, and the entities' writes may fail")
+                    + " an import, repeat `troupe views leave-out VIEW TYPE ID` for each, or those"
+                    + " views stay closed, and the entities' writes may fail")
                 .formatted(leftOutOfViews, String.join(", ", namedLeftOut)));
   }
 
