@@ -206,8 +206,10 @@ class RollingUpgradeTest {
 
   private void returnWithCopy(int node, Build build, String step) throws IOException {
     stop(node);
-    awaitRequests("node " + node + " is away");
-    awaitRequests("the others have compacted their logs");
+    // The others compact their logs only once their states are durable.
+    for (int round = 0; round < 12; round++) {
+      awaitRequests("node " + node + " is away");
+    }
     try (WatchService watch = directory.getFileSystem().newWatchService();
         Stream<Path> groups = Files.list(directory.resolve("node-" + node + "/snapshots"))) {
       for (Path group :
