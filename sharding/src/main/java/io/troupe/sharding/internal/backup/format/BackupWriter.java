@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
+import org.slf4j.LoggerFactory;
 import troupe.shaded.protobuf.CodedOutputStream;
 
 /**
@@ -233,7 +234,13 @@ public final class BackupWriter {
         }
       }
     } catch (IOException e) {
-      // The backup is complete, and the rest goes with its chain.
+      // The logger is no field, as a program that only reads backups needs no SLF4J.
+      LoggerFactory.getLogger(BackupWriter.class)
+          .warn(
+              "Backup {} is complete, but objects of its earlier attempts may stay until its chain"
+                  + " is deleted. They may hold erased data: {}",
+              attempt.backup(),
+              e.getMessage());
     }
   }
 
