@@ -14,10 +14,13 @@ import io.troupe.sharding.DurableCall;
 import io.troupe.simulator.Loss;
 import io.troupe.simulator.actors.Payers.Attempt;
 import io.troupe.simulator.actors.Payers.Order;
+import java.io.Serializable;
 import java.net.URI;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -35,6 +38,12 @@ class CallKeysTest extends CallSteps {
       DurableCall.of("bill", String.class, String.class);
   private static final DurableCall<String, Object> ASK_ALL =
       DurableCall.of("ask-all", String.class, Object.class);
+
+  @SuppressWarnings("serial") // the set can be serialized
+  private record Basket(Set<String> articles, String customer) implements Serializable {}
+
+  private static final DurableCall<Basket, String> BUY =
+      DurableCall.of("buy", Basket.class, String.class);
 
   /** A timer charges twice and sends. The send sets a timer, which asks an entity that charges. */
   private void beginChain() {
@@ -54,6 +63,7 @@ class CallKeysTest extends CallSteps {
   private void start() {
     payers.serveAsks(POLICY);
     payers.serve(0, POLICY);
+    world.sharding(0).serve(BUY, this::buy, POLICY);
     world.sharding(0).serve(BILL, (id, key) -> CompletableFuture.completedFuture(id), POLICY);
     world
         .sharding(0)
@@ -71,6 +81,11 @@ class CallKeysTest extends CallSteps {
                 CHARGE,
                 (request, result) -> (Order) out -> out.call(MAIL, "receipt"),
                 Payers.Outcome::new));
+  }
+
+  private CompletableFuture<String> buy(Basket basket, String key) {
+    payers.attempts.add(new Attempt(0, "basket " + basket.customer(), key, 0));
+    return CompletableFuture.completedFuture("bought");
   }
 
   private List<String> keysOfChain() {
@@ -166,6 +181,9 @@ class CallKeysTest extends CallSteps {
         out.send(Payers.TYPE, customer, mailsToAll("send"));
         out.schedule(customer, ofSeconds(1), mailsToAll("timer " + customer));
         out.call(BILL, customer);
+        List<String> items =
+            customer.equals(customers.get(0)) ? List.of("a", "b") : List.of("b", "a");
+        out.call(BUY, new Basket(new LinkedHashSet<>(items), customer));
         out.call(ASK_ALL, customer);
         String payment = UUID.randomUUID().toString();
         out.send(Payers.TYPE, payment, payment(payment, customer));
@@ -186,7 +204,7 @@ class CallKeysTest extends CallSteps {
     Map<String, String> keys =
         payers.attempts.stream().collect(Collectors.toMap(Attempt::request, Attempt::key));
     payers.attempts.clear();
-    assertThat(keys.values()).hasSize(20).doesNotHaveDuplicates();
+    assertThat(keys.values()).hasSize(22).doesNotHaveDuplicates();
     return keys;
   }
 

@@ -41,14 +41,14 @@ public final class CommandDigests {
    * @param start of the sum of the classes' hashes, so that rules differ also without any class
    */
   private record Rule(
-      BiFunction<Object, FirstValues.OfKey, CommandValues.Hash> values,
+      BiFunction<Object, FirstValues.OfKey, ValueWalk.Result<Long>> values,
       long start,
       ClassHashes code) {
     FieldsDigest digestOf(Object command, FirstValues.OfKey firstValues) {
-      CommandValues.Hash hash = values.apply(command, firstValues);
+      ValueWalk.Result<Long> hash = values.apply(command, firstValues);
       warnOnce(command.getClass(), hash.leftOut());
       FieldsDigest.Builder fields =
-          FieldsDigest.newBuilder().setValues(hash.values()).setCode(start);
+          FieldsDigest.newBuilder().setValues(hash.value()).setCode(start);
       int chars = 0;
       for (Class<?> type : hash.classes()) {
         fields.setCode(fields.getCode() + code.get(type));
@@ -166,9 +166,9 @@ public final class CommandDigests {
                 it -> it.differs(first.getFields(), it.digestOf(command, firstValues), release));
   }
 
-  private static CommandValues.Hash valuesAtLevel4(Object command) {
+  private static ValueWalk.Result<Long> valuesAtLevel4(Object command) {
     Fingerprints.Hashes hashes = Fingerprints.of(command);
-    return new CommandValues.Hash(hashes.stable(), hashes.classes(), Set.of());
+    return new ValueWalk.Result<>(hashes.stable(), hashes.classes(), Set.of());
   }
 
   private static long hashOfDefinition(Class<?> type) {

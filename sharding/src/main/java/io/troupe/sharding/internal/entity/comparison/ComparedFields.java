@@ -16,7 +16,7 @@ import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.typed.RecipientRef;
 import org.jspecify.annotations.Nullable;
 
-/** Reads those fields of a user's object that {@link CommandValues} compares. */
+/** Reads those fields of a user's object that a {@link ValueWalk} compares. */
 final class ComparedFields {
   /**
    * @param inGetters the stores by which getters may put a default in place of null
@@ -36,6 +36,20 @@ final class ComparedFields {
         @Override
         protected List<Compared> computeValue(Class<?> type) {
           return fieldsOf(type);
+        }
+      };
+
+  private static final ClassValue<List<Compared>> AS_DECLARED =
+      new ClassValue<>() {
+        @Override
+        protected List<Compared> computeValue(Class<?> type) {
+          List<Field> declared = new ArrayList<>();
+          for (Class<?> each = type; each != null; each = each.getSuperclass()) {
+            declared.addAll(0, List.of(each.getDeclaredFields()));
+          }
+          return FIELDS.get(type).stream()
+              .sorted(Comparator.comparingInt(it -> declared.indexOf(it.field())))
+              .toList();
         }
       };
 
@@ -104,8 +118,18 @@ final class ComparedFields {
    * JVM.
    */
   static Map<String, @Nullable Object> valuesOf(Object owner, FirstValues.OfKey first) {
+    return valuesOf(owner, FIELDS.get(owner.getClass()), first);
+  }
+
+  /** Returns the present values in the order of the class files, those of superclasses first. */
+  static Map<String, @Nullable Object> valuesAsDeclared(Object owner) {
+    return valuesOf(owner, AS_DECLARED.get(owner.getClass()), (same, field, now) -> now);
+  }
+
+  private static Map<String, @Nullable Object> valuesOf(
+      Object owner, List<Compared> fields, FirstValues.OfKey first) {
     Map<String, @Nullable Object> values = new LinkedHashMap<>();
-    for (Compared each : FIELDS.get(owner.getClass())) {
+    for (Compared each : fields) {
       Object value = CommandFields.read(each.field(), owner);
       if (isOfProtobuf(each.field())) {
         Optional<String> text = CommandFields.protobufText(each.field(), value);

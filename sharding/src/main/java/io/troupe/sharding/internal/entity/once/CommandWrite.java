@@ -79,7 +79,11 @@ final class CommandWrite implements WithRows.Source {
         .handle(
             state,
             event,
-            new WriteOutbox<>(entityId, type.codec()::serialize, this::newCall, builder));
+            new WriteOutbox<>(
+                entityId,
+                it -> seeds.note(it, type.codec().serialize(it)),
+                this::newCall,
+                builder));
   }
 
   private Call.Builder newCall(DurableCall<?, ?> call, Object request) {

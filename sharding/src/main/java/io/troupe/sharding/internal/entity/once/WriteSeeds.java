@@ -5,6 +5,7 @@ import io.troupe.sharding.internal.proto.rows.Call;
 import io.troupe.sharding.internal.proto.rows.NewSend;
 import io.troupe.sharding.internal.proto.rows.Rows;
 import io.troupe.sharding.internal.proto.rows.TimerChange;
+import io.troupe.sharding.internal.proto.serialized.Serialized;
 import io.troupe.sharding.internal.shard.machine.records.EntityTypes;
 import io.troupe.sharding.internal.shard.machine.rows.Seeds;
 import java.util.Comparator;
@@ -29,6 +30,9 @@ final class WriteSeeds {
   private final boolean isSorted;
   private final Map<String, Integer> listedCalls = new HashMap<>();
 
+  /** The commands and requests of the write, if their order counts. */
+  private final Map<Serialized, Object> commands = new HashMap<>();
+
   /**
    * @param cause the seed of the command; empty if that has come from outside
    * @param sortsNewChains whether all nodes know the seeds whose effects are sorted
@@ -48,15 +52,29 @@ final class WriteSeeds {
     return hasCause() ? Seeds.asKey(next(listedCalls, "call " + kind)) : run.newKey();
   }
 
+  /** Notes the command or the request of a row, and returns its serialized form. */
+  Serialized note(Object command, Serialized serialized) {
+    if (sortsRows()) {
+      commands.putIfAbsent(serialized, command);
+    }
+    return serialized;
+  }
+
+  private boolean sortsRows() {
+    return isSorted && hasCause();
+  }
+
   /** Call it once, when the write has all its sends, timers and calls. */
   void addTo(Rows.Builder rows) {
     Map<String, Integer> counts = new HashMap<>();
-    for (int i : inOrder(rows.getSendsList(), EffectOrder::ofSend)) {
+    for (int i :
+        inOrder(rows.getSendsList(), it -> EffectOrder.ofSend(it, commandOf(it.getCommand())))) {
       NewSend send = rows.getSends(i);
       String type = EntityTypes.of(send.getReceiver());
       rows.setSends(i, send.toBuilder().setSeed(next(counts, "send " + type)));
     }
-    for (int i : inOrder(rows.getTimersList(), EffectOrder::ofTimer)) {
+    for (int i :
+        inOrder(rows.getTimersList(), it -> EffectOrder.ofTimer(it, commandOf(it.getCommand())))) {
       TimerChange timer = rows.getTimers(i);
       if (timer.hasCommand() && !timer.hasCall()) {
         rows.setTimers(i, timer.toBuilder().setSeed(next(counts, "timer")));
@@ -67,6 +85,11 @@ final class WriteSeeds {
             i, withKey(timer, hasCause() ? Seeds.asKey(next(counts, kind)) : call.getKey()));
       }
     }
+  }
+
+  /** A cancellation has no command, and gets no place. */
+  private Object commandOf(Serialized serialized) {
+    return commands.getOrDefault(serialized, "");
   }
 
   /** A call without a name of its own is named by its key. */
@@ -80,7 +103,7 @@ final class WriteSeeds {
   /** Returns the indexes of rows in the order in which they are counted. */
   private <R> List<Integer> inOrder(List<R> rows, Function<R, EffectOrder> order) {
     Stream<Integer> indexes = IntStream.range(0, rows.size()).boxed();
-    if (!isSorted || !hasCause() || rows.size() < 2) {
+    if (!sortsRows() || rows.size() < 2) {
       return indexes.toList();
     }
     List<EffectOrder> places = rows.stream().map(order).toList();

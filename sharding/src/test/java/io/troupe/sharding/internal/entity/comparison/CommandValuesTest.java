@@ -419,7 +419,7 @@ class CommandValuesTest {
             new scala.util.Left<>(1),
             new scala.util.Right<>(1));
 
-    assertThat(commands.map(it -> CommandValues.of(it, new FirstValues().ofKey("key")).values()))
+    assertThat(commands.map(it -> CommandValues.of(it, new FirstValues().ofKey("key")).value()))
         .doesNotHaveDuplicates();
   }
 

@@ -717,6 +717,6 @@ class FieldKindTest {
   }
 
   private long valuesOf(Object command, String key) {
-    return CommandValues.of(command, node.ofKey(key)).values();
+    return CommandValues.of(command, node.ofKey(key)).value();
   }
 }

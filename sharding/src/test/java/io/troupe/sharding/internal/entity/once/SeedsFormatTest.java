@@ -77,10 +77,10 @@ class SeedsFormatTest {
     WriteSeeds write = new WriteSeeds(null, ByteString.copyFromUtf8("0123456789abcdef\1"), false);
     Rows.Builder rows = Rows.newBuilder();
     for (String customer : customers) {
+      String text = UUID.randomUUID() + " for " + customer;
       Serialized command =
-          Serialized.newBuilder()
-              .setPayload(ByteString.copyFromUtf8(UUID.randomUUID() + " for " + customer))
-              .build();
+          write.note(
+              text, Serialized.newBuilder().setPayload(ByteString.copyFromUtf8(text)).build());
       String key = write.keyOfCall("charge");
       rows.addSendsBuilder().setReceiver("A|" + UUID.randomUUID()).setCommand(command);
       rows.addTimersBuilder().setName("t" + UUID.randomUUID()).setCommand(command);
