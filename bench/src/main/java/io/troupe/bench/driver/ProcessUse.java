@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +19,7 @@ public record ProcessUse(double cpuSeconds, double compilerSeconds, long written
 
   private static final String WRITTEN = "write_bytes: ";
   private static final double TICKS_PER_SECOND = 100;
+  private static final int MAX_ATTEMPTS = 10;
 
   /** Where the user's time and then the kernel's stand, behind the name of a process. */
   private static final int OWN_TICKS = 12;
@@ -41,17 +43,36 @@ public record ProcessUse(double cpuSeconds, double compilerSeconds, long written
 
   /** Returns the CPU of all processes that stem from this JVM, also of those that have ended. */
   public static double cpuSecondsOfChildren() throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return ticksOfChildren() / TICKS_PER_SECOND;
+      } catch (IOException ended) { // a child's time has just passed to its parent
+        if (attempt == MAX_ATTEMPTS) {
+          throw ended;
+        }
+      }
+    }
+  }
+
+  private static long ticksOfChildren() throws IOException {
+    List<ProcessHandle> children = ProcessHandle.current().descendants().toList();
     long ticks = ticksOf(ProcessHandle.current(), TICKS_OF_ENDED_CHILDREN);
-    for (ProcessHandle child : ProcessHandle.current().descendants().toList()) {
+    for (ProcessHandle child : children) {
       ticks += ticksOf(child, OWN_TICKS) + ticksOf(child, TICKS_OF_ENDED_CHILDREN);
     }
-    return ticks / TICKS_PER_SECOND;
+    return ticks;
   }
 
   private static long ticksOf(ProcessHandle process, int place) throws IOException {
     String line = Files.readString(Path.of("/proc/" + process.pid() + "/stat"));
     String[] fields = line.substring(line.lastIndexOf(')')).split(" ", -1);
     return Long.parseLong(fields[place]) + Long.parseLong(fields[place + 1]);
+  }
+
+  /** Returns the figures as words of a report. */
+  public String describe() {
+    return "%.1f s of CPU and %.1f s of compilers, %,.0f MB written"
+        .formatted(cpuSeconds, compilerSeconds, writtenBytes / 1e6);
   }
 
   public ProcessUse plus(ProcessUse other) {

@@ -85,6 +85,17 @@ final class Postgres implements AutoCloseable {
     PostgresServer.standby(directory, publishedPort).close();
   }
 
+  /** Does not compress, as a backup of Troupe does not. */
+  void dumpTo(Path file) {
+    primary.runClient("pg_dump", "--format=custom", "--compress=0", "--file=" + file);
+  }
+
+  /** Returns when the tables and their indexes are on disk. */
+  void restoreFrom(Path dump) {
+    primary.runClient("pg_restore", "--exit-on-error", dump.toString());
+    primary.execute("checkpoint");
+  }
+
   String url() {
     return PostgresServer.url(publishedPort);
   }

@@ -148,9 +148,22 @@ final class PostgresServer implements AutoCloseable {
     return new ProcessBuilder(all).directory(Path.of("/").toFile()).redirectErrorStream(true);
   }
 
+  /** Runs a program that connects to this server, and waits for its end. */
+  void runClient(String program, String... arguments) {
+    List<String> all = new ArrayList<>();
+    all.add(programs().resolve(program).toString());
+    all.add("--dbname=host=127.0.0.1 port=%d user=bench dbname=postgres".formatted(port));
+    all.addAll(List.of(arguments));
+    run(program, new ProcessBuilder(all).redirectErrorStream(true));
+  }
+
   private void run(String program, String... arguments) {
+    run(program, command(program, List.of(arguments)));
+  }
+
+  private static void run(String program, ProcessBuilder command) {
     try {
-      Process running = command(program, List.of(arguments)).start();
+      Process running = command.start();
       String output = new String(running.getInputStream().readAllBytes(), UTF_8);
       if (running.onExit().join().exitValue() != 0) {
         throw new IllegalStateException(program + " failed: " + output);

@@ -11,7 +11,6 @@ import io.troupe.bench.driver.RunFailed;
 import io.troupe.bench.engines.EnginesBenchmark;
 import io.troupe.bench.events.SizeMain.Step;
 import io.troupe.persistence.Directories;
-import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.FileSystems;
@@ -20,10 +19,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -34,7 +33,8 @@ import picocli.CommandLine.Option;
     name = "size",
     description = {
       "Fills one node or three, each with a heap of 512 MB, and keeps the store for later runs.",
-      "Then measures writes to old entities, a restart, an absence, a refill and an erasure."
+      "Then measures writes to old entities, a restart, an absence, a refill, an erasure,",
+      "a backup and its restore."
     })
 public final class SizeBenchmark extends Benchmark {
   /** The measurements, in their order. One node has no absence and no refill. */
@@ -46,7 +46,9 @@ public final class SizeBenchmark extends Benchmark {
     REFILL,
     BUSY_REFILL,
     ERASE,
-    COMPARE
+    BACKUP,
+    COMPARE,
+    RESTORE
   }
 
   private static final int ENTITIES_PER_STEP = 25_000;
@@ -55,6 +57,7 @@ public final class SizeBenchmark extends Benchmark {
   /** The state, its merges and the journal; and what Troupe wants to stay free. */
   private static final double ROOM_PER_GIGABYTE = 1.6;
 
+  private static final double BACKUP_PER_GIGABYTE = 1.2;
   private static final double SPARE_GIGABYTES = 6;
 
   @Option(names = "--nodes", description = "1 or 3. Each has all shards.")
@@ -70,6 +73,11 @@ public final class SizeBenchmark extends Benchmark {
       names = "--base-backup",
       description = "Only measure pg_basebackup of as many events, to compare a refill with.")
   private boolean isBaseBackup;
+
+  @Option(
+      names = "--pg-restore",
+      description = "Only measure pg_dump and pg_restore of as many events.")
+  private boolean isPgRestore;
 
   @Option(names = "--stores", description = "The directory in which filled stores are kept.")
   private Path stores = Release.CHECKOUT.resolve("bench/target/stores");
@@ -116,24 +124,65 @@ public final class SizeBenchmark extends Benchmark {
         Files.createDirectories(stores)
             .toAbsolutePath()
             .resolve(engine + "-" + nodes + "-" + gigabytes);
-    double needed =
-        nodes * (ROOM_PER_GIGABYTE * gigabytes + 1)
-            + SPARE_GIGABYTES
-            - FillMain.gigabytesIn(directory.toFile());
+    KeptBackup backup = new KeptBackup(directory.resolveSibling("backup-" + gigabytes));
+    Set<Task> onFilled = EnumSet.copyOf(tasks);
+    boolean restores = onFilled.remove(Task.RESTORE);
+    if (restores && !backup.exists()) {
+      onFilled.add(Task.BACKUP);
+    }
+    Path restored = directory.resolveSibling("restored");
+    Directories.deleteAll(restored); // of a run that was killed
+    double store = nodes * (ROOM_PER_GIGABYTE * gigabytes + 1);
+    requireRoom(
+        (onFilled.isEmpty() ? 0 : store - FillMain.gigabytesIn(directory.toFile()))
+            + (onFilled.contains(Task.BACKUP)
+                ? BACKUP_PER_GIGABYTE * gigabytes - backup.gigabytes()
+                : 0)
+            + (restores ? store : 0));
+    if (recordings.isPresent()) {
+      Files.createDirectories(recordings.get());
+    }
+    if (isBaseBackup) {
+      System.out.printf("- %s.%n", BaseBackup.measure(scratch(), entities()));
+    }
+    if (isPgRestore) {
+      System.out.printf("- %s.%n", DumpAndRestore.measure(scratch(), entities()));
+    }
+    if (isBaseBackup || isPgRestore) {
+      return true;
+    }
+    ForkedJvm.Options forks = new ForkedJvm.Options(jvmFlags, scratch(), recordings);
+    try {
+      if (!onFilled.isEmpty()) {
+        fillAndMeasure(directory, forks, onFilled, backup);
+      }
+      if (restores) {
+        restore(restored, forks, backup);
+      }
+      return isRight;
+    } catch (RunFailed failed) {
+      System.err.println("\n" + failed.getMessage());
+      return false;
+    }
+  }
+
+  private int entities() {
+    return (int) (gigabytes * 1e9 / SizeMain.EVENT_BYTES / SizeMain.EVENTS_EACH);
+  }
+
+  private void requireRoom(double usedGigabytes) {
+    double needed = usedGigabytes + SPARE_GIGABYTES;
     require(
         stores.toFile().getUsableSpace() / 1e9 >= needed,
         "--stores",
         stores,
         "needs %.0f GB free".formatted(needed));
-    if (recordings.isPresent()) {
-      Files.createDirectories(recordings.get());
-    }
-    int entities = (int) (gigabytes * 1e9 / SizeMain.EVENT_BYTES / SizeMain.EVENTS_EACH);
-    if (isBaseBackup) {
-      System.out.printf("- %s.%n", BaseBackup.measure(scratch(), entities));
-      return true;
-    }
-    ForkedJvm.Options forks = new ForkedJvm.Options(jvmFlags, scratch(), recordings);
+  }
+
+  private void fillAndMeasure(
+      Path directory, ForkedJvm.Options forks, Set<Task> chosen, KeptBackup backup)
+      throws IOException, RunFailed {
+    int entities = entities();
     try (SizedStore first = new SizedStore(directory, 1, engine, entities, forks);
         SizedStore store = new SizedStore(directory, nodes, engine, entities, forks)) {
       if (nodes > 1 && first.filled() < entities) { // copies cost far less than writes
@@ -143,13 +192,23 @@ public final class SizeBenchmark extends Benchmark {
       }
       startAll(store);
       fill(store, entities);
-      for (Task task : EnumSet.copyOf(tasks)) {
-        measure(task, store);
+      for (Task task : chosen) {
+        measure(task, store, backup);
       }
-      return isRight;
-    } catch (RunFailed failed) {
-      System.err.println("\n" + failed.getMessage());
-      return false;
+    }
+  }
+
+  private void restore(Path directory, ForkedJvm.Options forks, KeptBackup backup)
+      throws IOException, RunFailed {
+    try (SizedStore store = new SizedStore(directory, nodes, engine, entities(), forks)) {
+      store.startForRestore();
+      System.out.printf("- %s.%n", backup.restore(store));
+      System.out.printf("- %s.%n", backup.check(store, entities()));
+      if (recordings.isPresent()) {
+        store.stop(0);
+      }
+    } finally {
+      Directories.deleteAll(directory);
     }
   }
 
@@ -164,7 +223,8 @@ public final class SizeBenchmark extends Benchmark {
     store.askAll(Step.WHOLE);
   }
 
-  private void measure(Task task, SizedStore store) throws IOException, RunFailed {
+  private void measure(Task task, SizedStore store, KeptBackup backup)
+      throws IOException, RunFailed {
     if (nodes == 1
         && EnumSet.of(Task.ABSENCE, Task.REFILL, Task.BUSY_REFILL, Task.COMPARE).contains(task)) {
       return;
@@ -179,7 +239,9 @@ public final class SizeBenchmark extends Benchmark {
           case REFILL -> refill(store);
           case BUSY_REFILL -> busyRefill(store);
           case ERASE -> erase(store);
+          case BACKUP -> backup.take(store);
           case COMPARE -> compare(store);
+          case RESTORE -> throw new IllegalArgumentException("a restore needs empty nodes");
         };
     System.out.printf(
         "- %s. The machine was %.0f %% busy, with a load of %.0f.%n",
@@ -200,11 +262,11 @@ public final class SizeBenchmark extends Benchmark {
       store.noteFilled(to);
       System.err.printf("%,d of %,d entities are stored%n", to, entities);
     }
-    settle(store);
+    store.settle();
     if (first < entities) {
       System.out.printf(
           "- %,d events were stored: %s.%n",
-          (long) (entities - first) * SizeMain.EVENTS_EACH, cost(store.use().minus(before)));
+          (long) (entities - first) * SizeMain.EVENTS_EACH, store.use().minus(before).describe());
     }
     System.out.printf("- The state of a node has %.2f GB.%n", store.stateGigabytes(0));
   }
@@ -214,7 +276,7 @@ public final class SizeBenchmark extends Benchmark {
     count(store.ask(0, Step.END, (long) rate * seconds));
     ProcessUse before = store.use();
     String latencies = latencies(store.ask(0, Step.WRITE, rate, seconds));
-    String cost = cost(store.use().minus(before));
+    String cost = store.use().minus(before).describe();
     return "%d writes a second for %d s: %s; %s. The live heap has %.0f MiB"
         .formatted(
             rate, seconds, latencies, cost, store.ask(0, Step.HEAP).get(Figure.USED_MEBIBYTES));
@@ -226,7 +288,8 @@ public final class SizeBenchmark extends Benchmark {
     long began = System.nanoTime();
     store.start(node);
     store.ask(node, Step.WHOLE);
-    return "a restart takes %.0f s: %s".formatted(secondsSince(began), cost(store.useOf(node)));
+    return "a restart takes %.0f s: %s"
+        .formatted(secondsSince(began), store.useOf(node).describe());
   }
 
   /** The writes end before the node returns, so that it writes only for what it has missed. */
@@ -242,7 +305,7 @@ public final class SizeBenchmark extends Benchmark {
       store.start(node);
       store.askAll(Step.WHOLE);
       double took = secondsSince(began);
-      settle(store);
+      store.settle();
       ProcessUse use = store.useOf(node);
       return ("a node misses %.0f MB (%.0f a second: %s; %.0f MiB of live heap on another), and is"
               + " back after %.0f s with %d copies: %s, which is %.1f times as much")
@@ -253,7 +316,7 @@ public final class SizeBenchmark extends Benchmark {
               heap,
               took,
               copies(snapshots),
-              cost(use),
+              use.describe(),
               use.writtenBytes() / missedBytes);
     }
   }
@@ -293,7 +356,7 @@ public final class SizeBenchmark extends Benchmark {
     store.ask(0, Step.REPLACE, SizedStore.idOf(node));
     store.askAll(Step.WHOLE);
     double took = secondsSince(began);
-    settle(store);
+    store.settle();
     ProcessUse all = store.use().minus(before);
     double state = store.stateGigabytes(node); // older nodes may have tables that are replaced
     return ("a refill takes %.0f s. The node writes %.2f times the state. All nodes use %.1f s of"
@@ -302,7 +365,7 @@ public final class SizeBenchmark extends Benchmark {
             took,
             store.useOf(node).writtenBytes() / 1e9 / state,
             all.cpuSeconds() / state,
-            cost(all));
+            all.describe());
   }
 
   private String busyRefill(SizedStore store) throws IOException, RunFailed {
@@ -322,10 +385,10 @@ public final class SizeBenchmark extends Benchmark {
   }
 
   private String erase(SizedStore store) throws IOException, RunFailed {
-    settle(store);
+    store.settle();
     ProcessUse before = store.use();
     double took = store.ask(0, Step.ERASE).get(Figure.SECONDS);
-    return "an erasure takes %.0f s: %s".formatted(took, cost(store.use().minus(before)));
+    return "an erasure takes %.0f s: %s".formatted(took, store.use().minus(before).describe());
   }
 
   private String compare(SizedStore store) throws IOException, RunFailed {
@@ -340,12 +403,6 @@ public final class SizeBenchmark extends Benchmark {
         : "THE SHARDS DIFFER";
   }
 
-  /** Waits for the work that was put off. An engine flushes some seconds after the last write. */
-  private static void settle(SizedStore store) throws IOException, RunFailed {
-    Waiting.pause(Duration.ofSeconds(8).toNanos());
-    store.askAll(Step.MERGED);
-  }
-
   private long count(MeasuredRun run) {
     long failed = (long) run.get(Figure.TROUBLED);
     isRight &= failed == 0;
@@ -355,11 +412,6 @@ public final class SizeBenchmark extends Benchmark {
   private String latencies(MeasuredRun run) {
     return "p50 %.1f ms, p99 %.1f ms, %d failed"
         .formatted(run.get(Figure.P50_MILLIS), run.get(Figure.P99_MILLIS), count(run));
-  }
-
-  private static String cost(ProcessUse use) {
-    return "%.1f s of CPU and %.1f s of compilers, %,.0f MB written"
-        .formatted(use.cpuSeconds(), use.compilerSeconds(), use.writtenBytes() / 1e6);
   }
 
   private static double secondsSince(long nanos) {

@@ -14,6 +14,7 @@ import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.testkit.multijvm.Waiting;
 import java.lang.management.ManagementFactory;
+import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -54,7 +56,22 @@ final class SizeMain implements ForkedJvm.Program {
     REPLACE,
     ERASE,
     /** Is answered when this node's files have all that is committed. */
-    FLUSH
+    FLUSH,
+
+    /** URI: takes a full backup. */
+    BACK_UP,
+
+    /** Is answered when this node, which waits for a restore, knows where the shards are. */
+    PLACED,
+
+    /** URI: restores the backup. */
+    RESTORE,
+
+    /** Gives the number of the events that {@link #FILL} has stored. */
+    COUNT,
+
+    /** Gives a checksum of some old entities. */
+    SAMPLE
   }
 
   static final int EVENTS_EACH = 10;
@@ -110,6 +127,12 @@ final class SizeMain implements ForkedJvm.Program {
       case REPLACE -> after(() -> await(() -> isDone(admin.replace(new NodeId(words[1])))));
       case ERASE -> after(this::erase);
       case FLUSH -> after(this::flush);
+      case BACK_UP ->
+          finish(() -> admin.backup(URI.create(words[1]), /* full= */ true, progress -> {}));
+      case PLACED -> after(() -> admin.status().toCompletableFuture().join());
+      case RESTORE -> finish(() -> admin.restore(URI.create(words[1]), progress -> {}));
+      case COUNT -> number(new StoredEvents(own).countFilled());
+      case SAMPLE -> number(new StoredEvents(own).checksumOfSample(entities));
     };
   }
 
@@ -117,6 +140,14 @@ final class SizeMain implements ForkedJvm.Program {
     long began = System.nanoTime();
     work.run();
     return new MeasuredRun(Map.of(Figure.SECONDS, (System.nanoTime() - began) / 1e9), "");
+  }
+
+  private static MeasuredRun finish(Supplier<CompletionStage<? extends AdminResult<?>>> job) {
+    return after(() -> require(isDone(job.get()), "the job has not ended"));
+  }
+
+  private static MeasuredRun number(long number) {
+    return new MeasuredRun(Map.of(Figure.VERIFIED, (double) number), "");
   }
 
   private boolean isWhole() {

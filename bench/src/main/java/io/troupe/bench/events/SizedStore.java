@@ -9,11 +9,13 @@ import io.troupe.bench.driver.RunFailed;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
 import io.troupe.testkit.multijvm.FreePorts;
+import io.troupe.testkit.multijvm.Waiting;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
@@ -49,7 +52,7 @@ final class SizedStore implements AutoCloseable {
         strategy = few
         few { active-entity-limit = 5000, replacement.policy = least-recently-used }
       }
-      troupe.sharding.replace-lost-disk-after = off
+      troupe.sharding { replace-lost-disk-after = off, backup.max-rate = 0 }
       """;
 
   private final ClusterSpec spec;
@@ -100,7 +103,23 @@ final class SizedStore implements AutoCloseable {
     Files.writeString(spec.directory().resolve("filled"), String.valueOf(count));
   }
 
+  /** Starts a node. The first one founds the store alone, and the others join it. */
   void start(int node) throws IOException {
+    start(node, "start", "founding-nodes = [%s], replicas = 1".formatted(idOf(0)));
+  }
+
+  /** Starts all nodes as the founders of a store that waits for a restore. */
+  void startForRestore() throws IOException {
+    List<String> all = IntStream.range(0, nodes()).mapToObj(SizedStore::idOf).toList();
+    for (int node = 0; node < nodes(); node++) {
+      start(
+          node,
+          "restore",
+          "founding-nodes = %s, replicas = %d, await-restore = on".formatted(all, nodes()));
+    }
+  }
+
+  private void start(int node, String purpose, String founding) throws IOException {
     String settings =
         Application.settings(
                 new Deployment(Store.TROUPE, nodes(), 0, SHARDS), spec, Optional.empty())
@@ -108,14 +127,14 @@ final class SizedStore implements AutoCloseable {
             + SETTINGS
             + """
             troupe { node-id = %s, data-dir = "%s" }
-            troupe.sharding { founding-nodes = [%s], replicas = 1, state.engine = %s }
+            troupe.sharding { %s, state.engine = %s }
             """
-                .formatted(idOf(node), directoryOf(node), idOf(0), engine);
+                .formatted(idOf(node), directoryOf(node), founding, engine);
     running.put(
         node,
         new ForkedJvm(
             forks,
-            idOf(node) + "-of-" + nodes() + "-start-" + ++lives,
+            idOf(node) + "-of-" + nodes() + "-" + purpose + "-" + ++lives,
             FLAGS,
             ForkedJvm.CLASS_PATH,
             SizeMain.class,
@@ -138,6 +157,12 @@ final class SizedStore implements AutoCloseable {
     for (int node : running.keySet()) {
       ask(node, step);
     }
+  }
+
+  /** Waits for the work that was put off. An engine flushes some seconds after the last write. */
+  void settle() throws IOException, RunFailed {
+    Waiting.pause(Duration.ofSeconds(8).toNanos());
+    askAll(SizeMain.Step.MERGED);
   }
 
   ProcessUse useOf(int node) throws IOException {
