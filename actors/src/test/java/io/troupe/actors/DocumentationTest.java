@@ -190,7 +190,7 @@ class DocumentationTest {
               .replaceAll("(?m)^ +", "");
     }
 
-    assertThat(blocks("java", ROOT.resolve("docs/migrate/moving.md")))
+    assertThat(blocks("java", ROOT.resolve("docs/reference/copy.md")))
         .hasSize(2)
         .allSatisfy(
             block -> assertThat(example).contains(block.group(1).replaceAll("(?m)^ +", "")));
