@@ -10,8 +10,13 @@ import io.troupe.app.cli.TroupeCommand;
 import io.troupe.cli.OperatorCommand;
 import io.troupe.cli.client.ConnectionOptions;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -34,7 +39,7 @@ final class CommandList {
   }
 
   String ofOperator() {
-    return sections("", below(operator));
+    return sections("", "Shared options", below(operator));
   }
 
   /** Leaves out the commands that {@code ./troupe} has from the operator's command. */
@@ -43,6 +48,7 @@ final class CommandList {
     return exitCodesOf(demo)
         + sections(
             "./",
+            "Shared options of a clone",
             below(demo)
                 .filter(it -> !OperatorCommand.COMMANDS.contains(it.userObject().getClass())));
   }
@@ -54,21 +60,68 @@ final class CommandList {
         .filter(it -> !it.usageMessage().hidden());
   }
 
-  private String sections(String prefix, Stream<CommandSpec> commands) {
-    return commands
-        .map(it -> section(prefix, it) + sections(prefix, below(it)))
-        .collect(Collectors.joining());
+  private static Stream<CommandSpec> withAllBelow(CommandSpec command) {
+    return Stream.concat(Stream.of(command), below(command).flatMap(CommandList::withAllBelow));
   }
 
-  private String section(String prefix, CommandSpec command) {
-    List<String> own = new ArrayList<>(rowsOf(command));
-    if (own.containsAll(connection)) {
-      own.removeAll(connection);
+  /** An option that several commands describe in the same words is described once, at the end. */
+  private String sections(String prefix, String sharedHeading, Stream<CommandSpec> top) {
+    List<CommandSpec> commands = top.flatMap(CommandList::withAllBelow).toList();
+    Set<String> shared = sharedRowsOf(commands);
+    String link =
+        "[Shared options](#%s)".formatted(sharedHeading.toLowerCase(Locale.ROOT).replace(' ', '-'));
+    return commands.stream()
+            .map(it -> section(prefix, it, shared, link))
+            .collect(Collectors.joining())
+        + paragraph("### " + sharedHeading)
+        + table(List.copyOf(shared), "option", "meaning");
+  }
+
+  /**
+   * Returns one row for each name at most: the row that the most commands have. A required option
+   * stays with its command.
+   */
+  private Set<String> sharedRowsOf(List<CommandSpec> commands) {
+    Map<String, Integer> uses = new HashMap<>();
+    Map<String, String> byName = new TreeMap<>();
+    for (CommandSpec command : commands) {
+      for (ArgSpec argument : ownArgumentsOf(command)) {
+        String row = rowOf(argument);
+        int count = uses.merge(row, 1, Integer::sum);
+        if (argument instanceof OptionSpec option && !option.required() && count > 1) {
+          byName.merge(
+              option.longestName(),
+              row,
+              (old, now) -> count > uses.getOrDefault(old, 0) ? now : old);
+        }
+      }
+    }
+    return new LinkedHashSet<>(byName.values());
+  }
+
+  private String section(String prefix, CommandSpec command, Set<String> shared, String link) {
+    List<String> rows = new ArrayList<>();
+    List<String> named = new ArrayList<>();
+    for (ArgSpec argument : ownArgumentsOf(command)) {
+      if (argument instanceof OptionSpec option && shared.contains(rowOf(option))) {
+        named.add(code(option.longestName()));
+      } else {
+        rows.add(rowOf(argument));
+      }
     }
     return paragraph("### " + prefix + command.qualifiedName())
         + paragraph(prose(command.usageMessage().description()))
-        + table(own, "argument", "meaning")
+        + table(rows, "argument", "meaning")
+        + paragraph(named.isEmpty() ? "" : link + ": " + String.join(", ", named) + ".")
         + exitCodesOf(command);
+  }
+
+  /** Leaves out the options for reaching a node, if the command has them all. */
+  private List<ArgSpec> ownArgumentsOf(CommandSpec command) {
+    boolean reachesNode = rowsOf(command).containsAll(connection);
+    return argumentsOf(command)
+        .filter(it -> !reachesNode || !connection.contains(rowOf(it)))
+        .toList();
   }
 
   private static String exitCodesOf(CommandSpec command) {
@@ -79,13 +132,19 @@ final class CommandList {
     return table(rows, "exit code", "meaning");
   }
 
-  private static List<String> rowsOf(CommandSpec command) {
-    return Stream.concat(
+  private static Stream<ArgSpec> argumentsOf(CommandSpec command) {
+    return Stream.<ArgSpec>concat(
             command.positionalParameters().stream(),
             command.options().stream().filter(it -> !it.usageHelp() && !it.versionHelp()))
-        .filter(it -> !it.hidden())
-        .map(it -> row(code(usageOf(it)), meaningOf(it)))
-        .toList();
+        .filter(it -> !it.hidden());
+  }
+
+  private static List<String> rowsOf(CommandSpec command) {
+    return argumentsOf(command).map(CommandList::rowOf).toList();
+  }
+
+  private static String rowOf(ArgSpec argument) {
+    return row(code(usageOf(argument)), meaningOf(argument));
   }
 
   private static String meaningOf(ArgSpec argument) {
