@@ -5,19 +5,22 @@ import { base, here, pageOf, pages, read, site } from '../layout.js'
 import { likeGitHub } from '../markdown.js'
 import { writeSources } from '../sources.js'
 
-/** The index of the manual: a group for each heading, with the pages that begin the rows of its table. */
-const sidebar = read('docs/README.md')
-  .split(/^## /m)
-  .slice(1)
-  .map((section, index) => ({
-    text: section.split('\n')[0],
-    collapsed: index > 0,
-    items: [...section.matchAll(/^\| \[(.+?)]\((.+?\.md)\)/gm)].map(([, text, file]) => ({
-      text,
-      link: pageOf(path.join('/docs', file))
-    }))
-  }))
+/** The indexes of the manual: a group for each heading, with the pages that begin the rows of its table. */
+const sidebar = ['docs', 'docs/internals']
+  .flatMap((folder) =>
+    read(`${folder}/README.md`)
+      .split(/^## /m)
+      .slice(1)
+      .map((section) => ({
+        text: section.split('\n')[0],
+        items: [...section.matchAll(/^\| \[(.+?)]\((.+?\.md)\)/gm)].map(([, text, file]) => ({
+          text,
+          link: pageOf(path.join('/', folder, file))
+        }))
+      }))
+  )
   .filter((group) => group.items.length > 0)
+  .map((group, index) => ({ ...group, collapsed: index > 0 }))
 
 /** Pages beside the index only point to where a page has moved. */
 const hasMoved = (page) => path.dirname(page) === 'docs' && page !== 'docs/index.md'

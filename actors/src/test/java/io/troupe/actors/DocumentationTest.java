@@ -118,10 +118,13 @@ class DocumentationTest {
   void the_index_lists_every_page_in_the_folders_of_the_manual() throws IOException {
     Path docs = ROOT.resolve("docs");
     List<Path> listed =
-        RELATIVE_LINK
-            .matcher(read(docs.resolve("README.md")))
-            .results()
-            .map(link -> docs.resolve(link.group(1)))
+        Stream.of(docs.resolve("README.md"), docs.resolve("internals/README.md"))
+            .flatMap(
+                index ->
+                    RELATIVE_LINK
+                        .matcher(read(index))
+                        .results()
+                        .map(link -> index.resolveSibling(link.group(1))))
             .toList();
 
     assertThat(pages())

@@ -69,7 +69,8 @@ public final class Switch implements ExtensionIdProvider, NodeModule {
         ? List.of()
         : List.of(
             ("Troupe runs the entities, but does not store their events, as %s = \"%s\" (%s). To"
-                    + " store them in Troupe, include \"troupe-switch\" after that line")
+                 + " store them in Troupe, add include required(classpath(\"troupe-switch.conf\"))"
+                 + " after that line")
                 .formatted(JOURNAL, journal, config.getValue(JOURNAL).origin().description()));
   }
 
