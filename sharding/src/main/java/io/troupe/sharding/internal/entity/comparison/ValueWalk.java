@@ -106,7 +106,7 @@ final class ValueWalk<T> {
   }
 
   /**
-   * What a walk has found.
+   * The result of a walk.
    *
    * @param classes the application's classes whose objects are in the value
    * @param leftOut the fields that do not count, or not wholly, other than actor references
