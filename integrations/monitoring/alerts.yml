@@ -178,7 +178,7 @@ groups:
         annotations:
           summary: "Rows of the view {{ $labels.view }} of {{ $labels.job }} cannot be made"
           description: "`troupe views` names the entity and the cause."
-          runbook: "docs/operate/findings.md#view-incomplete"
+          runbook: "docs/operate/findings.md#view-closed"
 
       - alert: TroupeLeadersUnstable
         expr: sum by (job) (increase(troupe_elections_total[10m])) > 2 * max by (job) (troupe_shards)

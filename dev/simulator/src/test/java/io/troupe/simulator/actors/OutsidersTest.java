@@ -107,6 +107,7 @@ class OutsidersTest extends StoreSteps {
     cleanUpAndRestore(backups.toUri());
 
     assertThatThrownBy(diaries::rows).hasMessageContainingAll("Diary|anna", "no snapshot");
+    assertThat(problems()).contains("the view texts cannot be read");
   }
 
   private void cleanUpAndRestore(URI backups) {
@@ -217,7 +218,8 @@ class OutsidersTest extends StoreSteps {
     assertThat(summary().failure()).isEmpty();
     assertThat(problems())
         .contains("the view texts is read without some entities of type Diary")
-        .doesNotContain("Diary|ben");
+        .doesNotContain("Diary|ben", "cannot be read");
+
     diaries.isBroken = false;
     world.pass(Duration.ofSeconds(62));
     assertThat(diaries.rows()).isEqualTo(Map.of("anna", "a", "ben", Diaries.BAD));
@@ -231,6 +233,21 @@ class OutsidersTest extends StoreSteps {
     diaries.write("ben", Diaries.BAD);
     diaries.isViewBroken = true;
     diaries.upgrade();
+  }
+
+  @Test
+  void health_names_a_view_that_an_entity_keeps_closed_until_its_rows_are_made() {
+    breakViewForBen();
+    world.pass(Duration.ofSeconds(30));
+
+    assertThat(problems())
+        .contains("the view texts cannot be read, as the rows of an entity of type Diary")
+        .doesNotContain("ben");
+
+    diaries.isViewBroken = false;
+    assertThat(diaries.write("ben", "b")).isTrue();
+    world.pass(Duration.ofSeconds(2));
+    assertThat(problems()).doesNotContain("the view texts");
   }
 
   @Test

@@ -34,7 +34,7 @@ public final class NodeViews {
   private final Map<String, RecoveredRows> types = new ConcurrentSkipListMap<>();
   private final LeaderWork work;
   private final AtomicLong lastStartNanos = new AtomicLong();
-  private final LeftOutEntities leftOut = new LeftOutEntities();
+  private final ViewFindings findings = new ViewFindings();
   private @Nullable ReadOnlyStores stores;
 
   public NodeViews(ActorSystem<?> system, ShardAccess access) {
@@ -46,7 +46,7 @@ public final class NodeViews {
     this.recoveries = new ConcurrencyLimit(settings.recoveriesAtOnce(), steps.executor());
     ViewBuilder.Setup setup =
         new ViewBuilder.Setup(
-            steps, reads, types, settings.dropAfter(), lastStartNanos::get, leftOut);
+            steps, reads, types, settings.dropAfter(), lastStartNanos::get, findings);
     this.work = access.leaderWork();
     work.add(lead -> new ViewBuilder(lead, setup));
   }
@@ -157,7 +157,7 @@ public final class NodeViews {
 
   /** Returns the lines for this node's health. */
   public List<Finding> problems() {
-    return leftOut.problems();
+    return findings.problems();
   }
 
   public ViewReads reads() {

@@ -66,7 +66,7 @@ final class ViewBuilder implements LeaderWork.Duty {
    * @param types those that this node has started with views, by name
    * @param dropAfter how long this node must lead a shard before it drops a view that it lacks
    * @param lastStartNanos when the last of the types was started
-   * @param leftOut is told what the shards leave out
+   * @param findings is told how the views of the shards stand
    */
   record Setup(
       Steps steps,
@@ -74,7 +74,7 @@ final class ViewBuilder implements LeaderWork.Duty {
       Map<String, RecoveredRows> types,
       Duration dropAfter,
       LongSupplier lastStartNanos,
-      LeftOutEntities leftOut) {
+      ViewFindings findings) {
 
     /** Returns from when on this node is taken to have started all types of its views. */
     long allStartedNanos() {
@@ -142,7 +142,7 @@ final class ViewBuilder implements LeaderWork.Duty {
   @Override
   public void end() {
     shard.link().watchViews(() -> {});
-    setup.leftOut().forget(shard.number());
+    setup.findings().forget(shard.number());
   }
 
   @Override
@@ -212,7 +212,7 @@ final class ViewBuilder implements LeaderWork.Duty {
   private CompletionStage<Boolean> step(KeptViews kept) {
     long now = setup.steps().nowNanos();
     knowsAllIds = isAtLevelOfAllIds();
-    setup.leftOut().note(shard.number(), kept);
+    setup.findings().note(shard.number(), kept);
     List<Supplier<CompletionStage<?>>> work = new ArrayList<>();
     long sleepNanos = Long.MAX_VALUE;
     for (RecoveredRows type : setup.types().values()) {

@@ -115,12 +115,16 @@ public final class ShardViews {
     }
   }
 
-  /** The leader reports the entities that are left out, so it must hear of each change in them. */
+  /**
+   * The leader reports entities that fail or are left out, so it must hear of each change in them.
+   */
   private void change(StoredView view, Consumer<StoredView> change) {
     long leftOut = view.record.getLeftOut();
+    boolean hasFailed = !view.record.getFailure().isEmpty();
     change.accept(view);
     overlay.put(stored);
-    hasNewWork |= view.record.getLeftOut() != leftOut;
+    hasNewWork |=
+        view.record.getLeftOut() != leftOut || (hasFailed && view.record.getFailure().isEmpty());
   }
 
   private static boolean isOfType(String id, StoredView view) {

@@ -1,0 +1,64 @@
+package io.troupe.sharding.internal.entity.views;
+
+import io.troupe.persistence.Printable;
+import io.troupe.sharding.internal.common.FindingCode;
+import io.troupe.sharding.internal.proto.views.KeptView;
+import io.troupe.sharding.internal.proto.views.KeptViews;
+import io.troupe.sharding.ring.Finding;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * The views that an entity keeps closed, or that are read without some entities, in the shards that
+ * this node leads. Thread-safe.
+ */
+final class ViewFindings {
+  private final Map<Integer, KeptViews> byShard = new ConcurrentHashMap<>();
+
+  void note(int shard, KeptViews kept) {
+    byShard.put(shard, kept);
+  }
+
+  void forget(int shard) {
+    byShard.remove(shard);
+  }
+
+  /** The lines have no ids, as health is open to callers who may not read data. */
+  List<Finding> problems() {
+    return byShard.values().stream()
+        .flatMap(kept -> kept.getViewsList().stream())
+        .filter(view -> !view.getIsDropped())
+        .flatMap(view -> Stream.concat(closed(view).stream(), incomplete(view).stream()))
+        .distinct()
+        .sorted(Comparator.comparing(Finding::summary))
+        .toList();
+  }
+
+  /** Nobody reads the rows of a type that is withdrawn. */
+  private static Optional<Finding> closed(KeptView view) {
+    if (view.getFailure().isEmpty() || view.getIsWithdrawn()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.VIEW_CLOSED.of(
+            "the view %s cannot be read, as the rows of an entity of type %s cannot be made"
+                .formatted(view.getName(), Printable.of(view.getType())),
+            "correct the cause that `troupe views` names, or open the view with `troupe views"
+                + " leave-out`"));
+  }
+
+  private static Optional<Finding> incomplete(KeptView view) {
+    if (view.getLeftOut() == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        FindingCode.VIEW_INCOMPLETE.of(
+            "the view %s is read without some entities of type %s"
+                .formatted(view.getName(), Printable.of(view.getType())),
+            "correct or erase those that `troupe views` names"));
+  }
+}
