@@ -309,7 +309,8 @@ final class Follower implements RaftRole {
     context.outbox.sendInParallel(
         from,
         context.catchUpPermit.tryAcquire(nowNanos)
-            ? new AppendRejected(context.term(), round, 0, context.log().snapshot())
+            ? new AppendRejected(
+                context.term(), round, 0, context.log().before(context.commitIndex() + 1))
             : AppendRejected.ofAll(context.term(), round));
   }
 

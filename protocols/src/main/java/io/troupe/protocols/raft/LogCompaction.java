@@ -253,6 +253,9 @@ final class LogCompaction {
   }
 
   private void takeSnapshot() {
+    if (context.lacksState) {
+      return;
+    }
     snapshotPending = true;
     context.outbox.emit(new Output.TakeSnapshot(log().before(context.commitIndex() + 1)));
   }

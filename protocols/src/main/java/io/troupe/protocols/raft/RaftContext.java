@@ -300,6 +300,12 @@ final class RaftContext {
     return why;
   }
 
+  /** Counts the entries up to a committed index as such, and has none of them applied. */
+  void awaitSnapshotFrom(long index) {
+    commitIndex = index;
+    lacksState = true;
+  }
+
   /** Returns whether a leader's snapshot at {@code position} would bring this replica forward. */
   boolean needsSnapshot(LogPosition position) {
     return lacksState ? position.index() >= commitIndex : position.index() > commitIndex;

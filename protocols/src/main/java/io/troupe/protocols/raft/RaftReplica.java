@@ -2,6 +2,7 @@ package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.InternalApi;
+import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.LogEvent.FrameAppended;
 import io.troupe.protocols.raft.LogEvent.Started;
@@ -140,6 +141,20 @@ public final class RaftReplica {
   public List<Output> startWithoutState(long incarnation, long nowNanos) {
     long needed = context.log().snapshot().index();
     context.lacksState = needed > 0 && !context.membership.at(needed).isDestroyed();
+    return start(incarnation, nowNanos);
+  }
+
+  /**
+   * Starts this life as {@link #startWithoutState} does, when the state machine cannot apply a
+   * committed entry because only other replicas have what the entry refers to. If the log has no
+   * such entry, this is {@link #start}.
+   *
+   * @param committed the end of that entry's frame; the snapshot will not be before it
+   */
+  public List<Output> startWithoutStateAt(LogPosition committed, long incarnation, long nowNanos) {
+    if (committed.index() > context.commitIndex() && context.log().contains(committed)) {
+      context.awaitSnapshotFrom(committed.index());
+    }
     return start(incarnation, nowNanos);
   }
 

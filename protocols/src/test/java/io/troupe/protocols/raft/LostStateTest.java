@@ -18,6 +18,9 @@ class LostStateTest {
 
   private final TraceGroup group = new TraceGroup(ALL);
 
+  /** The index of an entry that a replica could not apply; 0 if there is none. */
+  private long notApplied;
+
   /** All have committed three entries; a leads, and a and b have compacted them. */
   @BeforeEach
   void begin() {
@@ -50,7 +53,8 @@ class LostStateTest {
         group.settle(nodes);
         if (replica(node).lacksState()) {
           assertThat(replica(node).role()).isNotEqualTo(RoleKind.LEADER);
-          assertThat(replica(node).commitIndex()).isEqualTo(replica(node).log().snapshot().index());
+          assertThat(replica(node).commitIndex())
+              .isEqualTo(Math.max(notApplied, replica(node).log().snapshot().index()));
         }
       }
       group.dropAll();
@@ -71,6 +75,31 @@ class LostStateTest {
 
     assertFilled(B, 3);
     assertThat(group.takeLines()).contains("b restores snapshot 3@1");
+  }
+
+  @Test
+  void a_follower_with_the_whole_log_gets_a_snapshot_for_an_entry_that_it_cannot_apply() {
+    notApplied = 3;
+    group.node(C).crash();
+    group.node(C).startWithoutStateAt(new LogPosition(1, notApplied));
+    assertThat(replica(C).lacksState()).isTrue();
+    group.takeLines();
+
+    run(ALL, 200);
+
+    assertFilled(C, 3);
+    assertThat(group.takeLines()).contains("c restores snapshot 3@1");
+  }
+
+  @Test
+  void an_entry_that_its_log_has_lost_does_not_count_as_committed() {
+    for (LogPosition lost : List.of(new LogPosition(2, 3), new LogPosition(1, 4))) {
+      group.node(C).crash();
+      group.node(C).startWithoutStateAt(lost);
+
+      assertThat(replica(C).lacksState()).isFalse();
+      assertThat(replica(C).commitIndex()).isZero();
+    }
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.troupe.protocols.raft;
 
 import io.troupe.protocols.Bytes;
+import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.support.Promises;
 import java.util.ArrayList;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * A handful of replicas whose messages are delivered by hand, for traces. All share one clock, all
@@ -104,16 +106,21 @@ final class TraceGroup {
     }
 
     void start() {
-      start(true);
+      start(replica -> replica.start(incarnation, nowNanos));
     }
 
     /** Starts with the journal, and without the snapshot that it refers to. */
     void startWithoutState() {
       storedBytes.clear();
-      start(false);
+      start(replica -> replica.startWithoutState(incarnation, nowNanos));
     }
 
-    private void start(boolean hasState) {
+    /** Starts with the journal, after the machine could not apply a committed position. */
+    void startWithoutStateAt(LogPosition committed) {
+      start(replica -> replica.startWithoutStateAt(committed, incarnation, nowNanos));
+    }
+
+    private void start(Function<RaftReplica, List<Output>> how) {
       PersistentState state = new PersistentState();
       durable.forEach(state::apply);
       Members members = Members.of(nodes.keySet());
@@ -122,10 +129,7 @@ final class TraceGroup {
           new RaftReplica(settings, id, members, true, state, () -> 0L, Promises.NONE);
       running = Optional.of(replica);
       incarnation++;
-      carryOut(
-          hasState
-              ? replica.start(incarnation, nowNanos)
-              : replica.startWithoutState(incarnation, nowNanos));
+      carryOut(how.apply(replica));
     }
 
     /** What was not synced is lost, and all messages to and from the node. */

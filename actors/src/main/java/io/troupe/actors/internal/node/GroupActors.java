@@ -22,6 +22,7 @@ import io.troupe.actors.spi.CopyProgress;
 import io.troupe.actors.spi.LogRoom;
 import io.troupe.actors.spi.Surroundings;
 import io.troupe.protocols.GroupId;
+import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.NodeId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.support.Promises;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -80,6 +82,7 @@ final class GroupActors {
       Members configured,
       ReplicaSettings replicaSettings) {
     ReplicaStorage storage = storageOf(node, group.id());
+    AtomicReference<LogPosition> copyNeeded = new AtomicReference<>(LogPosition.ORIGIN);
     return (users, gateway, supervisor) ->
         ReplicaActor.create(
             new ReplicaActor.Setup(
@@ -92,6 +95,7 @@ final class GroupActors {
                 node.compatibility(),
                 node.incarnations(),
                 replicaSettings.leases() ? node.support() : Promises.NONE,
+                copyNeeded,
                 new ReplicaActor.Neighbors(users, gateway, supervisor)));
   }
 

@@ -4,18 +4,28 @@ import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.StateMachine;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.persistence.JournalException;
+import io.troupe.protocols.LogPosition;
 import java.io.IOException;
-import java.util.Objects;
 
 /** The state machine cannot go on, so its replica must stop. */
 final class MachineFailure extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final boolean isFinal;
+  private final transient ReplicaCommand toReplica;
 
   private MachineFailure(String what, Throwable cause, boolean isFinal) {
     super(what, cause);
-    this.isFinal = isFinal;
+    this.toReplica = new ReplicaCommand.Failed(what, cause, isFinal);
+  }
+
+  private MachineFailure(MachineReply.CopyNeeded needed) {
+    super("the state machine needs a copy");
+    this.toReplica = needed;
+  }
+
+  /** Returns the failure for a {@link CopyNeededException} in the frame that ends there. */
+  static MachineFailure untilCopyAt(LogPosition position) {
+    return new MachineFailure(new MachineReply.CopyNeeded(position));
   }
 
   /**
@@ -45,8 +55,7 @@ final class MachineFailure extends RuntimeException {
   }
 
   /** Returns the message that tells the replica. */
-  ReplicaCommand.Failed toReplica() {
-    return new ReplicaCommand.Failed(
-        Objects.requireNonNull(getMessage()), Objects.requireNonNull(getCause()), isFinal);
+  ReplicaCommand toReplica() {
+    return toReplica;
   }
 }

@@ -5,10 +5,12 @@ import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.StateMachine;
 import io.troupe.actors.internal.group.client.ReplyTo;
 import io.troupe.actors.internal.group.client.Request;
+import io.troupe.actors.spi.CopyNeededException;
 import io.troupe.actors.spi.FrameCommands;
 import io.troupe.persistence.JournalException;
 import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
+import io.troupe.protocols.LogPosition;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -88,6 +90,10 @@ final class MachineRunner<C, Q, R> {
       ByteBuffer bytes = read(frame, message);
       try {
         apply(frame, bytes, waiting);
+      } catch (CopyNeededException needed) {
+        message.giveUpAfter(applied, STOPPED);
+        LOG.info("group {}: {}", group, needed.getMessage());
+        throw MachineFailure.untilCopyAt(new LogPosition(frame.term(), frame.lastIndex()));
       } catch (RuntimeException | Error thrown) {
         message.giveUpAfter(applied, "the state machine failed at index " + (applied + 1));
         throw failureAt(applied + 1, thrown);

@@ -130,11 +130,14 @@ final class Replica {
 
   /**
    * @param hasState whether the state machine can be brought to where the log goes on
+   * @param copyNeeded the last position that the machine could not apply without a copy
    */
-  void start(boolean hasState) {
+  void start(boolean hasState, LogPosition copyNeeded) {
     long now = context.now();
     outputs.carryOut(
-        hasState ? raft.start(incarnation, now) : raft.startWithoutState(incarnation, now));
+        hasState
+            ? raft.startWithoutStateAt(copyNeeded, incarnation, now)
+            : raft.startWithoutState(incarnation, now));
     if (raft.lacksState()) {
       operatorLog.lacksState();
     }

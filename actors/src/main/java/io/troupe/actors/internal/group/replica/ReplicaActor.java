@@ -20,11 +20,14 @@ import io.troupe.actors.internal.transport.Gateway;
 import io.troupe.actors.internal.transport.history.Witness;
 import io.troupe.actors.internal.wire.ClientRequest;
 import io.troupe.actors.spi.Compatibility;
+import io.troupe.protocols.LogPosition;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.protocols.support.Promises;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
@@ -50,6 +53,7 @@ public final class ReplicaActor {
    *
    * @param configured the group's first members
    * @param promises what leases stand on
+   * @param copyNeeded passes a {@link MachineReply.CopyNeeded} on to the replica's next life
    */
   public record Setup(
       GroupContext context,
@@ -61,6 +65,7 @@ public final class ReplicaActor {
       Compatibility compatibility,
       ReplicaIncarnations incarnations,
       Promises promises,
+      AtomicReference<LogPosition> copyNeeded,
       Neighbors neighbors) {
     /** Returns the file that says that this replica failed a safety check. */
     Path brokenMark() {
@@ -196,13 +201,13 @@ public final class ReplicaActor {
     long incarnation = setup.incarnations().next(context.group(), earlier);
     OldCopyGuard guard = new OldCopyGuard(setup.witness(), context.group(), raft, firstLogName);
     Replica replica = new Replica(setup, actor.getSelf(), data, raft, guard, incarnation);
-    replica.start(stored.reaches(raft.log().snapshot()));
+    replica.start(
+        stored.reaches(raft.log().snapshot()), Objects.requireNonNull(setup.copyNeeded().get()));
     if (raft.lacksState() && raft.members().all().equals(List.of(context.self()))) {
       replica.stop();
       return fail(stored.lostForGood(raft.log().snapshot()));
     }
-    return stash.unstashAll(
-        new ReplicaBehavior(actor, replica, guard, setup.neighbors().supervisor()));
+    return stash.unstashAll(new ReplicaBehavior(actor, replica, guard, setup));
   }
 
   private Behavior<ReplicaCommand> fail(ReplicaCommand.Failed failure) {

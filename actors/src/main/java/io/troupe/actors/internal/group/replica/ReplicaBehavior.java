@@ -4,6 +4,7 @@ import io.troupe.actors.internal.common.BrokenReplicaException;
 import io.troupe.actors.internal.common.SupervisorCommand;
 import io.troupe.actors.internal.group.ReplicaCommand;
 import io.troupe.actors.internal.group.client.ClientCommand;
+import io.troupe.actors.internal.group.machine.MachineReply;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -17,17 +18,17 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
 final class ReplicaBehavior extends AbstractBehavior<ReplicaCommand> {
   private final Replica replica;
   private final OldCopyGuard guard;
-  private final ActorRef<SupervisorCommand> supervisor;
+  private final ReplicaActor.Setup setup;
 
   ReplicaBehavior(
       ActorContext<ReplicaCommand> actor,
       Replica replica,
       OldCopyGuard guard,
-      ActorRef<SupervisorCommand> supervisor) {
+      ReplicaActor.Setup setup) {
     super(actor);
     this.replica = replica;
     this.guard = guard;
-    this.supervisor = supervisor;
+    this.setup = setup;
   }
 
   /** Tells the supervisor why the replica stops, and returns the behavior that stops it. */
@@ -61,6 +62,9 @@ final class ReplicaBehavior extends AbstractBehavior<ReplicaCommand> {
   private Behavior<ReplicaCommand> onCommand(ReplicaCommand command) {
     if (command instanceof ReplicaCommand.Failed failure) {
       return fail(failure);
+    } else if (command instanceof MachineReply.CopyNeeded needed) {
+      setup.copyNeeded().set(needed.position());
+      return Behaviors.stopped(); // the supervisor starts it again
     } else if (guard.setAsideIfOutvoted()) {
       command.giveUp("this node's replica is set aside");
       return fail(OldCopyGuard.setAside());
@@ -91,6 +95,6 @@ final class ReplicaBehavior extends AbstractBehavior<ReplicaCommand> {
 
   private Behavior<ReplicaCommand> fail(ReplicaCommand.Failed failure) {
     replica.stop();
-    return stopped(getContext(), supervisor, failure);
+    return stopped(getContext(), setup.neighbors().supervisor(), failure);
   }
 }
