@@ -178,6 +178,8 @@ public enum Feature {
   KEPT_LOGS(7),
   /** A full backup is read from one cut after the other, and goes on after an interruption. */
   RESUMED_BACKUPS(7),
+  /** A restore gives a large backup to each replica, beside the shards' logs. */
+  RESTORES_BESIDE_LOG(7),
   ;
 
   private final int level;

@@ -75,6 +75,10 @@ final class Parcel {
     return this;
   }
 
+  boolean isFor(String actorPath) {
+    return path.equals(actorPath);
+  }
+
   /** Returns the size of the message, without the headers of a transport. */
   int sizeBytes() {
     return bytes.size();

@@ -1,58 +1,94 @@
 package io.troupe.simulator.actors;
 
 import io.troupe.persistence.internal.settings.Heap;
+import io.troupe.protocols.NodeId;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.JobKind;
+import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.format.Targets;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
-import io.troupe.sharding.internal.backup.restore.ClusterShards;
 import io.troupe.sharding.internal.backup.restore.Destination;
+import io.troupe.sharding.internal.backup.restore.Replicas;
 import io.troupe.sharding.internal.backup.restore.Restore;
 import io.troupe.sharding.internal.node.ShardAccess;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the real {@link Restore} in the thread of a simulation. A restore blocks, and has a thread
  * of its own in production. Here each of its requests lets virtual time pass until it is answered.
  */
-final class SteppedRestore implements Destination {
+final class SteppedRestore implements Destination, Replicas {
   private final ActorWorld<?> world;
   private final Destination real;
+  private final @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad;
   private int loadsLeft;
 
-  private SteppedRestore(ActorWorld<?> world, Destination real, int loads) {
+  private SteppedRestore(
+      ActorWorld<?> world,
+      Destination real,
+      int loads,
+      @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
+    this.beforeReplicaLoad = beforeReplicaLoad;
     this.world = world;
     this.real = real;
     this.loadsLeft = loads;
   }
 
   /**
-   * Restores the newest complete backup of a target through one node. Returns whether the restore
-   * is done.
+   * Restores the newest complete backup of a target through one node and the logs. Returns whether
+   * the restore is done.
    *
    * @param loads the restore is given up if it needs more steps of loading than these
    */
   static boolean run(ActorWorld<?> world, NodeProcess at, URI source, int loads) {
+    return run(world, at, source, loads, null);
+  }
+
+  /**
+   * Does the same beside the logs.
+   *
+   * @param beforeReplicaLoad gets each step for a replica with its shard, and may bring a fault
+   */
+  static boolean runBesideLog(
+      ActorWorld<?> world,
+      NodeProcess at,
+      URI source,
+      int loads,
+      BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
+    return run(world, at, source, loads, beforeReplicaLoad);
+  }
+
+  private static boolean run(
+      ActorWorld<?> world,
+      NodeProcess at,
+      URI source,
+      int loads,
+      @Nullable BiConsumer<Integer, ReplicaLoad> beforeReplicaLoad) {
     ShardAccess access = StoreNode.get(at.system()).shards();
     world.await(at.node() + " knows no shards", () -> access.placedNow().isPresent());
     answered(world, access.placedNow().orElseThrow().all().get(0).awaitRows());
-    Destination shards =
-        new ClusterShards(access.placedNow().orElseThrow(), access.maxObjectBytes());
+    Destination shards = BackupModule.destinationOf(at.system(), access.placedNow().orElseThrow());
     Optional<Path> keys = Optional.of(world.path(BackupFiles.KEYS)).filter(Files::exists);
     try (BackupTarget target = Targets.open(source, keys)) {
       new Restore(
-              new SteppedRestore(world, shards, loads),
+              new SteppedRestore(world, shards, loads, beforeReplicaLoad),
               target,
               () -> world.timeOfDayMillis(at.node()),
               new Job(JobKind.RESTORE, "restore", progress -> {}, Runnable::run))
@@ -105,9 +141,42 @@ final class SteppedRestore implements Destination {
 
   @Override
   public CompletionStage<LoadStatus> load(int shard, Load step) {
-    if (!step.hasOpen() && --loadsLeft < 0) {
-      throw new CancellationException();
+    if (!step.hasOpen()) {
+      countLoad();
     }
     return answered(world, real.load(shard, step));
+  }
+
+  private void countLoad() {
+    if (--loadsLeft < 0) {
+      throw new CancellationException();
+    }
+  }
+
+  @Override
+  public long minBytesBesideLog() {
+    return beforeReplicaLoad == null ? Long.MAX_VALUE : 0;
+  }
+
+  @Override
+  public Replicas replicas() {
+    return this;
+  }
+
+  @Override
+  public List<List<NodeId>> memberships(int shard) {
+    return real.replicas().memberships(shard);
+  }
+
+  @Override
+  public CompletionStage<?> awaitMoves() {
+    return answered(world, real.replicas().awaitMoves());
+  }
+
+  @Override
+  public CompletionStage<ReplicaStatus> load(NodeId node, int shard, ReplicaLoad step) {
+    countLoad();
+    Objects.requireNonNull(beforeReplicaLoad).accept(shard, step);
+    return answered(world, real.replicas().load(node, shard, step));
   }
 }

@@ -235,6 +235,18 @@ class StoreSimulation extends OutageWorld {
     settle();
   }
 
+  /** Beside the log, each replica has steps of its own. */
+  private boolean restore(NodeProcess at, URI source, int loads, boolean isBesideLog) {
+    return isBesideLog
+        ? SteppedRestore.runBesideLog(
+            this,
+            at,
+            source,
+            (int) Math.min(Integer.MAX_VALUE, 3L * loads),
+            evidence.store()::loadBesideLog)
+        : SteppedRestore.run(this, at, source, loads);
+  }
+
   /** Restores a chain that was taken under load. The restoring node may die halfway. */
   private void restore() {
     URI target = path("restore").toUri();
@@ -258,14 +270,15 @@ class StoreSimulation extends OutageWorld {
     model.restored(content);
     workloads.forEach(it -> it.restored(backupNanos));
     NodeProcess first = anyProcess(choice);
-    if (!SteppedRestore.run(this, first, target, choice.nextInt(4 * shards))) {
+    boolean isBesideLog = stream("restore beside the log").nextBoolean();
+    if (!restore(first, target, choice.nextInt(4 * shards), isBesideLog)) {
       count(StoreCase.RESTORE_RESUMED);
       if (choice.nextBoolean()) {
         kill(node(first.node()));
       }
       pass(Duration.ofSeconds(2)); // the calls that are loaded so far must wait
       node(first.node()).restart();
-      SteppedRestore.run(this, anyProcess(choice), target, Integer.MAX_VALUE);
+      restore(anyProcess(choice), target, Integer.MAX_VALUE, isBesideLog);
     }
     backups.requireState("the restored backup", content, evidence.store().restored());
     countIf(

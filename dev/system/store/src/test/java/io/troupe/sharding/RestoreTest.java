@@ -52,6 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import troupe.shaded.protobuf.ByteString;
 
 /** A backup is restored into nodes on which the application runs already. */
@@ -215,9 +216,11 @@ class RestoreTest {
     }
   }
 
-  @Test
-  void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part() throws Exception {
-    int entities = 20_000;
+  /** The larger backup is loaded beside the logs. */
+  @ParameterizedTest
+  @ValueSource(ints = {10_000, 36_000})
+  void another_node_goes_on_when_the_caller_dies_and_nobody_is_served_a_part(int entities)
+      throws Exception {
     writeBackup(entities);
     try (Rig cluster = Rig.of(3, directory.resolve("new")).settings(AWAIT).startUnready()) {
       cluster.nodes().forEach(node -> admin(cluster, node));
@@ -245,6 +248,8 @@ class RestoreTest {
       cluster.stop("node-2");
       assertThat(get(first)).isInstanceOf(AdminResult.Unknown.class);
       awaitProblem(cluster, "node-3", "if that was interrupted");
+      Shard any = get(StoreNode.get(cluster.system("node-3")).shards().placed()).all().get(0);
+      assertThat(get(any.loadStatus()).getIsBesideLog()).isEqualTo(entities > 32_000);
 
       done(admin(cluster, "node-3").restore(target, progress -> {}));
 

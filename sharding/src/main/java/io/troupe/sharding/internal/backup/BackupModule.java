@@ -4,6 +4,10 @@ import com.typesafe.config.Config;
 import io.troupe.actors.spi.NodeModule;
 import io.troupe.actors.spi.ReplicaHost;
 import io.troupe.sharding.internal.backup.cut.CutSettings;
+import io.troupe.sharding.internal.backup.restore.ClusterReplicas;
+import io.troupe.sharding.internal.backup.restore.ClusterShards;
+import io.troupe.sharding.internal.backup.restore.Destination;
+import io.troupe.sharding.internal.backup.restore.Replicas;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.node.StoreParts;
@@ -12,16 +16,31 @@ import io.troupe.sharding.spi.BackupTarget;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /**
  * Checks the settings of backups when an ActorSystem starts, and starts {@link NodeBackups} with
- * the store. Every node needs them, because another node may read a cut from its replicas.
+ * the store. Every node needs them, because another node may read a cut from its replicas, or load
+ * them.
  */
 public class BackupModule implements NodeModule {
   /** Returns a node's part in backups, and starts the store if need be. */
   public static NodeBackups backupsOf(ActorSystem<?> system) {
     return StoreParts.get(system, NodeBackups.class);
+  }
+
+  /** Returns the shards of a node's cluster, which are placed, as the destination of a restore. */
+  public static Destination destinationOf(ActorSystem<?> system, Shards shards) {
+    StoreNode store = StoreNode.get(system);
+    ReplicaHost host = ReplicaHost.get(system);
+    Replicas replicas =
+        new ClusterReplicas(
+            backupsOf(system).loadsOf(shards.all()),
+            () -> store.ring().placement().orElseThrow(),
+            node -> host.self().equals(Optional.of(node)) || host.isReachable(node),
+            Steps.of(system));
+    return new ClusterShards(shards, replicas, store.shards().maxObjectBytes());
   }
 
   /** Opens a target with the keys of a configuration. Blocks. The caller closes the target. */
@@ -66,6 +85,7 @@ public class BackupModule implements NodeModule {
         new NodeBackups(system, store.shards().largeItems(), store.run()::newRequest);
     store.health().problems().add("the backups", backups::problems);
     store.ring().watch(now -> backups.onRingState(store.ring().client(), now.isCurrent()));
+    store.shards().placed().thenAccept(shards -> backups.loadsOf(shards.all()));
     backups.start(store.ring()::client, store.shards().open().thenApply(Shards::all));
     return backups;
   }

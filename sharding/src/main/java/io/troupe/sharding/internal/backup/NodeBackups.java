@@ -5,6 +5,8 @@ import io.troupe.sharding.Backup;
 import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.backup.cut.CutSettings;
 import io.troupe.sharding.internal.backup.cut.Cuts;
+import io.troupe.sharding.internal.backup.cut.NodeRequests;
+import io.troupe.sharding.internal.backup.restore.LoadTransport;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.common.Steps;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -36,7 +38,9 @@ public final class NodeBackups {
   private final CompletableFuture<Started> started = new CompletableFuture<>();
 
   private volatile @Nullable Schedule schedule;
+  private @Nullable NodeRequests requests;
   private @Nullable Cuts cuts;
+  private @Nullable LoadTransport loads;
 
   /**
    * Reads the settings, and starts nothing.
@@ -100,9 +104,24 @@ public final class NodeBackups {
   /** Returns the way to read all shards at one moment, also those of a store that is closed. */
   public synchronized Cuts cutsOf(List<Shard> shards) {
     if (cuts == null) {
-      cuts = new Cuts(system, shards, cutSettings, largeItems, ids, steps);
+      cuts = new Cuts(system, requests(), shards, cutSettings, largeItems, ids, steps);
     }
     return cuts;
+  }
+
+  /** Returns the way to load single replicas, and answers other nodes from the first call on. */
+  synchronized LoadTransport loadsOf(List<Shard> shards) {
+    if (loads == null) {
+      loads = new LoadTransport(requests(), shards, largeItems, ids);
+    }
+    return loads;
+  }
+
+  private synchronized NodeRequests requests() {
+    if (requests == null) {
+      requests = new NodeRequests(system, ids, steps);
+    }
+    return requests;
   }
 
   /** Returns the way to read all shards at one moment, once the shards can be used. */

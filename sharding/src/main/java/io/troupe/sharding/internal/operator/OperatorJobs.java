@@ -20,7 +20,6 @@ import io.troupe.sharding.internal.backup.BackupModule;
 import io.troupe.sharding.internal.backup.NodeBackups;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.restore.BackupChoice;
-import io.troupe.sharding.internal.backup.restore.ClusterShards;
 import io.troupe.sharding.internal.backup.restore.Restore;
 import io.troupe.sharding.internal.common.ShardingDispatcher;
 import io.troupe.sharding.internal.common.Steps;
@@ -346,7 +345,7 @@ public final class OperatorJobs {
     BackupTarget target = BackupModule.openRetrying(source, system);
     try {
       Backup restored =
-          new Restore(new ClusterShards(shards, access.maxObjectBytes()), target, nowMillis, job)
+          new Restore(BackupModule.destinationOf(system, shards), target, nowMillis, job)
               .withoutErased(withoutErased)
               .run(choice, access.restoreGate().isEnabled() || access.migrationGate().isClosed());
       Blocking.await(steps.atMost(MAX_OPEN_WAIT, access.open()));

@@ -8,9 +8,15 @@ import io.troupe.sharding.internal.proto.cut.CutCursor;
 import io.troupe.sharding.internal.proto.cut.CutMessage;
 import io.troupe.sharding.internal.proto.cut.CutPage;
 import io.troupe.sharding.internal.proto.cut.CutPosition;
+import io.troupe.sharding.internal.proto.cut.LoadPiece;
 import io.troupe.sharding.internal.proto.cut.PagePiece;
 import io.troupe.sharding.internal.proto.cut.ReadCut;
 import io.troupe.sharding.internal.proto.cut.ShardSummary;
+import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.Load;
+import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.ring.BackupRun;
 import io.troupe.sharding.internal.proto.ring.BackupState;
 import io.troupe.sharding.internal.proto.ring.BeginBackup;
@@ -18,6 +24,9 @@ import io.troupe.sharding.internal.proto.ring.EndBackup;
 import io.troupe.sharding.internal.proto.ring.GoodBackup;
 import io.troupe.sharding.internal.proto.ring.RingCommand;
 import io.troupe.sharding.internal.proto.ring.RingState;
+import io.troupe.sharding.internal.proto.store.Query;
+import io.troupe.sharding.internal.proto.store.Reply;
+import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,8 +41,35 @@ import troupe.shaded.protobuf.MessageLite;
 class BackupMessagesTest {
   @Test
   void what_nodes_send_and_store_to_take_a_backup_has_the_bytes_of_level_2() throws IOException {
+    assertGolden("taking-backups-level-2.txt", Stream.concat(ofCuts(), ofTheRing()));
+  }
+
+  @Test
+  void what_they_send_and_store_to_load_a_replica_has_the_bytes_of_level_7() throws IOException {
+    ByteString backup = ByteString.copyFromUtf8("hash");
+    ReplicaStatus.Builder all =
+        ReplicaStatus.newBuilder().setRecords(1).setChecksum(2).setIsConfirmed(true);
+    Batch.Builder batch = Batch.newBuilder().setAfter(3).addRecords(ByteString.copyFromUtf8("r"));
+    LoadPiece.Builder piece = LoadPiece.newBuilder().setShard(4).setUpload(5).setTotalBytes(6);
+
+    assertGolden(
+        "restore-level-7.txt",
+        Stream.of(
+            Load.newBuilder().setBackup(backup).setBegin("1-1.0").setIsBesideLog(true),
+            Load.newBuilder().setBackup(backup).setAdopt(all),
+            LoadStatus.newBuilder().setStage(LoadStatus.Stage.LOADING).setIsBesideLog(true),
+            ReplicaLoad.newBuilder().setBackup(backup).setBatch(batch),
+            Query.newBuilder().setReplicaLoad(ReplicaLoad.newBuilder().setConfirm(all)),
+            Reply.newBuilder().setReplicaStatus(all),
+            CutMessage.newBuilder().setLoad(piece.setSkip(7).setBytes(backup)),
+            CutMessage.newBuilder().setLoaded(all.clone().setIsPending(true).setPauseMillis(8))));
+    assertThat(new ShardKeys(1).replicaStatus()).asHexString().isEqualTo("000000016C72");
+  }
+
+  private static void assertGolden(String name, Stream<MessageLite.Builder> messages)
+      throws IOException {
     List<String> lines =
-        Stream.concat(ofCuts(), ofTheRing())
+        messages
             .map(MessageLite.Builder::build)
             .map(
                 it ->
@@ -41,7 +77,7 @@ class BackupMessagesTest {
                         + " "
                         + HexFormat.of().formatHex(it.toByteArray()))
             .toList();
-    Path file = Path.of("src/test/resources/golden/taking-backups-level-2.txt");
+    Path file = Path.of("src/test/resources/golden", name);
     if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(file)) {
       Files.write(file, lines);
     }

@@ -2,6 +2,7 @@ package io.troupe.simulator.actors.evidence;
 
 import io.troupe.actors.spi.FrameCommands;
 import io.troupe.protocols.Frame;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.machine.Durability;
@@ -12,6 +13,8 @@ import io.troupe.sharding.internal.shard.machine.ShardMemory;
 import io.troupe.sharding.internal.shard.machine.records.LargeItems;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 
@@ -25,6 +28,7 @@ final class ReferenceShard {
   private final int number;
   private final ReferenceDatabase database = new ReferenceDatabase();
   private final ShardMachine machine;
+  private final List<ReplicaLoad> loads = new ArrayList<>();
 
   /**
    * @param limits those of the nodes, since replicas apply commands by them
@@ -41,10 +45,19 @@ final class ReferenceShard {
             new ReplicaLink(new LargeItems(0), new OffsetClock(() -> 0), () -> 0));
   }
 
+  /** Keeps a step until the log adopts it: later than any replica, and as that command's change. */
+  void loadBesideLog(ReplicaLoad step) {
+    loads.add(step);
+  }
+
   void apply(Frame frame, Consumer<Commit> watcher) {
     long index = frame.firstIndex();
     for (ByteBuffer bytes : FrameCommands.of(frame)) {
       Command command = Overlay.parse(bytes, Command.parser());
+      if (command.getRequest().getCommand().getLoad().hasAdopt()) {
+        loads.forEach(machine::load);
+        loads.clear();
+      }
       Reply reply = machine.apply(command, index);
       machine.commit(index++);
       machine.durableIndex();

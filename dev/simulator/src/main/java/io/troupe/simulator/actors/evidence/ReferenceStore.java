@@ -4,6 +4,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.sharding.internal.backup.restore.ChainReader;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.SavedReceipt;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +76,11 @@ public final class ReferenceStore {
           thrown,
           Stream.of(thrown.getStackTrace()).limit(5).toList());
     }
+  }
+
+  /** Takes each step that a restore sends to any replica of a shard. */
+  public void loadBesideLog(int shard, ReplicaLoad step) {
+    shards.get(shard).loadBesideLog(step);
   }
 
   private void check(Commit commit) {

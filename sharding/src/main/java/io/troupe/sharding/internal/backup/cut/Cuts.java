@@ -50,6 +50,7 @@ public final class Cuts {
    */
   public Cuts(
       ActorSystem<?> system,
+      NodeRequests requests,
       List<Shard> shards,
       CutSettings settings,
       LargeItems largeItems,
@@ -60,7 +61,7 @@ public final class Cuts {
     this.surroundings = ReplicaHost.get(system).surroundings();
     this.ids = ids;
     this.steps = steps;
-    this.transport = new CutTransport(system, shards, largeItems, ids, steps);
+    this.transport = new CutTransport(requests, shards, largeItems, steps);
   }
 
   /**

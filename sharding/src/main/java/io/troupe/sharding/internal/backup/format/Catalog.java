@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +30,10 @@ import java.util.stream.Collectors;
  */
 public final class Catalog {
   static final int MAX_MANIFEST_BYTES = 64 << 20;
+  private static final int MAX_USUAL_PIECE_BYTES = 8 << 20;
+
+  /** The JDK copies each read of a file through native memory of its size. */
+  private static final int READ_BYTES = 256 << 10;
 
   private final BackupTarget target;
 
@@ -373,11 +378,7 @@ public final class Catalog {
   public List<BackupRecord> records(Manifest manifest, int index) throws IOException {
     Piece piece = manifest.getPieces(index);
     String name = Manifests.pieceName(manifest, index);
-    byte[] object = read(name, piece.getBytes() + 1);
-    if (object.length > piece.getBytes()) {
-      throw new UnreadableBackupException(
-          name, "is longer than its manifest says: it is damaged, or belongs to another backup");
-    }
+    byte[] object = read(name, in -> readPiece(name, in, piece.getBytes()));
     List<BackupRecord> records =
         Envelope.open(name, object, BackupRecords.parser()).getRecordsList();
     if (Envelope.checksum(object) != piece.getChecksum() || records.size() != piece.getRecords()) {
@@ -419,11 +420,38 @@ public final class Catalog {
     return manifest;
   }
 
+  /** Fills one array. Beyond the usual size of a piece, it takes memory only for what is there. */
+  private static byte[] readPiece(String name, InputStream in, int bytes) throws IOException {
+    byte[] object = new byte[Math.min(bytes, MAX_USUAL_PIECE_BYTES)];
+    int length = 0;
+    for (int read = 1; read > 0 && length < bytes; length += read) {
+      if (length == object.length) {
+        object = Arrays.copyOf(object, (int) Math.min(bytes, 2L * length));
+      }
+      read = in.readNBytes(object, length, Math.min(READ_BYTES, object.length - length));
+    }
+    if (length < bytes) {
+      return Arrays.copyOf(object, length);
+    } else if (in.read() >= 0) {
+      throw new UnreadableBackupException(
+          name, "is longer than its manifest says: it is damaged, or belongs to another backup");
+    }
+    return object;
+  }
+
   byte[] read(String name, int maxBytes) throws IOException {
+    return read(name, in -> in.readNBytes(maxBytes));
+  }
+
+  private interface Reader {
+    byte[] read(InputStream in) throws IOException;
+  }
+
+  private byte[] read(String name, Reader reader) throws IOException {
     InputStream in =
         target.read(name).orElseThrow(() -> new UnreadableBackupException(name, "is missing"));
     try (in) {
-      return in.readNBytes(maxBytes);
+      return reader.read(in);
     } catch (UnreadableBackupException e) {
       throw e;
     } catch (IOException e) {

@@ -4,8 +4,8 @@ import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.restore.Batch;
-import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.shard.machine.backup.LoadChecksum;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -51,11 +51,16 @@ final class Batches implements ChainReader.Sink {
     }
   }
 
-  private record Sent(
-      ShardQueue queue, int records, long bytes, CompletableFuture<LoadStatus> answer) {}
+  private record Sent(ShardQueue queue, int records, long bytes, CompletableFuture<Long> answer) {}
+
+  /** Takes the batches. */
+  interface Receiver {
+    /** Returns how many records the shard has after this batch. */
+    CompletionStage<Long> send(int shard, Batch batch);
+  }
 
   private final Destination destination;
-  private final ByteString backup;
+  private final Receiver receiver;
   private final List<ShardQueue> queues = new ArrayList<>();
   private final Set<ShardQueue> postponed = new LinkedHashSet<>();
   private final BlockingQueue<Sent> answered;
@@ -67,18 +72,18 @@ final class Batches implements ChainReader.Sink {
   private long sentBytes;
 
   /**
-   * @param statuses of all shards, by number
+   * @param loaded how many records each shard has, by number
    */
-  Batches(Destination destination, ByteString backup, List<LoadStatus> statuses) {
+  Batches(Destination destination, Receiver receiver, List<Long> loaded) {
     this.destination = destination;
-    this.backup = backup;
-    this.answered = new ArrayBlockingQueue<>(statuses.size());
+    this.receiver = receiver;
+    this.answered = new ArrayBlockingQueue<>(loaded.size());
     this.batchBytes = Math.min(MAX_BATCH_BYTES, destination.maxCommandBytes() - BYTES_OF_REQUEST);
     // A node takes large writes of four times the largest size at once.
     this.maxWaitingBytes =
         Math.min(destination.heap().budget(MAX_WAITING_BYTES), 2L * destination.maxCommandBytes());
     this.maxWaitingRecords = destination.heap().budget(MAX_WAITING_RECORDS);
-    statuses.forEach(status -> queues.add(new ShardQueue(queues.size(), status.getRecords())));
+    loaded.forEach(records -> queues.add(new ShardQueue(queues.size(), records)));
   }
 
   @Override
@@ -104,6 +109,16 @@ final class Batches implements ChainReader.Sink {
     }
   }
 
+  /** Returns the status of a replica that has confirmed the records that were accepted. */
+  ReplicaStatus accepted(int shard) {
+    ShardQueue queue = queues.get(shard);
+    return ReplicaStatus.newBuilder()
+        .setRecords(queue.accepted)
+        .setChecksum(queue.checksum)
+        .setIsConfirmed(true)
+        .build();
+  }
+
   /** Returns whether a shard has just the records that were accepted for it. */
   boolean isComplete(int shard, LoadStatus status) {
     ShardQueue queue = queues.get(shard);
@@ -113,7 +128,7 @@ final class Batches implements ChainReader.Sink {
   private ShardQueue takeAnswer() throws IOException, InterruptedException {
     Sent sent = answered.take();
     ShardQueue queue = sent.queue();
-    if (Blocking.await(sent.answer()).getRecords() < queue.loaded + sent.records()) {
+    if (Blocking.await(sent.answer()) < queue.loaded + sent.records()) {
       throw new IOException("shard " + queue.shard + " has lost records that it had loaded");
     }
     sentBytes -= sent.bytes();
@@ -187,10 +202,9 @@ final class Batches implements ChainReader.Sink {
       unsentBytes -= bytes;
       isSending = true;
       sentBytes += bytes;
-      CompletionStage<LoadStatus> answer =
-          destination.load(shard, Load.newBuilder().setBackup(backup).setBatch(batch).build());
+      CompletionStage<Long> answer = receiver.send(shard, batch.build());
       Sent sent = new Sent(this, batch.getRecordsCount(), bytes, answer.toCompletableFuture());
-      CompletionStage<LoadStatus> complete = sent.answer();
+      CompletionStage<Long> complete = sent.answer();
       complete.whenComplete((status, failure) -> answered.add(sent));
     }
   }

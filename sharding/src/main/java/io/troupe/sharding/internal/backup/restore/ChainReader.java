@@ -68,17 +68,22 @@ public final class ChainReader {
     this.progress = progress;
   }
 
-  /** Reads and checks all that a backup needs, so that damage shows before anything is written. */
+  /**
+   * Reads and checks all that a backup needs, so that damage shows before anything is written.
+   *
+   * @param usualBytes a record up to this size need not count for {@link #largestBytes}
+   */
   static ChainReader verified(
       Catalog catalog,
       Manifest last,
       LaterErasures later,
       int piecesAhead,
+      int usualBytes,
       Consumer<Progress> progress)
       throws IOException, InterruptedException {
     ChainReader reader =
         new ChainReader(catalog, catalog.chainTo(last), later, piecesAhead, progress);
-    reader.verify();
+    reader.verify(usualBytes);
     return reader;
   }
 
@@ -128,19 +133,20 @@ public final class ChainReader {
     leavesOutErasedLater = true;
   }
 
-  private void verify() throws IOException, InterruptedException {
-    long total = chain.stream().mapToLong(it -> Manifests.describe(it).bytes()).sum();
+  private void verify(int usualBytes) throws IOException, InterruptedException {
+    long total = bytes();
     long done = 0;
     try (PieceReader pieces = new PieceReader(catalog, chain, piecesAhead)) {
       for (Manifest manifest : chain) {
         for (int index = 0; index < manifest.getPiecesCount(); index++) {
+          boolean mayHaveLargeRecord = manifest.getPieces(index).getBytes() > usualBytes;
           for (BackupRecord record : pieces.next()) {
             if (record.hasErased()) {
               noteErasure(record.getErased(), manifest);
             } else if (isErasedLater(record)) {
               erasedLater.put(IdHashes.of(keyOf(record)), Manifests.layerOf(manifest, index));
             }
-            for (BackupRecord part : split(record)) {
+            for (BackupRecord part : mayHaveLargeRecord ? split(record) : List.<BackupRecord>of()) {
               largestBytes = Math.max(largestBytes, part.getSerializedSize());
             }
           }
@@ -149,6 +155,11 @@ public final class ChainReader {
         }
       }
     }
+  }
+
+  /** Returns the size of the chain in its target. */
+  long bytes() {
+    return chain.stream().mapToLong(it -> Manifests.describe(it).bytes()).sum();
   }
 
   /** Returns the size of the largest record that a sink can get, if the chain is verified. */

@@ -6,7 +6,8 @@ import io.troupe.sharding.internal.shard.client.Shards;
 import java.util.concurrent.CompletionStage;
 
 /** The shards of a running cluster, as the destination of a restore. */
-public record ClusterShards(Shards known, int maxCommandBytes) implements Destination {
+public record ClusterShards(Shards known, Replicas replicas, int maxCommandBytes)
+    implements Destination {
   /** A piece takes about 10 MiB while it is parsed, and several times as much with tiny records. */
   private static final long HEAP_PER_PIECE = 256 << 20;
 

@@ -44,6 +44,7 @@ import troupe.shaded.protobuf.ByteString;
 public final class Restore {
   private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
 
+  private static final int MAX_PASSES = 4;
   private static final String ERASURES = "Erased entities";
   private static final String START_AGAIN =
       "start a new cluster, with empty data directories and %s on all nodes (or else %s = on), and restore in the place of `troupe init`"
@@ -103,15 +104,19 @@ public final class Restore {
     opening(backup, later); // refuses now what could not be opened
     LaterErasures erasures = LaterErasures.after(backup, catalog);
     ChainReader records =
-        ChainReader.verified(catalog, backup, erasures, destination.piecesAhead(), job::report);
+        ChainReader.verified(
+            catalog,
+            backup,
+            erasures,
+            destination.piecesAhead(),
+            destination.maxCommandBytes(),
+            job::report);
     ByteString content = chooseContent(backup, records, erasures);
     begun.ifPresent(status -> requireSame(backup, content, status));
     requireRoom(backup, records.largestBytes());
 
     job.beginChanges();
-    Batches batches = new Batches(destination, content, close(backup, content));
-    records.readInto(batches);
-    batches.finish();
+    Batches batches = load(records, content, close(backup, content, isBesideLog(records)));
     List<LoadStatus> loaded = statuses();
     for (int shard = 0; shard < loaded.size(); shard++) {
       if (!batches.isComplete(shard, loaded.get(shard))) {
@@ -124,6 +129,30 @@ public final class Restore {
     }
     open(content, opening(backup, later));
     return Manifests.describe(backup);
+  }
+
+  private boolean isBesideLog(ChainReader records) {
+    return Feature.RESTORES_BESIDE_LOG.isIn(destination.level())
+        && records.bytes() >= destination.minBytesBesideLog();
+  }
+
+  /**
+   * A pass ends early when nodes restart, or shards move. The next one leaves out what is there.
+   */
+  private Batches load(ChainReader records, ByteString content, List<LoadStatus> closed)
+      throws IOException, InterruptedException {
+    for (int pass = 1; ; pass++) {
+      try {
+        return new LoadPass(destination, content, pass == 1 ? closed : statuses()).run(records);
+      } catch (LoadPass.MajorityLost lost) {
+        if (pass == MAX_PASSES) {
+          throw new IOException(
+              lost.getMessage() + ". Remove that cause, and run the restore again: it goes on",
+              lost);
+        }
+        LOG.info("The restore reads the backup again, because {}", lost.getMessage());
+      }
+    }
   }
 
   /**
@@ -234,9 +263,13 @@ public final class Restore {
   }
 
   /** The first shard decides between two restores of different backups. */
-  private List<LoadStatus> close(Manifest backup, ByteString content) {
+  private List<LoadStatus> close(Manifest backup, ByteString content, boolean isBesideLog) {
     Load begin =
-        Load.newBuilder().setBackup(content).setBegin(Manifests.describe(backup).id()).build();
+        Load.newBuilder()
+            .setBackup(content)
+            .setBegin(Manifests.describe(backup).id())
+            .setIsBesideLog(isBesideLog)
+            .build();
     requireSame(backup, content, Blocking.await(destination.load(0, begin)));
     List<LoadStatus> closed = askAll(shard -> destination.load(shard, begin));
     requireUnused(closed);

@@ -56,11 +56,15 @@ final class GuardedMachine implements DiskStateMachine<Command, Query, Reply>, S
   }
 
   /**
-   * The only replica goes on with what it can read: only who asks for the rest is told. The request
-   * to free space travels as a query, because it must stay out of the log.
+   * The only replica goes on with what it can read: only who asks for the rest is told. The
+   * requests to free space and to load a backup travel as queries, because they must stay out of
+   * the log.
    */
   @Override
   public Reply query(Query query) {
+    if (query.hasReplicaLoad()) {
+      return database.guarded(opening, shard, true, () -> machine.load(query.getReplicaLoad()));
+    }
     try {
       return database.guarded(
           opening,

@@ -110,7 +110,7 @@ public final class ReplicaLink {
     room = now;
   }
 
-  DiskRoom room() {
+  public DiskRoom room() {
     return room;
   }
 

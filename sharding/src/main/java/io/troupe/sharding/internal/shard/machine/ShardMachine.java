@@ -3,6 +3,8 @@ package io.troupe.sharding.internal.shard.machine;
 import io.troupe.actors.DiskStateMachine;
 import io.troupe.actors.FrozenState;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
 import io.troupe.sharding.internal.proto.store.Query;
@@ -167,6 +169,16 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
     return Reply.newBuilder().setPage(Page.newBuilder().setIsEnd(!hasSpaceToFree())).build();
   }
 
+  /** Takes a step of a restore that loads this replica beside the log. */
+  public Reply load(ReplicaLoad step) {
+    ReplicaStatus status = parts.loading.load(step, this::write);
+    writeIfLarge();
+    publishStatus();
+    return Reply.newBuilder()
+        .setReplicaStatus(status.toBuilder().setPauseMillis((int) writePause().toMillis()))
+        .build();
+  }
+
   private Optional<Reply> answerFromViews(Query query) {
     Optional<Reply> reply = parts.views.answer(query);
     if (reply.isPresent() && parts.overlay.slowsScans()) {
@@ -183,13 +195,17 @@ public final class ShardMachine implements DiskStateMachine<Command, Query, Repl
   @Override
   public void commit(long index) {
     applied = index;
+    writeIfLarge();
+    announceChanges();
+    publishStatus();
+    publishRows();
+  }
+
+  private void writeIfLarge() {
     if (parts.overlay.bytes() >= memory.unwrittenBytes()) {
       write();
       waitIfFarAhead();
     }
-    announceChanges();
-    publishStatus();
-    publishRows();
   }
 
   @Override

@@ -121,6 +121,7 @@ final class ShardParts {
     this.loading =
         new Loading(
             keys,
+            database,
             overlay,
             counters,
             digest,

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.sharding.internal.proto.backup.BackupRecord;
 import io.troupe.sharding.internal.proto.backup.History;
+import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
-import troupe.shaded.protobuf.ByteString;
 
 class BatchesTest {
   private static final int SHARDS = 127;
@@ -50,19 +50,26 @@ class BatchesTest {
 
     @Override
     public CompletionStage<LoadStatus> load(int shard, Load step) {
-      assertThat(step.getBatch().getAfter()).isEqualTo(records[shard]);
-      records[shard] += step.getBatch().getRecordsCount();
-      bytes += step.getSerializedSize();
-      return status(shard);
+      throw new AssertionError("batches go to their receiver");
+    }
+
+    @Override
+    public Replicas replicas() {
+      throw new AssertionError("batches go to their receiver");
+    }
+
+    private CompletionStage<Long> send(int shard, Batch batch) {
+      assertThat(batch.getAfter()).isEqualTo(records[shard]);
+      records[shard] += batch.getRecordsCount();
+      bytes += batch.getSerializedSize();
+      return status(shard).thenApply(LoadStatus::getRecords);
     }
   }
 
   @Test
   void many_slow_shards_get_two_megabytes_at_a_time_and_in_the_end_all_records() throws Exception {
     SlowShards shards = new SlowShards();
-    Batches batches =
-        new Batches(
-            shards, ByteString.EMPTY, Collections.nCopies(SHARDS, LoadStatus.getDefaultInstance()));
+    Batches batches = new Batches(shards, shards::send, Collections.nCopies(SHARDS, 0L));
     History.Builder history = History.newBuilder().setPersistenceId("a".repeat(10_000));
     BackupRecord record = BackupRecord.newBuilder().setHistory(history).build();
 

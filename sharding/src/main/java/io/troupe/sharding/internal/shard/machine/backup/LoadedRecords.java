@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.proto.backup.History;
 import io.troupe.sharding.internal.proto.backup.RememberedEntity;
 import io.troupe.sharding.internal.proto.backup.SavedSnapshot;
 import io.troupe.sharding.internal.proto.restore.Batch;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.EventRecord;
 import io.troupe.sharding.internal.proto.store.Snapshot;
 import io.troupe.sharding.internal.proto.store.StateRecord;
@@ -29,6 +30,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import troupe.shaded.protobuf.ByteString;
 
 /**
  * Stores the records of a backup in a shard, with their offsets. No claim or term comes with them.
@@ -72,8 +74,19 @@ public final class LoadedRecords {
     this.rows = rows;
   }
 
-  /** Stores one of the records of a batch. */
-  void load(BackupRecord record, Batch batch) {
+  /** Stores and counts the records of a batch that come next; none if earlier ones are missing. */
+  void load(Batch batch, ReplicaStatus.Builder loaded) {
+    long known = loaded.getRecords() - batch.getAfter();
+    for (long next = known; known >= 0 && next < batch.getRecordsCount(); next++) {
+      ByteString record = batch.getRecords((int) next);
+      load(Overlay.parse(record.asReadOnlyByteBuffer(), BackupRecord.parser()), batch);
+      loaded
+          .setRecords(loaded.getRecords() + 1)
+          .setChecksum(LoadChecksum.add(loaded.getChecksum(), record));
+    }
+  }
+
+  private void load(BackupRecord record, Batch batch) {
     boolean replacesNothing = batch.getIsOfFullBackup(); // saves a search for older records
     switch (record.getBodyCase()) {
       case HISTORY -> load(record.getHistory(), batch.getKeepsCuts());

@@ -1,10 +1,12 @@
 package io.troupe.sharding.internal.shard.machine.backup;
 
-import io.troupe.sharding.internal.proto.backup.BackupRecord;
+import io.troupe.persistence.database.StateDatabase;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.Opening;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Query;
 import io.troupe.sharding.internal.proto.store.Refused;
@@ -17,7 +19,6 @@ import io.troupe.sharding.internal.shard.machine.records.Replies;
 import io.troupe.sharding.internal.shard.machine.storage.Digest;
 import io.troupe.sharding.internal.shard.machine.storage.Overlay;
 import io.troupe.sharding.internal.shard.machine.storage.ShardKeys;
-import troupe.shaded.protobuf.ByteString;
 
 /**
  * A shard's side of a restore. From its beginning until the shard is opened, all reads and writes
@@ -31,12 +32,14 @@ public final class Loading {
   private final Digest digest;
   private final RecentChanges recent;
   private final LoadedRecords records;
+  private final ReplicaLoading besideLog;
 
   /** The default until a restore begins. */
   private LoadStatus status = LoadStatus.getDefaultInstance();
 
   public Loading(
       ShardKeys keys,
+      StateDatabase database,
       Overlay overlay,
       Counters counters,
       Digest digest,
@@ -48,15 +51,17 @@ public final class Loading {
     this.digest = digest;
     this.recent = recent;
     this.records = records;
+    this.besideLog = new ReplicaLoading(keys, database, overlay, counters, digest, records);
   }
 
   /** Takes the status that is stored. */
   public void read() {
     status =
         overlay.get(keys.loadStatus(), LoadStatus.parser()).orElse(LoadStatus.getDefaultInstance());
+    besideLog.read();
   }
 
-  /** Returns whether a command must wait. One in pieces is judged when it is whole. */
+  /** Returns whether a command must wait. A command in pieces waits only when it is whole. */
   public boolean defers(Command command) {
     return isLoading() && CommandTraits.has(command, Trait.WAITS_FOR_RESTORE);
   }
@@ -96,11 +101,12 @@ public final class Loading {
   public Reply apply(Load load) {
     if (load.hasBegin()) {
       begin(load);
-    } else if (isLoading() && load.getBackup().equals(status.getBackup())) {
+    } else if (fits(load)) {
       switch (load.getStepCase()) {
         case BATCH -> load(load.getBatch());
         case OPEN -> open(load.getOpen());
         case CANCEL -> cancel();
+        case ADOPT -> adopt(load.getAdopt());
         case BEGIN, STEP_NOT_SET ->
             throw new IllegalStateException(
                 "a command of a later release of Troupe: upgrade this node");
@@ -109,30 +115,59 @@ public final class Loading {
     return status();
   }
 
+  /** Until the log has adopted what was loaded beside it, no command may depend on that. */
+  private boolean fits(Load load) {
+    return isLoading()
+        && load.getBackup().equals(status.getBackup())
+        && (load.hasCancel() || load.hasAdopt() == status.getIsBesideLog());
+  }
+
   private void begin(Load load) {
     if (status.getStage() == LoadStatus.Stage.EMPTY && !isInUse()) {
       put(
           status.toBuilder()
               .setStage(LoadStatus.Stage.LOADING)
               .setBackup(load.getBackup())
-              .setBackupId(load.getBegin()));
+              .setBackupId(load.getBegin())
+              .setIsBesideLog(load.getIsBesideLog()));
     }
   }
 
   private void load(Batch batch) {
-    long known = status.getRecords() - batch.getAfter();
-    if (known < 0 || known >= batch.getRecordsCount()) {
-      return;
+    ReplicaStatus.Builder loaded = loadedByLog();
+    records.load(batch, loaded);
+    if (loaded.getRecords() > status.getRecords()) {
+      put(status.toBuilder().setRecords(loaded.getRecords()).setChecksum(loaded.getChecksum()));
     }
-    long checksum = status.getChecksum();
-    for (ByteString record : batch.getRecordsList().subList((int) known, batch.getRecordsCount())) {
-      records.load(Overlay.parse(record.asReadOnlyByteBuffer(), BackupRecord.parser()), batch);
-      checksum = LoadChecksum.add(checksum, record);
+  }
+
+  private ReplicaStatus.Builder loadedByLog() {
+    return ReplicaStatus.newBuilder()
+        .setRecords(status.getRecords())
+        .setChecksum(status.getChecksum());
+  }
+
+  /**
+   * Takes a step beside the log.
+   *
+   * @param write writes the overlay
+   */
+  public ReplicaStatus load(ReplicaLoad step, Runnable write) {
+    if (!step.getBackup().equals(status.getBackup())) {
+      return ReplicaStatus.newBuilder().setIsPending(true).build();
     }
+    return status.getIsBesideLog()
+        ? besideLog.load(step, write)
+        : loadedByLog().setIsConfirmed(true).build();
+  }
+
+  private void adopt(ReplicaStatus confirmed) {
+    besideLog.end(confirmed);
     put(
         status.toBuilder()
-            .setRecords(batch.getAfter() + batch.getRecordsCount())
-            .setChecksum(checksum));
+            .clearIsBesideLog()
+            .setRecords(confirmed.getRecords())
+            .setChecksum(confirmed.getChecksum()));
   }
 
   private void open(Opening opening) {

@@ -133,6 +133,16 @@ public final class Counters {
     }
   }
 
+  /** Runs changes that belong to no command. Only commands may move the offsets. */
+  public void keepingOffsets(Runnable changes) {
+    long before = ticks;
+    try {
+      changes.run();
+    } finally {
+      ticks = before;
+    }
+  }
+
   /** Returns an offset that all later ones exceed, as all given out so far do not. */
   public long passed() {
     return ticks * shards + shards - 1;

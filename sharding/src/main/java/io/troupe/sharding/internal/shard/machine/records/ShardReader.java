@@ -97,6 +97,7 @@ public final class ShardReader {
       }
       case LOAD_STATUS,
           FREE_SPACE,
+          REPLICA_LOAD,
           CHANGES,
           HOLD,
           DUE,

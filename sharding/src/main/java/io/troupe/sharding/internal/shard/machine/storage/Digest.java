@@ -35,6 +35,7 @@ public final class Digest {
 
   private DigestRecord.Builder record = DigestRecord.newBuilder();
   private boolean isKept;
+  private boolean ignoresChanges;
 
   public Digest(ShardKeys keys, Overlay overlay) {
     this.keys = keys;
@@ -67,9 +68,21 @@ public final class Digest {
     isKept = true;
   }
 
+  /** Runs changes that belong to no command, and that replicas compare in another way. */
+  public void ignoring(Runnable changes) {
+    ignoresChanges = true;
+    try {
+      changes.run();
+    } finally {
+      ignoresChanges = false;
+    }
+  }
+
   /** Adds a key or value to what the current command has changed. */
   public void add(byte[] bytes) {
-    command.update(bytes);
+    if (!ignoresChanges) {
+      command.update(bytes);
+    }
   }
 
   /** Adds a record without encoding it. Its writer is also in the record of its newest event. */
@@ -86,7 +99,9 @@ public final class Digest {
   }
 
   private void add(long number) {
-    numbers = (numbers + number) * MULTIPLIER;
+    if (!ignoresChanges) {
+      numbers = (numbers + number) * MULTIPLIER;
+    }
   }
 
   /** Ends the current command. The text of a refusal may differ between releases. */

@@ -39,6 +39,11 @@ public record ShardKeys(int shard) {
     return ofText('l', "s");
   }
 
+  /** A ReplicaStatus; there is none unless this replica is being loaded beside the log. */
+  public byte[] replicaStatus() {
+    return ofText('l', "r");
+  }
+
   /**
    * Returns the prefixes of which a shard that was never used has no key: of streams, states,
    * snapshots, remembered entities, cuts, erased ids, owners of types and counts of rows.

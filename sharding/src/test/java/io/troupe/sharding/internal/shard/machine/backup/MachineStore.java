@@ -7,6 +7,7 @@ import io.troupe.actors.FrozenState;
 import io.troupe.actors.spi.Compatibility;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.database.StateDatabase;
+import io.troupe.protocols.NodeId;
 import io.troupe.protocols.ring.KeySpace;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.Backup;
@@ -21,6 +22,7 @@ import io.troupe.sharding.internal.backup.restore.BackupChoice;
 import io.troupe.sharding.internal.backup.restore.ChainReader;
 import io.troupe.sharding.internal.backup.restore.Destination;
 import io.troupe.sharding.internal.backup.restore.LaterErasures;
+import io.troupe.sharding.internal.backup.restore.Replicas;
 import io.troupe.sharding.internal.backup.restore.Restore;
 import io.troupe.sharding.internal.backup.saved.SavedEntities;
 import io.troupe.sharding.internal.backup.saved.SavedEntity;
@@ -38,6 +40,8 @@ import io.troupe.sharding.internal.proto.cut.ShardSummary;
 import io.troupe.sharding.internal.proto.restore.Load;
 import io.troupe.sharding.internal.proto.restore.LoadStatus;
 import io.troupe.sharding.internal.proto.restore.ReadLoadStatus;
+import io.troupe.sharding.internal.proto.restore.ReplicaLoad;
+import io.troupe.sharding.internal.proto.restore.ReplicaStatus;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Criteria;
 import io.troupe.sharding.internal.proto.store.CutStep;
@@ -85,7 +89,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** All shards of a store as state machines on one database, without actors. */
-final class MachineStore implements Destination, AutoCloseable {
+final class MachineStore implements Destination, Replicas, AutoCloseable {
   static final List<String> TAGS = List.of("red", "blue");
   static final List<String> TYPES = List.of("a", "b", "");
 
@@ -99,6 +103,7 @@ final class MachineStore implements Destination, AutoCloseable {
   private final List<ReplicaLink> links = new ArrayList<>();
   private long index;
   private boolean storesRows = true;
+  private boolean loadsBesideLog;
   private int loadsUntilFailure = -1;
 
   MachineStore(Path directory, int shards, boolean useNative, long founded) throws IOException {
@@ -166,6 +171,10 @@ final class MachineStore implements Destination, AutoCloseable {
     loadsUntilFailure = loads;
   }
 
+  void loadBesideLog(boolean isWanted) {
+    loadsBesideLog = isWanted;
+  }
+
   void stayBelowLevel3() {
     storesRows = false;
   }
@@ -217,6 +226,41 @@ final class MachineStore implements Destination, AutoCloseable {
     return --loadsUntilFailure == 0
         ? load(shard, step)
         : CompletableFuture.completedStage(again.getLoadStatus());
+  }
+
+  @Override
+  public long minBytesBesideLog() {
+    return loadsBesideLog ? 0 : Long.MAX_VALUE;
+  }
+
+  @Override
+  public Replicas replicas() {
+    return this;
+  }
+
+  @Override
+  public List<List<NodeId>> memberships(int shard) {
+    return List.of(List.of(new NodeId("only")));
+  }
+
+  @Override
+  public CompletionStage<?> awaitMoves() {
+    return CompletableFuture.completedStage(true);
+  }
+
+  /** Each step arrives twice. */
+  @Override
+  public CompletionStage<ReplicaStatus> load(NodeId node, int shard, ReplicaLoad step) {
+    if (loadsUntilFailure == 0) {
+      return CompletableFuture.failedStage(new JournalException.Unavailable("is dead"));
+    }
+    if (machines.get(shard).load(step).getReplicaStatus().getIsPending()) {
+      database.scrub(List.of()).toCompletableFuture().join(); // flushes the write buffer
+    }
+    ReplicaStatus again = machines.get(shard).load(step).getReplicaStatus();
+    return --loadsUntilFailure == 0
+        ? load(node, shard, step)
+        : CompletableFuture.completedStage(again);
   }
 
   List<LoadStatus.Stage> stages() {

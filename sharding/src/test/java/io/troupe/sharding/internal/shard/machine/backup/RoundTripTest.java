@@ -47,7 +47,7 @@ import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import troupe.shaded.protobuf.ByteString;
 
 /**
@@ -63,11 +63,13 @@ class RoundTripTest {
   private Random random;
   private long millis = 1_800_000_000_000L;
   private int stores;
+  private boolean loadsBesideLog;
 
   @ParameterizedTest
-  @ValueSource(booleans = {true, false})
+  @CsvSource({"true, true", "true, false", "false, true"})
   void each_backup_comes_back_with_another_number_of_shards_also_from_a_restored_store(
-      boolean useNative) throws IOException {
+      boolean useNative, boolean besideLog) throws IOException {
+    loadsBesideLog = besideLog;
     run(Long.getLong("seed", 1), useNative, 2);
   }
 
@@ -75,6 +77,7 @@ class RoundTripTest {
   @Tag("soak")
   void so_it_does_for_many_seeds_and_generations(RepetitionInfo repetition) throws IOException {
     long seed = Long.getLong("seed", 1) + repetition.getCurrentRepetition() - 1;
+    loadsBesideLog = seed % 3 != 0;
     run(seed, seed % 2 == 0, 4);
   }
 
@@ -100,6 +103,7 @@ class RoundTripTest {
         Manifest chosen = List.copyOf(views.keySet()).get(random.nextInt(views.size()));
         store.close();
         store = newStore(random.nextBoolean() == useNative);
+        store.loadBesideLog(loadsBesideLog);
         restoreWithInterruptions(store, target, chosen);
 
         requireEqual(store.view(), Objects.requireNonNull(views.get(chosen)));
