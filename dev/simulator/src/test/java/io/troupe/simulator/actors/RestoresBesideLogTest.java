@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.troupe.actors.Outcome;
 import io.troupe.actors.spi.Surroundings;
+import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.sharding.internal.proto.store.Append;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.Page;
@@ -169,8 +170,19 @@ class RestoresBesideLogTest extends StoreSteps {
   /** The log of a restore is so short that a new replica would get all of it, and no copy. */
   @Test
   @Given(nodes = 2, settings = "troupe.sharding { founding-nodes = [n1], replicas = 1 }")
-  void the_only_replica_may_move_afterwards() {
+  void the_only_replica_moves_afterwards_as_a_copy() {
     restore(0, () -> {});
+    world.lose(
+        parcel -> {
+          parcel.forEachRaftMessage(
+              (group, message) -> {
+                if (group.value().startsWith("shard-")
+                    && message instanceof RaftMessage.AppendEntries append) {
+                  assertThat(append.frames()).noneMatch(frame -> frame.firstIndex() == 1);
+                }
+              });
+          return false;
+        });
     world.node(1).restart();
 
     requireAllInEachReplica();

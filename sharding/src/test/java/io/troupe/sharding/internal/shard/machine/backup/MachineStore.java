@@ -134,12 +134,18 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   /** Has each machine forget what it keeps in memory, as a replica does that gets a snapshot. */
   void reload() throws IOException {
     for (ShardMachine machine : machines) {
-      byte[] snapshot;
-      try (FrozenState state = machine.freeze();
-          InputStream in = state.newStream()) {
-        snapshot = in.readAllBytes();
-      }
-      machine.restore(new ByteArrayInputStream(snapshot));
+      machine.restore(new ByteArrayInputStream(stateOf(machine)));
+    }
+  }
+
+  byte[] stateOf(int shard) throws IOException {
+    return stateOf(machines.get(shard));
+  }
+
+  private static byte[] stateOf(ShardMachine machine) throws IOException {
+    try (FrozenState state = machine.freeze();
+        InputStream in = state.newStream()) {
+      return in.readAllBytes();
     }
   }
 
