@@ -154,7 +154,7 @@ public interface ReplicaHost {
 
   /**
    * Gives {@code receiver}, in place of an earlier one, what other nodes send through a {@link
-   * PeerLink.Connection}. It runs on the thread that also reads heartbeats, and must neither block
+   * PeerLink.Connection}. It runs on the threads that also read heartbeats, and must neither block
    * nor throw.
    */
   void onDirectFrame(Consumer<byte[]> receiver);

@@ -139,7 +139,7 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
     envelopes.flush();
   }
 
-  /** Runs on the thread of the direct connections. */
+  /** Runs on any thread of the direct connections. */
   private void onDirect(Envelope envelope) {
     if (envelopes.receiveBeat(envelope)) {
       turns.receiveDirect(envelope);

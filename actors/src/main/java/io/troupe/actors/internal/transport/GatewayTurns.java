@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Lets three take turns at the gateway's state: its actor; the end of the node's cycle, which sends
- * what has gathered; and the thread of the direct connections, which delivers what it has read. So
- * an item costs no message to the gateway. Neither a sender nor the thread of the connections ever
- * waits for a turn. Thread-safe.
+ * what has gathered; and a thread of the direct connections, which delivers what it has read. So an
+ * item costs no message to the gateway. Neither a sender nor a thread of the connections ever waits
+ * for a turn. Thread-safe.
  */
 public final class GatewayTurns implements Gateway {
   /** The work of the gateway, which is called in turns only. */

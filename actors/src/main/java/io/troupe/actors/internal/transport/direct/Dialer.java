@@ -20,13 +20,14 @@ import troupe.shaded.io.netty.buffer.ByteBuf;
 import troupe.shaded.io.netty.channel.Channel;
 import troupe.shaded.io.netty.channel.ChannelFuture;
 import troupe.shaded.io.netty.channel.ChannelOption;
-import troupe.shaded.io.netty.channel.EventLoopGroup;
+import troupe.shaded.io.netty.channel.EventLoop;
 import troupe.shaded.io.netty.channel.WriteBufferWaterMark;
 import troupe.shaded.io.netty.handler.ssl.SslHandler;
 
 /**
  * Makes single connections to other nodes. Each step has a bound: resolving the name, connecting,
- * agreeing on TLS, and the other node's answer. It calls back on Netty's thread. Thread-safe.
+ * agreeing on TLS, and the other node's answer. All its connections and callbacks have the same one
+ * of Netty's threads. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failure shows when the channel closes
 final class Dialer {
@@ -46,7 +47,7 @@ final class Dialer {
 
   private static final int MIN_ANSWER_MILLIS = 3_000;
 
-  private final EventLoopGroup loop;
+  private final EventLoop loop;
   private final DirectSettings settings;
   private final @Nullable Tls tls;
   private final int connectMillis;
@@ -55,7 +56,7 @@ final class Dialer {
    * @param lease bounds the wait for a connection. A new attempt is quicker than TCP's repeats, and
    *     a node that takes longer for one round trip is of no use
    */
-  Dialer(EventLoopGroup loop, DirectSettings settings, @Nullable Tls tls, Duration lease) {
+  Dialer(EventLoop loop, DirectSettings settings, @Nullable Tls tls, Duration lease) {
     this.loop = loop;
     this.settings = settings;
     this.tls = tls;
@@ -63,7 +64,7 @@ final class Dialer {
         (int) Math.min(Math.max(lease.toMillis(), MIN_CONNECT_MILLIS), MAX_CONNECT_MILLIS);
   }
 
-  /** Runs a task on Netty's thread, unless the port is closed. */
+  /** Runs a task on this dialer's thread, unless the port is closed. */
   void after(long millis, Runnable task) {
     try {
       if (!loop.isShuttingDown()) {

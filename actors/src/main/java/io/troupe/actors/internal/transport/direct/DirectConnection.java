@@ -61,7 +61,7 @@ public final class DirectConnection {
   /** Whether the connection was closed for its silence. */
   private volatile boolean isGivenUp;
 
-  /** Belongs to Netty's thread. */
+  /** Belongs to the dialer's thread. */
   private final ConnectionWarning warning;
 
   DirectConnection(

@@ -40,8 +40,8 @@ import troupe.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import troupe.shaded.io.netty.util.concurrent.FastThreadLocal;
 
 /**
- * The port at which other nodes connect to this one, and from which it connects to them. One thread
- * reads and writes all connections. Thread-safe.
+ * The port at which other nodes connect to this one, and from which it connects to them. A few
+ * threads share the connections, and each connection stays with one of them. Thread-safe.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing does not fail
 public final class DirectPort implements AutoCloseable {
@@ -66,14 +66,14 @@ public final class DirectPort implements AutoCloseable {
   private final @Nullable Tls tls;
   private final WireSerializer serializer;
   private final Resolver resolver;
-  private final EventLoopGroup loop =
-      new MultiThreadIoEventLoopGroup(
-          1,
-          new DefaultThreadFactory("troupe-direct", /* daemon= */ true),
-          NioIoHandler.newFactory());
+  private final Duration lease;
+  private final EventLoopGroup loop;
   private final Channel server;
   private final DirectAccess access;
+
+  /** For hellos and trials. */
   private final Dialer dialer;
+
   private final Greetings greetings;
   private final Map<String, PeerHost> hosts = new ConcurrentHashMap<>();
   private volatile Consumer<Hello> hellos = tooEarly -> {};
@@ -87,7 +87,13 @@ public final class DirectPort implements AutoCloseable {
     this.resolver = resolver;
     this.tls = Tls.of(system).orElse(null);
     this.serializer = new WireSerializer(system);
-    this.dialer = new Dialer(loop, settings, tls, lease);
+    this.lease = lease;
+    this.loop =
+        new MultiThreadIoEventLoopGroup(
+            settings.threads(),
+            new DefaultThreadFactory("troupe-direct", /* daemon= */ true),
+            NioIoHandler.newFactory());
+    this.dialer = newDialer();
     this.greetings = new Greetings(dialer);
     ChannelFuture bound =
         new ServerBootstrap()
@@ -151,7 +157,7 @@ public final class DirectPort implements AutoCloseable {
     return access;
   }
 
-  /** Gives what arrives to {@code receiver} from now on; it was lost before. */
+  /** Gives what arrives to {@code receiver} from now on; it was lost before. Threads: any. */
   public void receive(Consumer<Envelope> receiver) {
     gateway = receiver;
   }
@@ -262,11 +268,15 @@ public final class DirectPort implements AutoCloseable {
             host,
             there,
             Feature.ANSWERED_CONNECTIONS.isIn(understood),
-            dialer,
+            newDialer(),
             other -> isReachable.test(other),
             settings.maxFrameBytes());
     connection.open();
     return connection;
+  }
+
+  private Dialer newDialer() {
+    return new Dialer(loop.next(), settings, tls, lease);
   }
 
   static ChannelInitializer<Channel> initializer(Consumer<Channel> prepare) {

@@ -17,11 +17,18 @@ import org.apache.pekko.actor.Address;
  * @param client the address that connections to others come from; the operating system's choice if
  *     empty
  * @param maxFrameBytes the bytes of one message
+ * @param threads that share the connections
  */
 public record DirectSettings(
-    int port, InetSocketAddress bound, Optional<InetSocketAddress> client, int maxFrameBytes) {
+    int port,
+    InetSocketAddress bound,
+    Optional<InetSocketAddress> client,
+    int maxFrameBytes,
+    int threads) {
   private static final String SECTION = "troupe.gateway.direct";
   private static final String ARTERY = "pekko.remote.artery.";
+  private static final int CORES_PER_THREAD = 8;
+  private static final int MAX_THREADS = 16;
 
   /**
    * Returns the settings, or empty if everything shall go through Artery.
@@ -42,7 +49,13 @@ public record DirectSettings(
             port,
             new InetSocketAddress(boundHost(system, self), boundPort),
             client.isEmpty() ? Optional.empty() : Optional.of(new InetSocketAddress(client, 0)),
-            Math.toIntExact(system.getBytes(ARTERY + "advanced.maximum-frame-size"))));
+            Math.toIntExact(system.getBytes(ARTERY + "advanced.maximum-frame-size")),
+            threadsFor(Runtime.getRuntime().availableProcessors())));
+  }
+
+  /** The connections of a busy node take about a sixteenth of its CPU, and more with TLS. */
+  static int threadsFor(int cores) {
+    return Math.min(MAX_THREADS, (cores + CORES_PER_THREAD - 1) / CORES_PER_THREAD);
   }
 
   /** Returns the host that Artery listens on. */

@@ -19,7 +19,9 @@ final class Greetings {
 
   private final Dialer dialer;
 
-  /** The targets to which a hello is on its way, or has just gone. Belongs to Netty's thread. */
+  /**
+   * The targets to which a hello is on its way, or has just gone. Belongs to the dialer's thread.
+   */
   private final Set<Target> underWay = new HashSet<>();
 
   Greetings(Dialer dialer) {

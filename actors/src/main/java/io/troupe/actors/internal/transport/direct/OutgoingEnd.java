@@ -10,7 +10,7 @@ import troupe.shaded.io.netty.handler.codec.ByteToMessageDecoder;
 
 /**
  * Reads the other node's answer on a connection that was made from here, and keeps why that
- * connection has ended. Belongs to Netty's thread.
+ * connection has ended. Belongs to the dialer's thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // closing does not fail
 final class OutgoingEnd extends ByteToMessageDecoder {

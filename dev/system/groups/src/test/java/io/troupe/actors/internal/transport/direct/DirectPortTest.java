@@ -35,9 +35,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -76,7 +78,7 @@ class DirectPortTest {
 
   private static DirectSettings settings(int port) {
     InetSocketAddress bound = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-    return new DirectSettings(0, bound, Optional.empty(), 256 << 10);
+    return new DirectSettings(0, bound, Optional.empty(), 256 << 10, 4);
   }
 
   private static Envelope envelope(long number) {
@@ -106,6 +108,27 @@ class DirectPortTest {
   @Test
   void envelopes_arrive_in_the_order_in_which_they_were_sent() {
     assertThatEnvelopesArriveInOrder();
+  }
+
+  @Test
+  void a_large_machine_reads_its_connections_on_several_threads() {
+    assertThat(IntStream.of(1, 8, 9, 64, 512).map(DirectSettings::threadsFor))
+        .containsExactly(1, 1, 2, 8, 16);
+    TestProbe<Envelope> probe = kit.createTestProbe(Envelope.class);
+    Set<Thread> readers = ConcurrentHashMap.newKeySet();
+    try (DirectPort here = open(0);
+        DirectPort there = open(0)) {
+      there.receive(
+          envelope -> {
+            readers.add(Thread.currentThread());
+            probe.ref().tell(envelope);
+          });
+      for (int peer = 0; peer < 4; peer++) {
+        sendFirst(here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6), probe);
+      }
+    }
+
+    assertThat(readers).hasSizeGreaterThan(1);
   }
 
   @Test
