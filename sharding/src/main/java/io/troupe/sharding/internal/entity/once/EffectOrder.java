@@ -24,9 +24,9 @@ import java.util.regex.Pattern;
  * @param steadyBytes its manifest and bytes without those parts, if the text needs them
  * @param name the id of the receiver, or the name of the timer or the call
  */
-public record EffectOrder(
+record EffectOrder(
     String steadyValues, String steadyBytes, long due, String values, String name, String bytes) {
-  public static final Comparator<EffectOrder> ASCENDING =
+  static final Comparator<EffectOrder> ASCENDING =
       Comparator.comparing(EffectOrder::steadyValues)
           .thenComparing(EffectOrder::steadyBytes)
           .thenComparingLong(EffectOrder::due)
@@ -48,7 +48,7 @@ public record EffectOrder(
     return of(command, timer.getCommand(), timer.getDue(), isNamed ? timer.getName() : "");
   }
 
-  public static EffectOrder of(Object command, Serialized serialized, long due, String name) {
+  static EffectOrder of(Object command, Serialized serialized, long due, String name) {
     String bytes = serialized.getManifest() + " " + serialized.getPayload().toString(ISO_8859_1);
     String nameInBytes = new String(name.getBytes(UTF_8), ISO_8859_1);
     SortText steady = SortText.of(command, without(name));

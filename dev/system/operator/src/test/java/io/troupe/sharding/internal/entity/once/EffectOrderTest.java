@@ -1,11 +1,10 @@
-package io.troupe.demo.backup;
+package io.troupe.sharding.internal.entity.once;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
-import io.troupe.sharding.internal.entity.once.EffectOrder;
 import io.troupe.sharding.internal.proto.serialized.Serialized;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
