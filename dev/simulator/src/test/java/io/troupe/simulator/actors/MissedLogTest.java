@@ -2,6 +2,7 @@ package io.troupe.simulator.actors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import io.troupe.actors.GroupStatus;
 import io.troupe.actors.spi.HostedGroup;
 import io.troupe.actors.spi.Surroundings;
@@ -266,6 +267,35 @@ class MissedLogTest extends StoreSteps {
     write(10, other);
 
     awaitEqualStates();
+  }
+
+  @Test
+  @Tag("ci")
+  void no_command_is_advised_while_a_lost_disk_is_filled_and_the_log_names_each_copy() {
+    write(200, leader);
+    world.kill(away);
+    world.node(away).wipe();
+    world.node(away).restart();
+    world.narrow(away, 20_000);
+
+    List<String> logged =
+        Warnings.of(
+            "io.troupe.actors.internal.group.snapshot.SnapshotActor",
+            Level.INFO,
+            lines -> {
+              for (int look = 0; !said().contains("gets copies"); look++) {
+                assertThat(look).as("looks until a copy is shown").isLessThan(40);
+                world.pass(Duration.ofMillis(500));
+              }
+              assertThat(said()).contains("is being filled").doesNotContain("nodes replace");
+              awaitEqualStates();
+            });
+
+    assertThat(logged).singleElement().asString().matches("group shard-0: .* copy of 1 MiB.*");
+  }
+
+  private String said() {
+    return world.problemsAt(leader).toString();
   }
 
   /** Writes 200 pieces, and so many more while a node is away. */

@@ -21,7 +21,13 @@ final class Warnings {
    *
    * @param simulation gets the list of the warnings so far
    */
-  static synchronized List<String> of(String loggerName, Consumer<List<String>> simulation) {
+  static List<String> of(String loggerName, Consumer<List<String>> simulation) {
+    return of(loggerName, Level.WARN, simulation);
+  }
+
+  /** Does the same for the lines from a level on. */
+  static synchronized List<String> of(
+      String loggerName, Level least, Consumer<List<String>> simulation) {
     Thread own = Thread.currentThread();
     List<String> lines = new ArrayList<>();
     AppenderBase<ILoggingEvent> appender =
@@ -41,7 +47,7 @@ final class Warnings {
     appender.start();
     logger.addAppender(appender);
     logger.setAdditive(false);
-    logger.setLevel(Level.WARN);
+    logger.setLevel(least);
     try {
       simulation.accept(lines);
     } finally {

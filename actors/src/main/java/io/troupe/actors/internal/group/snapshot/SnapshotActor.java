@@ -302,6 +302,13 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
     try (DurableFile file = opened) {
       InputStream state = files.machineState(file, position);
       command.machine().restore(freezeState == null ? state : reporting(state, file.length()));
+      if (freezeState != null) {
+        LOG.info(
+            "group {}: the state is replaced by the leader's copy of {}, at index {}",
+            setup.group(),
+            DiskSpace.inMib(file.length()),
+            position.index());
+      }
       command.onRestored().run();
     } catch (OutOfMemoryError memory) {
       throw memory;

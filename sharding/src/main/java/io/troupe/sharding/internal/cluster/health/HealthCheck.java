@@ -266,7 +266,17 @@ public record HealthCheck(
     }
     Map<String, Finding> byCode = new LinkedHashMap<>();
     troubles.stream().map(it -> it.findingOf(node)).forEach(it -> byCode.put(it.code(), it));
+    if (reportOf(node).stream()
+        .flatMap(report -> report.problems().stream())
+        .anyMatch(FindingCode.COPIES_UNDER_WAY::isOf)) {
+      byCode.computeIfPresent(FindingCode.DISK_LOST.code(), (code, lost) -> whileFilled(lost));
+    }
     return byCode.values();
+  }
+
+  private static Finding whileFilled(Finding lost) {
+    return FindingCode.DISK_LOST.of(
+        lost.nodes(), lost.summary(), "it is being filled: wait, and stop no other node");
   }
 
   private Optional<NodeReport> reportOf(NodeId node) {
