@@ -295,7 +295,9 @@ public final class SizeBenchmark extends Benchmark {
   /** The writes end before the node returns, so that it writes only for what it has missed. */
   private String absence(SizedStore store) throws IOException, RunFailed {
     int node = nodes - 1;
+    store.settle();
     store.stop(node);
+    ProcessUse beforeOfOther = store.useOf(1);
     store.ask(0, Step.BEGIN, rate);
     MeasuredRun missed = store.ask(0, Step.END, (long) rate * away);
     double missedBytes = missed.get(Figure.VERIFIED) * SizeMain.EVENT_BYTES;
@@ -308,7 +310,8 @@ public final class SizeBenchmark extends Benchmark {
       store.settle();
       ProcessUse use = store.useOf(node);
       return ("a node misses %.0f MB (%.0f a second: %s; %.0f MiB of live heap on another), and is"
-              + " back after %.0f s with %d copies: %s, which is %.1f times as much")
+              + " back after %.0f s with %d copies: %s, which is %.1f times as much. A node"
+              + " that stayed has written %.1f times as much")
           .formatted(
               missedBytes / 1e6,
               missed.get(Figure.RATE),
@@ -317,7 +320,8 @@ public final class SizeBenchmark extends Benchmark {
               took,
               copies(snapshots),
               use.describe(),
-              use.writtenBytes() / missedBytes);
+              use.writtenBytes() / missedBytes,
+              store.useOf(1).minus(beforeOfOther).writtenBytes() / missedBytes);
     }
   }
 
