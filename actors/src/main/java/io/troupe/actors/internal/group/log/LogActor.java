@@ -116,6 +116,8 @@ final class LogActor {
       if (message instanceof Turn) {
         append(held.remove());
         appendHeld();
+      } else if (message instanceof LogCommand.DeleteFreed) {
+        deleteEventsBefore(freed.first);
       } else {
         held.add((LogCommand.Append) message);
         if (held.size() == 1) {
@@ -168,8 +170,8 @@ final class LogActor {
 
     /** Deletes the events before {@code first}, which have the entries up to {@code index}. */
     private void free(long index, long first) {
+      freed = new Freed(index, first);
       if (recoveryFinished()) {
-        freed = new Freed(index, first);
         deleteEventsBefore(first);
       }
     }

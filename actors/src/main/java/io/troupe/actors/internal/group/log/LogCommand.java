@@ -16,4 +16,7 @@ sealed interface LogCommand {
    * is answered; the replica bounds how much.
    */
   record Append(long write, List<LogEvent> events) implements LogCommand {}
+
+  /** Deletes what the last compaction has freed, which may have been in an earlier life. */
+  record DeleteFreed() implements LogCommand {}
 }

@@ -146,6 +146,13 @@ public final class ReplicaLog {
     return writesIssued - writesPersisted;
   }
 
+  /** Repeats the deletion of an earlier life, of which this one cannot know that it has ended. */
+  public void confirmDeletion() {
+    if (deletedUpTo() == 0) {
+      writer.tell(new LogCommand.DeleteFreed());
+    }
+  }
+
   /** Returns an index up to which the journal has deleted the entries. */
   public long deletedUpTo() {
     return deletedUpTo.get();

@@ -204,6 +204,8 @@ final class Replica {
     } else if (command instanceof ClientCommand.DropLog drop) {
       if (raft.log().start().index() < drop.index()) {
         step(new RaftInput.ShortenLog(0));
+      } else {
+        data.log().confirmDeletion();
       }
       drop.isDropped().complete(data.hasDropped(drop.index()));
     } else if (command instanceof ClientCommand.GoOnAlone alone) {
