@@ -235,16 +235,30 @@ class StoreSimulation extends OutageWorld {
     settle();
   }
 
-  /** Beside the log, each replica has steps of its own. */
+  /**
+   * Beside the log, each replica has steps of its own, and another node may lose its power before
+   * one of them.
+   */
   private boolean restore(NodeProcess at, URI source, int loads, boolean isBesideLog) {
-    return isBesideLog
-        ? SteppedRestore.runBesideLog(
-            this,
-            at,
-            source,
-            (int) Math.min(Integer.MAX_VALUE, 3L * loads),
-            evidence.store()::loadBesideLog)
-        : SteppedRestore.run(this, at, source, loads);
+    if (!isBesideLog) {
+      return SteppedRestore.run(this, at, source, loads);
+    }
+    RandomGenerator choice = stream("faults of a restore " + loads);
+    ActorNode<?> victim = anyNode(choice);
+    int[] stepsToFault = {victim.id().equals(at.node()) ? -1 : choice.nextInt(40)};
+    return SteppedRestore.runBesideLog(
+        this,
+        at,
+        source,
+        (int) Math.min(Integer.MAX_VALUE, 3L * loads),
+        (shard, step) -> {
+          evidence.store().loadBesideLog(shard, step);
+          if (stepsToFault[0]-- == 0) {
+            victim.crash(Loss.EVERYTHING);
+            pass(Duration.ofMillis(choice.nextInt(3_000)));
+            victim.restart();
+          }
+        });
   }
 
   /** Restores a chain that was taken under load. The restoring node may die halfway. */

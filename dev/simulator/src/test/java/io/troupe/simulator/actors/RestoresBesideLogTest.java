@@ -125,12 +125,16 @@ class RestoresBesideLogTest extends StoreSteps {
     requireAllInEachReplica();
   }
 
-  @Test
-  void another_node_goes_on_after_all_have_lost_power_and_nothing_is_lost_after_the_end() {
+  /** After some seconds, the replicas have dropped the beginnings of their logs. */
+  @ParameterizedTest
+  @ValueSource(ints = {0, 10})
+  void another_node_goes_on_after_all_have_lost_power_and_nothing_is_lost_after_the_end(
+      int seconds) {
     assertThat(
             SteppedRestore.runBesideLog(
                 world, process(0), directory.toUri(), HALFWAY, (shard, step) -> {}))
         .isFalse();
+    world.pass(Duration.ofSeconds(seconds));
     world.restartAll(Loss.EVERYTHING);
     restore(1, () -> {});
     world.restartAll(Loss.EVERYTHING);
