@@ -40,8 +40,11 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
   private final DerivedPlugins derived;
 
   private final Cut cut;
+  private final Class<? extends ReadOnlySnapshotStore> snapshotStore;
 
-  private ReadOnlyStores(ReadOnlyStores whole, Cut cut) {
+  private ReadOnlyStores(
+      ReadOnlyStores whole, Cut cut, Class<? extends ReadOnlySnapshotStore> snapshotStore) {
+    this.snapshotStore = snapshotStore;
     this.system = whole.system;
     this.snapshots = whole.snapshots;
     this.states = whole.states;
@@ -52,6 +55,7 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
   private ReadOnlyStores(ActorSystem system, Snapshots snapshots) {
     this.snapshots = snapshots;
     this.cut = Cut.NONE;
+    this.snapshotStore = ReadOnlySnapshotStore.class;
     this.system = system;
     this.derived = new DerivedPlugins(system.settings().config());
     this.states =
@@ -81,7 +85,12 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
    *     snapshot plugin, whose snapshots the backup lacks
    */
   public ReadOnlyStores acceptingCut(boolean isRestored) {
-    return new ReadOnlyStores(this, isRestored ? Cut.RESTORED : Cut.MADE_HERE);
+    return new ReadOnlyStores(this, isRestored ? Cut.RESTORED : Cut.MADE_HERE, snapshotStore);
+  }
+
+  /** Returns the same stores for an id that has no snapshot in the replicated store. */
+  public ReadOnlyStores withoutSnapshot() {
+    return new ReadOnlyStores(this, cut, ReadOnlySnapshotStore.Empty.class);
   }
 
   @Override
@@ -97,9 +106,7 @@ public final class ReadOnlyStores implements TrialRecovery.Stores {
 
   @Override
   public Plugin snapshotStore(Plugin own) {
-    return readsOtherPlugin(own)
-        ? own
-        : derived.of(own, "snapshot-store", ReadOnlySnapshotStore.class);
+    return readsOtherPlugin(own) ? own : derived.of(own, "snapshot-store", snapshotStore);
   }
 
   private boolean readsOtherPlugin(Plugin ownSnapshots) {

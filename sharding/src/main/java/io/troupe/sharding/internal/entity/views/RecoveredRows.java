@@ -71,7 +71,9 @@ record RecoveredRows(
             usersCode);
   }
 
+  /** A later snapshot marks its entity again, so that these rows do not count. */
   private ReadOnlyStores storesFor(KeyedValue marked) {
-    return marked.getIsCut() ? stores.acceptingCut(marked.getIsCutRestored()) : stores;
+    ReadOnlyStores own = marked.getHasNoSnapshot() ? stores.withoutSnapshot() : stores;
+    return marked.getIsCut() ? own.acceptingCut(marked.getIsCutRestored()) : own;
   }
 }

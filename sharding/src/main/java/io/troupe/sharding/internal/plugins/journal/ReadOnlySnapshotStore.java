@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.plugins.journal;
 
 import com.typesafe.config.Config;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.persistence.SelectedSnapshot;
 import org.apache.pekko.persistence.SnapshotMetadata;
 import org.apache.pekko.persistence.SnapshotSelectionCriteria;
@@ -9,7 +10,20 @@ import org.apache.pekko.persistence.snapshot.japi.SnapshotStore;
 import scala.concurrent.Future;
 
 /** Loads the store's snapshots without taking a persistence id over, and fails every change. */
-public final class ReadOnlySnapshotStore extends SnapshotStore {
+public sealed class ReadOnlySnapshotStore extends SnapshotStore {
+  /** Asks no shard. For an id that is known to have no snapshot. */
+  public static final class Empty extends ReadOnlySnapshotStore {
+    public Empty(Config config, String path) {
+      super(config, path);
+    }
+
+    @Override
+    public Future<Optional<SelectedSnapshot>> doLoadAsync(
+        String id, SnapshotSelectionCriteria criteria) {
+      return Results.toScala(CompletableFuture.completedStage(Optional.empty()));
+    }
+  }
+
   private final SnapshotStorage snapshots;
 
   public ReadOnlySnapshotStore(Config config, String path) {

@@ -160,7 +160,7 @@ public final class Streams {
   }
 
   /** Returns false only if the id has no snapshot with this sequence number or a higher one. */
-  boolean mayHaveSnapshotFrom(String persistenceId, long sequenceNr) {
+  public boolean mayHaveSnapshotFrom(String persistenceId, long sequenceNr) {
     Cached entry = cached(persistenceId);
     if (entry.highestSnapshot == UNKNOWN && !withSnapshots.mayHave(keys.snapshots(persistenceId))) {
       entry.highestSnapshot = NO_SNAPSHOT;

@@ -228,7 +228,8 @@ final class StoredView {
       entity
           .setIsLeftOut(isLeftOut(EntityList.idIn(id)))
           .setIsCut(stream.getIsCut())
-          .setIsCutRestored(stream.getIsCutRestored());
+          .setIsCutRestored(stream.getIsCutRestored())
+          .setHasNoSnapshot(!streams.mayHaveSnapshotFrom(id, 0));
     }
     return marked;
   }
