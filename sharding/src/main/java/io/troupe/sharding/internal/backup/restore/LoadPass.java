@@ -2,6 +2,7 @@ package io.troupe.sharding.internal.backup.restore;
 
 import io.troupe.actors.spi.Stages;
 import io.troupe.protocols.NodeId;
+import io.troupe.sharding.Progress;
 import io.troupe.sharding.internal.admin.job.Blocking;
 import io.troupe.sharding.internal.proto.restore.Batch;
 import io.troupe.sharding.internal.proto.restore.Load;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -61,13 +63,18 @@ final class LoadPass {
   }
 
   /** Returns what was given to the shards. Their logs have all of it, or have adopted it. */
-  Batches run(ChainReader records) throws IOException, InterruptedException {
-    if (closed.stream().anyMatch(LoadStatus::getIsBesideLog)) {
+  Batches run(ChainReader records, Consumer<Progress> progress)
+      throws IOException, InterruptedException {
+    boolean isBesideLog = closed.stream().anyMatch(LoadStatus::getIsBesideLog);
+    if (isBesideLog) {
       Blocking.await(destination.replicas().awaitMoves());
     }
     Batches batches = new Batches(destination, this::send, forAll(ShardReplicas::begin));
     records.readInto(batches);
     batches.finish();
+    if (isBesideLog) {
+      progress.accept(new Progress("waiting for the disks", 0, 0));
+    }
     forAll(replicas -> replicas.confirm(batches.accepted(replicas.shard)));
     forAll(replicas -> replicas.adopt(batches.accepted(replicas.shard)));
     return batches;

@@ -143,7 +143,8 @@ public final class Restore {
       throws IOException, InterruptedException {
     for (int pass = 1; ; pass++) {
       try {
-        return new LoadPass(destination, content, pass == 1 ? closed : statuses()).run(records);
+        return new LoadPass(destination, content, pass == 1 ? closed : statuses())
+            .run(records, job::report);
       } catch (LoadPass.MajorityLost lost) {
         if (pass == MAX_PASSES) {
           throw new IOException(
