@@ -20,8 +20,9 @@ import java.util.Objects;
 final class Contest {
   private static final double BURST_SECONDS = 1.5;
   private static final double MAX_WARM_UP_REST_SECONDS = 8;
-  private static final double MAX_REST_SECONDS = 3;
-  private static final double MAX_WAIT_SECONDS = 20;
+  private static final double MAX_REST_SECONDS = 30;
+  private static final double MAX_WAIT_SECONDS = 60;
+  private static final int MAX_ATTEMPTS = 4;
 
   /** A contestant under a load. */
   record Entry(Contestant contestant, Load load) {
@@ -33,6 +34,7 @@ final class Contest {
 
   private final int entities;
   private final int rounds;
+  private final int maxOthersPercent;
   private final Duration roundTrip;
   private final ForkedJvm.Options forks;
   private final ContestReport report = new ContestReport();
@@ -40,9 +42,11 @@ final class Contest {
   private final long startNanos = System.nanoTime();
   private int roundsDone;
 
-  Contest(int entities, int rounds, Duration roundTrip, ForkedJvm.Options forks) {
+  Contest(
+      int entities, int rounds, int maxOthersPercent, Duration roundTrip, ForkedJvm.Options forks) {
     this.entities = entities;
     this.rounds = rounds;
+    this.maxOthersPercent = maxOthersPercent;
     this.roundTrip = roundTrip;
     this.forks = forks;
   }
@@ -94,16 +98,36 @@ final class Contest {
       if (roundsDone++ % 2 == 1) {
         Collections.reverse(order); // so that a slow drift of the machine favours none
       }
-      for (Entry entry : order) {
-        // The compilers and compactions of one contestant must not take the next one's cores.
-        running.values().forEach(jvms -> jvms.awaitIdle(MAX_WAIT_SECONDS));
-        MeasuredRun run = jvmsOf(entry.contestant()).turn(entry.load(), seconds, MAX_REST_SECONDS);
-        say(entry + ": " + ContestReport.summary(run));
-        Objects.requireNonNull(turns.get(entry)).add(run);
-      }
+      undisturbedRound(order, seconds)
+          .forEach((entry, run) -> Objects.requireNonNull(turns.get(entry)).add(run));
     }
     report.add(turns);
     return turns;
+  }
+
+  /** A round begins again if others take more than the allowed share of the cores in a turn. */
+  private Map<Entry, MeasuredRun> undisturbedRound(List<Entry> order, double seconds)
+      throws RunFailed, IOException {
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      Map<Entry, MeasuredRun> round = new LinkedHashMap<>();
+      for (Entry entry : order) {
+        // The compilers and compactions of one contestant must not take the next one's cores.
+        running.values().forEach(jvms -> jvms.awaitRest(MAX_WAIT_SECONDS));
+        MeasuredRun run = jvmsOf(entry.contestant()).turn(entry.load(), seconds, MAX_REST_SECONDS);
+        say(entry + ": " + ContestReport.summary(run));
+        if (run.get(Figure.OTHERS_PERCENT) > maxOthersPercent) {
+          say("that turn was disturbed, so its round does not count");
+          break;
+        }
+        round.put(entry, run);
+      }
+      if (round.size() == order.size()) {
+        return round;
+      }
+    }
+    throw new RunFailed(
+        "other processes have disturbed %d rounds in a row: end them, or raise --max-others"
+            .formatted(MAX_ATTEMPTS));
   }
 
   private ContestantJvms jvmsOf(Contestant contestant) {

@@ -27,6 +27,11 @@ abstract class ContestBenchmark extends NodesBenchmark {
       description = "Milliseconds that proxies add to a round trip between any two processes.")
   double roundTripMillis;
 
+  @Option(
+      names = "--max-others",
+      description = "A round is repeated if others take more percent of the cores in a turn.")
+  private int maxOthersPercent = 100;
+
   ContestBenchmark(double seconds, double warmupSeconds, int rounds) {
     super(seconds, warmupSeconds, rounds);
   }
@@ -39,6 +44,7 @@ abstract class ContestBenchmark extends NodesBenchmark {
   protected void checkOptions() {
     requireStores(stores, Contestant.names());
     requireAtLeast(10, "--entities", List.of(entities));
+    requireAtLeast(1, "--max-others", List.of(maxOthersPercent));
     require(roundTripMillis >= 0, "--round-trip", roundTripMillis, "must not be negative");
   }
 
@@ -47,7 +53,7 @@ abstract class ContestBenchmark extends NodesBenchmark {
     // PostgreSQL's user must get to its directories.
     forks.scratch().toFile().setExecutable(true, false);
     Duration roundTrip = Duration.ofNanos(Math.round(roundTripMillis * 1e6));
-    Contest contest = new Contest(entities, rounds, roundTrip, forks);
+    Contest contest = new Contest(entities, rounds, maxOthersPercent, roundTrip, forks);
     String findings =
         measure(contest, stores.stream().flatMap(store -> Contestant.of(store).stream()).toList());
     return findings + contest.finish();

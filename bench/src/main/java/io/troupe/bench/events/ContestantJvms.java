@@ -33,6 +33,11 @@ final class ContestantJvms implements AutoCloseable {
   /** Idle is below this share of one core: more than heartbeats take, less than a compiler. */
   private static final double IDLE_SHARE = 0.5;
 
+  /** A compaction may wait for the disk for longer than one {@link #LOOK}. */
+  private static final Duration LOOK_FOR_REST = Duration.ofSeconds(2);
+
+  private static final double REST_SHARE = 0.25;
+
   /**
    * Lets the compiler use the rests of the warm-up: it works on two cores, and does not drop a
    * method from its queue because nobody has called it for 50 ms. Its threads stay, so that their
@@ -167,12 +172,21 @@ final class ContestantJvms implements AutoCloseable {
 
   /** Waits until compilers, compactions and standbys have caught up, for some seconds at most. */
   void awaitIdle(double maxSeconds) {
+    awaitLessThan(IDLE_SHARE, LOOK, maxSeconds);
+  }
+
+  /** Does the same, but takes no pause between two compactions for their end. */
+  void awaitRest(double maxSeconds) {
+    awaitLessThan(REST_SHARE, LOOK_FOR_REST, maxSeconds);
+  }
+
+  private void awaitLessThan(double shareOfCore, Duration look, double maxSeconds) {
     long endNanos = System.nanoTime() + (long) (maxSeconds * 1e9);
     boolean isIdle = false;
     while (!isIdle && System.nanoTime() - endNanos < 0) {
       Map<Long, Long> before = cpuNanosByProcess();
-      Waiting.pause(LOOK.toNanos());
-      isIdle = cpuNanosSince(before) < IDLE_SHARE * LOOK.toNanos();
+      Waiting.pause(look.toNanos());
+      isIdle = cpuNanosSince(before) < shareOfCore * look.toNanos();
     }
   }
 
