@@ -29,7 +29,7 @@ public record ReplicaReport(
     EMPTY,
     /** The group knows this voter by another log, which was lost. */
     LOST_LOG,
-    /** Its state was damaged, and it takes no entries until it has the leader's. */
+    /** Its state is damaged or incomplete, and it takes no entries until it has the leader's. */
     LACKS_STATE,
     /** It is a learner, or no member. */
     NO_VOTER,

@@ -251,8 +251,11 @@ class RestoreTest {
       Shard any = get(StoreNode.get(cluster.system("node-3")).shards().placed()).all().get(0);
       assertThat(get(any.loadStatus()).getIsBesideLog()).isEqualTo(entities > 32_000);
 
-      done(admin(cluster, "node-3").restore(target, progress -> {}));
+      List<String> steps = new CopyOnWriteArrayList<>();
+      done(admin(cluster, "node-3").restore(target, progress -> steps.add(progress.step())));
 
+      assertThat(steps.toString().contains("get copies from the others: node-2"))
+          .isEqualTo(entities > 32_000);
       assertThat(get(seenByCareless)).isEqualTo(entities);
       cluster.startUnready("node-2");
       assertThat(get(countIds(cluster, "node-2"))).isEqualTo(entities);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -78,6 +79,24 @@ final class LoadPass {
     forAll(replicas -> replicas.confirm(batches.accepted(replicas.shard)));
     forAll(replicas -> replicas.adopt(batches.accepted(replicas.shard)));
     return batches;
+  }
+
+  /**
+   * Returns the nodes that have left the pass and still hold that shard, each with one of its
+   * reasons.
+   */
+  List<String> leftOut() {
+    Map<NodeId, String> all = new TreeMap<>();
+    for (ShardReplicas replicas : shards) {
+      replicas.failures.forEach(
+          (node, why) -> {
+            if (destination.replicas().memberships(replicas.shard).stream()
+                .anyMatch(nodes -> nodes.contains(node))) {
+              all.putIfAbsent(node, why);
+            }
+          });
+    }
+    return all.entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).toList();
   }
 
   /** Returns how many records each shard has in all replicas of the pass. */

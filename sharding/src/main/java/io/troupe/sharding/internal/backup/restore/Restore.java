@@ -9,6 +9,7 @@ import io.troupe.sharding.internal.admin.job.Job;
 import io.troupe.sharding.internal.admin.job.Refusal;
 import io.troupe.sharding.internal.backup.format.Catalog;
 import io.troupe.sharding.internal.backup.format.Manifests;
+import io.troupe.sharding.internal.backup.format.UnreadableBackupException;
 import io.troupe.sharding.internal.cluster.ring.FoundingRule;
 import io.troupe.sharding.internal.common.StoreSettings;
 import io.troupe.sharding.internal.node.RestoreGate;
@@ -143,8 +144,22 @@ public final class Restore {
       throws IOException, InterruptedException {
     for (int pass = 1; ; pass++) {
       try {
-        return new LoadPass(destination, content, pass == 1 ? closed : statuses())
-            .run(records, job::report);
+        LoadPass next = new LoadPass(destination, content, pass == 1 ? closed : statuses());
+        Batches loaded = next.run(records, job::report);
+        if (!next.leftOut().isEmpty()) {
+          warn(
+              "Replicas",
+              "some nodes have missed records, and get copies from the others: %s. `troupe status` shows when they have them"
+                  .formatted(String.join("; ", next.leftOut())));
+        }
+        return loaded;
+      } catch (UnreadableBackupException changed) {
+        throw new IOException(
+            changed.getMessage()
+                + ", although it was whole when the restore began. To take another backup, "
+                + START_AGAIN
+                + ". Otherwise put that object back",
+            changed);
       } catch (LoadPass.MajorityLost lost) {
         if (pass == MAX_PASSES) {
           throw new IOException(

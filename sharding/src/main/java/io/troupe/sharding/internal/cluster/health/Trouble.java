@@ -63,7 +63,7 @@ public enum Trouble {
   LACKS_STATE(
       Vote.DELAYED,
       Outlook.MAY_PASS,
-      "waits to be filled again after its state was damaged",
+      "waits to be filled again, as its state is damaged or incomplete",
       "stop no other node"),
   LEARNING(
       Vote.DELAYED,

@@ -44,6 +44,7 @@ import io.troupe.sharding.internal.shard.machine.ViewCommands;
 import io.troupe.sharding.internal.shard.machine.records.Guests;
 import io.troupe.sharding.internal.shard.machine.storage.IdHashes;
 import io.troupe.sharding.spi.BackupTarget;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -161,6 +162,24 @@ class LoadingTest {
     assertRefused(restore(BackupChoice.newest())).endsWith(".piece is truncated to 0 bytes");
     assertThat(fresh.stages()).containsOnly(Stage.EMPTY);
     assertThat(restore(BackupChoice.withId("1-1.0"))).isEqualTo(done(full));
+  }
+
+  @Test
+  void a_piece_that_is_lost_after_the_verification_opens_no_shard_until_it_is_back()
+      throws IOException {
+    Manifest full = backUp();
+    File piece = backups.resolve(target.list("1-1/000000000-").get(0).name()).toFile();
+    File aside = new File(piece + "-aside");
+    fresh.loadBesideLog(true);
+
+    assertThat(fresh.restore(target, BackupChoice.newest(), NOW, verified -> piece.renameTo(aside)))
+        .isInstanceOf(AdminResult.Unknown.class)
+        .asString()
+        .contains("is missing, although it was whole", "put that object back");
+    assertThat(fresh.stages()).containsOnly(Stage.LOADING);
+
+    assertThat(aside.renameTo(piece)).isTrue();
+    assertThat(restore(BackupChoice.newest())).isEqualTo(done(full));
   }
 
   @ParameterizedTest
