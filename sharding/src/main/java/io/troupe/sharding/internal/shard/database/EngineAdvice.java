@@ -10,8 +10,11 @@ public final class EngineAdvice {
   /** See {@code docs/reference/limits.md} for the measurement. */
   static final long LIMIT_GIB = 50;
 
-  /** A change of the engine needs room for the state twice, which is easier to find early. */
-  static final long ADVISED_FROM_GIB = 20;
+  /**
+   * A change of the engine needs room for the state twice, which is easier to find early. And a
+   * node with many writes meets the cost of LevelDB's merges long before the limit.
+   */
+  static final long ADVISED_FROM_GIB = 10;
 
   private EngineAdvice() {}
 

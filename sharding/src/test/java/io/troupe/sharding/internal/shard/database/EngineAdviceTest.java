@@ -15,6 +15,6 @@ class EngineAdviceTest {
     assertThat(EngineAdvice.of(StateOptions.LEVELDB, ADVISED))
         .get()
         .satisfies(it -> assertThat(it.code()).isEqualTo("engine-outgrown"))
-        .satisfies(it -> assertThat(it.line()).contains("20 GiB", "state.engine = rocksdb"));
+        .satisfies(it -> assertThat(it.line()).contains("10 GiB", "state.engine = rocksdb"));
   }
 }
