@@ -48,7 +48,7 @@ final class ViewFindings {
             "the view %s cannot be read, as the rows of an entity of type %s cannot be made"
                 .formatted(view.getName(), Printable.of(view.getType())),
             "correct the cause that `troupe views` names, or open the view with `troupe views"
-                + " leave-out`"));
+                + " leave-out VIEW TYPE ID --yes`"));
   }
 
   private static Optional<Finding> incomplete(KeptView view) {
