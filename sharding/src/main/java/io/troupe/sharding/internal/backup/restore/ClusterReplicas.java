@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -54,6 +55,7 @@ public record ClusterReplicas(
   @Override
   public CompletionStage<ReplicaStatus> load(NodeId node, int shard, ReplicaLoad step) {
     long began = steps.nowNanos();
+    AtomicLong heard = new AtomicLong(began);
     AtomicReference<ReplicaStatus> last = new AtomicReference<>();
     Duration maxPending = step.hasConfirm() ? MAX_PENDING : MAX_SILENCE;
     return steps
@@ -64,11 +66,12 @@ public record ClusterReplicas(
                     .thenCompose(
                         status -> {
                           last.set(status);
+                          heard.set(steps.nowNanos());
                           return goesOn(status, hasPassed(maxPending, began));
                         })
                     .exceptionallyCompose(
                         failure ->
-                            isReachable.test(node) && !hasPassed(MAX_SILENCE, began)
+                            isReachable.test(node) && !hasPassed(MAX_SILENCE, heard.get())
                                 ? steps.pause(POLL)
                                 : CompletableFuture.failedStage(failure)))
         .thenApply(ended -> Objects.requireNonNull(last.get()));
