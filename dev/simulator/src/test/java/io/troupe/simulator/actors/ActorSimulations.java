@@ -16,7 +16,8 @@ public enum ActorSimulations implements Simulation {
   REPAIRS,
   STOPS,
   LEAVES,
-  REPLICA_FAULTS;
+  REPLICA_FAULTS,
+  MISSING_VOLUMES;
 
   @Override
   public SimulationResult run(Recipe recipe, Optional<Appendable> trace) {
@@ -34,6 +35,7 @@ public enum ActorSimulations implements Simulation {
       case STOPS -> new StopSimulation(recipe, trace);
       case LEAVES -> new LeaveTest().leavingAtRandom(seed, trace);
       case REPLICA_FAULTS -> new ReplicaCountTest().interruptedAtRandom(seed, trace);
+      case MISSING_VOLUMES -> new BootstrapSimulationTest().withMissingVolumes(seed, trace);
     };
   }
 
@@ -47,7 +49,7 @@ public enum ActorSimulations implements Simulation {
       case REPAIRS -> Stream.of(RepairCase.values());
       case STOPS -> Stream.of(StopSimulation.YES, StopSimulation.NO);
       case OLD_COPIES -> Stream.of(OldCopySimulation.Case.values());
-      case GROUP, OWN_DISKS, LEAVES, REPLICA_FAULTS -> Stream.empty();
+      case GROUP, OWN_DISKS, LEAVES, REPLICA_FAULTS, MISSING_VOLUMES -> Stream.empty();
     };
   }
 

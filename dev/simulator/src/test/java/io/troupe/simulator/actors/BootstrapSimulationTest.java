@@ -9,14 +9,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -34,23 +33,10 @@ class BootstrapSimulationTest extends BootstrapSteps {
   @Tag("ci")
   @OwnWorld
   void the_store_is_whole_when_its_volumes_return(long seed) {
-    simulate(seed);
+    ActorSimulations.MISSING_VOLUMES.run(seed);
   }
 
-  @ParameterizedTest
-  @MethodSource("freshSeeds")
-  @Tag("full")
-  @OwnWorld
-  void the_store_is_whole_in_other_runs(long seed) {
-    simulate(seed);
-  }
-
-  static LongStream freshSeeds() {
-    long first = Long.getLong("seed", System.nanoTime() % 1_000_000_000);
-    return LongStream.range(first, first + Integer.getInteger("runs", 30));
-  }
-
-  private void simulate(long seed) {
+  StoreWorld withMissingVolumes(long seed, Optional<Appendable> trace) {
     random = new Seed(seed).stream("bootstrap");
     int nodes = List.of(3, 3, 4, 6).get(random.nextInt(4));
     int founders = List.of(1, 3, nodes).get(random.nextInt(3));
@@ -59,9 +45,7 @@ class BootstrapSimulationTest extends BootstrapSteps {
             + (random.nextBoolean() ? SEEDS : DISCOVERY)
             + "troupe.sharding { replace-lost-disk-after = 25s, founding-nodes = %s }"
                 .formatted(IntStream.rangeClosed(1, founders).mapToObj(it -> "n" + it).toList());
-    System.out.printf(
-        "BootstrapSimulationTest: -Dseed=%d, %d nodes, %d founders%n", seed, nodes, founders);
-    run(nodes, settings, this::strike);
+    return newWorld(nodes, settings, trace, this::strike);
   }
 
   private void strike() {
