@@ -13,10 +13,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Keeps the warnings and the audit lines of all nodes in this JVM. Logback's settings name it. */
+/**
+ * Keeps the warnings and the audit lines of all nodes in this JVM. Logback's settings name it, so
+ * it must also load in the tests that hide Jackson.
+ */
 public final class Logged extends AppenderBase<ILoggingEvent> {
-  private static final ObjectMapper MAPPER =
-      new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
   private static final Queue<String> AUDIT = new ConcurrentLinkedQueue<>();
   private static final Queue<String> WARNINGS = new ConcurrentLinkedQueue<>();
 
@@ -48,7 +49,9 @@ public final class Logged extends AppenderBase<ILoggingEvent> {
 
   static JsonNode json(String line) {
     try {
-      return MAPPER.readTree(line);
+      return new ObjectMapper()
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .readTree(line);
     } catch (IOException e) {
       throw new UncheckedIOException(line, e);
     }
