@@ -30,6 +30,7 @@ import picocli.CommandLine.Command;
     description = "Benchmarks of Troupe beside its rivals.",
     mixinStandardHelpOptions = true,
     subcommands = {
+      PageBenchmark.class,
       GroupBenchmark.class,
       JournalBenchmark.class,
       RingBenchmark.class,

@@ -12,6 +12,8 @@ import org.HdrHistogram.Histogram;
  * @param settings the settings that decide the result, for the report
  */
 public record MeasuredRun(Map<Figure, Double> figures, String settings) {
+  /** Has no figure yet. */
+  public static final MeasuredRun NONE = new MeasuredRun(Map.of(), "");
 
   /**
    * Returns the figures that every benchmark has.
@@ -42,7 +44,8 @@ public record MeasuredRun(Map<Figure, Double> figures, String settings) {
 
   /** Adds a figure. */
   public MeasuredRun with(Figure figure, double value) {
-    Map<Figure, Double> more = new EnumMap<>(figures);
+    Map<Figure, Double> more = new EnumMap<>(Figure.class);
+    more.putAll(figures);
     more.put(figure, value);
     return new MeasuredRun(more, settings);
   }

@@ -24,6 +24,11 @@ public final class Sample {
             .mapToDouble(i -> ours.get(i).get(figure) / theirs.get(i).get(figure)));
   }
 
+  /** Returns the reciprocals of the values. */
+  Sample inverse() {
+    return new Sample(DoubleStream.of(sorted).map(value -> 1 / value));
+  }
+
   /** Returns the value in the middle, or the mean of the two in the middle. */
   public double median() {
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;

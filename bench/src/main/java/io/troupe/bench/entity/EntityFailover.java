@@ -4,17 +4,18 @@ import io.troupe.bench.driver.ClusterSpec;
 import io.troupe.bench.driver.Sample;
 import io.troupe.bench.entity.Tally.Answer;
 import io.troupe.testkit.multijvm.JvmProcess;
+import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
 import java.util.stream.DoubleStream;
@@ -55,7 +56,7 @@ final class EntityFailover implements AutoCloseable {
   private final ExecutorService threads = Executors.newCachedThreadPool();
   private final AtomicBoolean isOver = new AtomicBoolean();
   private final Map<String, Integer> acknowledged = new ConcurrentHashMap<>();
-  private final List<Future<?>> writers = new ArrayList<>();
+  private final List<CompletableFuture<?>> writers = new ArrayList<>();
 
   EntityFailover(ShardingContestant contestant, List<String> options, Path directory) {
     cluster = new TallyCluster(contestant, options, directory);
@@ -71,7 +72,7 @@ final class EntityFailover implements AutoCloseable {
     }
     for (int writer = 0; writer < WRITERS; writer++) {
       int first = writer;
-      writers.add(threads.submit(() -> write(first)));
+      writers.add(CompletableFuture.runAsync(() -> write(first), threads));
     }
   }
 
@@ -94,7 +95,7 @@ final class EntityFailover implements AutoCloseable {
    *
    * @param isFreezing whether the node is stopped instead, and then goes on
    */
-  Kill kill(boolean isFreezing) throws Exception {
+  Kill kill(boolean isFreezing) {
     Map<Integer, List<String>> places = new HashMap<>();
     for (int i = 1; i < ENTITIES; i += 2) {
       Answer answer = cluster.await(Tally.name(i));
@@ -122,9 +123,9 @@ final class EntityFailover implements AutoCloseable {
     } else {
       victim.kill();
     }
-    Thread.sleep(BEFORE_ASKING.toMillis());
-    List<Future<Long>> handlers = askAll(watched.size(), byHttp, killed);
-    List<Future<Long>> clients = askAll(watched.size(), byClient, killed);
+    Waiting.pause(BEFORE_ASKING.toNanos());
+    List<CompletableFuture<Long>> handlers = askAll(watched.size(), byHttp, killed);
+    List<CompletableFuture<Long>> clients = askAll(watched.size(), byClient, killed);
     Kill kill = new Kill(times(handlers), times(clients));
     if (isFreezing) {
       victim.resume();
@@ -135,22 +136,23 @@ final class EntityFailover implements AutoCloseable {
   }
 
   /** Asks all at once; each result is the time of the answer in milliseconds. */
-  private List<Future<Long>> askAll(int count, IntConsumer question, long sinceNanos) {
+  private List<CompletableFuture<Long>> askAll(int count, IntConsumer question, long sinceNanos) {
     return IntStream.range(0, count)
         .mapToObj(
             number ->
-                threads.submit(
+                CompletableFuture.supplyAsync(
                     () -> {
                       question.accept(number);
                       return Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis();
-                    }))
+                    },
+                    threads))
         .toList();
   }
 
-  private static Sample times(List<Future<Long>> answers) throws Exception {
+  private static Sample times(List<CompletableFuture<Long>> answers) {
     DoubleStream.Builder millis = DoubleStream.builder();
-    for (Future<Long> answer : answers) {
-      millis.add(answer.get().doubleValue());
+    for (CompletableFuture<Long> answer : answers) {
+      millis.add(answer.join().doubleValue());
     }
     return new Sample(millis.build());
   }
@@ -171,10 +173,10 @@ final class EntityFailover implements AutoCloseable {
   }
 
   /** Ends the load; returns how many acknowledged events are missing. */
-  long missing() throws Exception {
+  long missing() {
     isOver.set(true);
-    for (Future<?> writer : writers) {
-      writer.get();
+    for (CompletableFuture<?> writer : writers) {
+      writer.join();
     }
     long missing = 0;
     for (Map.Entry<String, Integer> entity : acknowledged.entrySet()) {

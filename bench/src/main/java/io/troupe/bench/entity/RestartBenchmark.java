@@ -106,7 +106,12 @@ public final class RestartBenchmark extends Benchmark {
 
   private double slowestOfRound(String store, String classPath, Path scratch) {
     try (RollingRestart cluster =
-        new RollingRestart(classPath, jvmFlags, Files.createTempDirectory(scratch, store), rate)) {
+        new RollingRestart(
+            ShardingContestant.TROUPE,
+            classPath,
+            jvmFlags,
+            Files.createTempDirectory(scratch, store),
+            rate)) {
       cluster.warmUp(Duration.ofSeconds(warmupSeconds));
       double slowest = 0;
       for (int turn = 0; turn < restarts; turn++) {

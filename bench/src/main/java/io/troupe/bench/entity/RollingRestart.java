@@ -39,10 +39,13 @@ final class RollingRestart implements AutoCloseable {
   private long acknowledged;
   private long failed;
 
-  RollingRestart(String classPath, List<String> options, Path directory, int rate) {
-    this.nodes =
-        new TallyJvms(
-            ShardingContestant.TROUPE, ClusterSpec.onFreePorts(directory), classPath, options);
+  RollingRestart(
+      ShardingContestant contestant,
+      String classPath,
+      List<String> options,
+      Path directory,
+      int rate) {
+    this.nodes = new TallyJvms(contestant, ClusterSpec.onFreePorts(directory), classPath, options);
     this.rate = rate;
   }
 

@@ -1,13 +1,18 @@
 package io.troupe.bench.entity;
 
 import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Leaders;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.sharding.DurableEffects;
 import io.troupe.sharding.ReplicatedSharding;
+import io.troupe.sharding.ShardingAdmin;
 import io.troupe.sharding.ViewKey;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
+import org.apache.pekko.cluster.typed.Cluster;
 
 /** Those who run entities, each with the settings of its documentation. */
 enum ShardingContestant {
@@ -18,6 +23,16 @@ enum ShardingContestant {
     @Override
     ClusterSharding sharding(ActorSystem<?> system) {
       return ReplicatedSharding.get(system);
+    }
+
+    @Override
+    boolean isReady(ActorSystem<?> system) {
+      return ShardingAdmin.get(system).readiness().isYes();
+    }
+
+    @Override
+    boolean areShardsSpread(ActorSystem<?> system) {
+      return Leaders.areSpread(ShardingAdmin.get(system).status().toCompletableFuture().join());
     }
   },
 
@@ -36,6 +51,20 @@ enum ShardingContestant {
     ClusterSharding sharding(ActorSystem<?> system) {
       return ClusterSharding.get(system);
     }
+
+    @Override
+    boolean isReady(ActorSystem<?> system) {
+      return Cluster.get(system).selfMember().status().equals(MemberStatus.up());
+    }
+
+    /** A rebalance takes minutes, and no deployment waits for it. */
+    @Override
+    boolean areShardsSpread(ActorSystem<?> system) {
+      return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+              .filter(member -> member.status().equals(MemberStatus.up()))
+              .count()
+          == ClusterSpec.NODES;
+    }
   };
 
   /** The role of nodes that run entities; the client has none. */
@@ -51,6 +80,12 @@ enum ShardingContestant {
   }
 
   abstract ClusterSharding sharding(ActorSystem<?> system);
+
+  /** Returns what the node's readiness probe would say. */
+  abstract boolean isReady(ActorSystem<?> system);
+
+  /** Returns whether all nodes have their share of the shards, or are about to get it. */
+  abstract boolean areShardsSpread(ActorSystem<?> system);
 
   /**
    * Starts a node with tallies in this JVM.

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.troupe.bench.driver.ClosedLoop.Done;
-import io.troupe.bench.driver.Leaders;
 import io.troupe.bench.driver.Nodes;
 import io.troupe.bench.driver.OfferedLoad;
 import io.troupe.bench.driver.OpenLoop;
@@ -38,6 +37,7 @@ final class TallyNode {
   private static final int BUSY_EVENT_BYTES = 100;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+  private final ShardingContestant contestant;
   private final ActorSystem<?> system;
   private final ClusterSharding sharding;
   private final AtomicLong written = new AtomicLong();
@@ -45,6 +45,7 @@ final class TallyNode {
   private final OfferedLoad offered;
 
   private TallyNode(ShardingContestant contestant, Nodes.Place place) {
+    this.contestant = contestant;
     this.system = contestant.start(place.spec(), place.node());
     this.sharding = contestant.sharding(system);
     this.offered = new OfferedLoad(place.node(), () -> write(OpenLoop.FAILED));
@@ -104,8 +105,8 @@ final class TallyNode {
         Done done = offered.change(Integer.parseInt(argument));
         yield done.operations() + " " + done.failures() + " " + done.latencies().getMaxValue();
       }
-      case "/ready" -> admin().readiness().isYes() ? "1" : "0";
-      case "/spread" -> join(admin().status().thenApply(Leaders::areSpread)) ? "1" : "0";
+      case "/ready" -> contestant.isReady(system) ? "1" : "0";
+      case "/spread" -> contestant.areShardsSpread(system) ? "1" : "0";
       case "/total" ->
           String.valueOf(
               IntStream.range(0, BUSY_ENTITIES).map(i -> count("busy-" + i, TIMEOUT)).sum());

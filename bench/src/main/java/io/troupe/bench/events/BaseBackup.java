@@ -1,6 +1,5 @@
 package io.troupe.bench.events;
 
-import io.troupe.bench.driver.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -14,14 +13,8 @@ final class BaseBackup {
     try (Postgres database = new Postgres(directory, /* standbyCount= */ 0)) {
       OldJournal.filled(database, entities, SizeMain.EVENTS_EACH, SizeMain.EVENT_BYTES);
       long bytes = Long.parseLong(database.execute("select pg_database_size(current_database())"));
-      double before = ProcessUse.cpuSecondsOfChildren();
-      long began = System.nanoTime();
-      database.copyTo(directory.resolve("copy"));
-      return "pg_basebackup copies %.2f GB in %.0f s. It and the server use %.1f s of CPU"
-          .formatted(
-              bytes / 1e9,
-              (System.nanoTime() - began) / 1e9,
-              ProcessUse.cpuSecondsOfChildren() - before);
+      JobCost copy = JobCost.ofChildren(() -> database.copyTo(directory.resolve("copy")));
+      return "pg_basebackup copies %.2f GB in %s".formatted(bytes / 1e9, copy.describeOnDatabase());
     }
   }
 }

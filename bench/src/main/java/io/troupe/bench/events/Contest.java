@@ -3,11 +3,10 @@ package io.troupe.bench.events;
 import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.MeasuredRun;
+import io.troupe.bench.driver.Rounds;
 import io.troupe.bench.driver.RunFailed;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,9 @@ final class Contest {
   private static final double MAX_WARM_UP_REST_SECONDS = 8;
   private static final double MAX_REST_SECONDS = 30;
   private static final double MAX_WAIT_SECONDS = 60;
-  private static final int MAX_ATTEMPTS = 4;
+
+  /** The share of the warm-up that another load gets: most of its code is compiled already. */
+  private static final double FURTHER_WARM_UP = 0.1;
 
   /** A contestant under a load. */
   record Entry(Contestant contestant, Load load) {
@@ -33,20 +34,19 @@ final class Contest {
   }
 
   private final int entities;
-  private final int rounds;
-  private final int maxOthersPercent;
+  private final Rounds rounds;
+  private final int roundsOfLoad;
   private final Duration roundTrip;
   private final ForkedJvm.Options forks;
   private final ContestReport report = new ContestReport();
   private final Map<Contestant, ContestantJvms> running = new LinkedHashMap<>();
   private final long startNanos = System.nanoTime();
-  private int roundsDone;
 
   Contest(
-      int entities, int rounds, int maxOthersPercent, Duration roundTrip, ForkedJvm.Options forks) {
+      int entities, Rounds rounds, int roundsOfLoad, Duration roundTrip, ForkedJvm.Options forks) {
     this.entities = entities;
     this.rounds = rounds;
-    this.maxOthersPercent = maxOthersPercent;
+    this.roundsOfLoad = roundsOfLoad;
     this.roundTrip = roundTrip;
     this.forks = forks;
   }
@@ -71,7 +71,7 @@ final class Contest {
   /**
    * Under unbroken load the compiler gets too little of two cores, so bursts alternate with rests.
    */
-  void warmUp(Contestant contestant, List<Load> loads, double seconds)
+  private void warmUp(Contestant contestant, List<Load> loads, double seconds)
       throws RunFailed, IOException {
     long endNanos = System.nanoTime() + (long) (seconds * 1e9);
     boolean isWarm = seconds == 0;
@@ -88,46 +88,33 @@ final class Contest {
     }
   }
 
+  /** Warms contestants up for new loads, after a first warm-up of so many seconds. */
+  void warmUpFurther(List<Entry> entries, double firstSeconds) throws RunFailed, IOException {
+    for (Contestant contestant : running.keySet()) {
+      List<Load> loads =
+          entries.stream()
+              .filter(it -> it.contestant().equals(contestant))
+              .map(Entry::load)
+              .toList();
+      warmUp(contestant, loads, firstSeconds * FURTHER_WARM_UP);
+    }
+  }
+
   /** Gives each entry a turn of so many seconds in each round, and returns the turns. */
   Map<Entry, List<MeasuredRun>> compare(List<Entry> entries, double seconds)
       throws RunFailed, IOException {
-    Map<Entry, List<MeasuredRun>> turns = new LinkedHashMap<>();
-    entries.forEach(entry -> turns.put(entry, new ArrayList<>()));
-    for (int round = 0; round < rounds; round++) {
-      List<Entry> order = new ArrayList<>(entries);
-      if (roundsDone++ % 2 == 1) {
-        Collections.reverse(order); // so that a slow drift of the machine favours none
-      }
-      undisturbedRound(order, seconds)
-          .forEach((entry, run) -> Objects.requireNonNull(turns.get(entry)).add(run));
-    }
+    Map<Entry, List<MeasuredRun>> turns =
+        rounds.compare(roundsOfLoad, entries, entry -> turn(entry, seconds));
     report.add(turns);
     return turns;
   }
 
-  /** A round begins again if others take more than the allowed share of the cores in a turn. */
-  private Map<Entry, MeasuredRun> undisturbedRound(List<Entry> order, double seconds)
-      throws RunFailed, IOException {
-    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-      Map<Entry, MeasuredRun> round = new LinkedHashMap<>();
-      for (Entry entry : order) {
-        // The compilers and compactions of one contestant must not take the next one's cores.
-        running.values().forEach(jvms -> jvms.awaitRest(MAX_WAIT_SECONDS));
-        MeasuredRun run = jvmsOf(entry.contestant()).turn(entry.load(), seconds, MAX_REST_SECONDS);
-        say(entry + ": " + ContestReport.summary(run));
-        if (run.get(Figure.OTHERS_PERCENT) > maxOthersPercent) {
-          say("that turn was disturbed, so its round does not count");
-          break;
-        }
-        round.put(entry, run);
-      }
-      if (round.size() == order.size()) {
-        return round;
-      }
-    }
-    throw new RunFailed(
-        "other processes have disturbed %d rounds in a row: end them, or raise --max-others"
-            .formatted(MAX_ATTEMPTS));
+  private MeasuredRun turn(Entry entry, double seconds) throws RunFailed, IOException {
+    // The compilers and compactions of one contestant must not take the next one's cores.
+    running.values().forEach(jvms -> jvms.awaitRest(MAX_WAIT_SECONDS));
+    MeasuredRun run = jvmsOf(entry.contestant()).turn(entry.load(), seconds, MAX_REST_SECONDS);
+    say(entry + ": " + ContestReport.summary(run));
+    return run;
   }
 
   private ContestantJvms jvmsOf(Contestant contestant) {

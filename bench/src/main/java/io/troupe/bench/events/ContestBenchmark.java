@@ -2,6 +2,7 @@ package io.troupe.bench.events;
 
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.NodesBenchmark;
+import io.troupe.bench.driver.Rounds;
 import io.troupe.bench.driver.RunFailed;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,7 +54,7 @@ abstract class ContestBenchmark extends NodesBenchmark {
     // PostgreSQL's user must get to its directories.
     forks.scratch().toFile().setExecutable(true, false);
     Duration roundTrip = Duration.ofNanos(Math.round(roundTripMillis * 1e6));
-    Contest contest = new Contest(entities, rounds, maxOthersPercent, roundTrip, forks);
+    Contest contest = new Contest(entities, new Rounds(maxOthersPercent), rounds, roundTrip, forks);
     String findings =
         measure(contest, stores.stream().flatMap(store -> Contestant.of(store).stream()).toList());
     return findings + contest.finish();

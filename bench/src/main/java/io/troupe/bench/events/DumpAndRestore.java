@@ -1,6 +1,5 @@
 package io.troupe.bench.events;
 
-import io.troupe.bench.driver.ProcessUse;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,23 +15,24 @@ final class DumpAndRestore {
     Path dump = directory.resolve("dump");
     try (Postgres database = new Postgres(directory, /* standbyCount= */ 0)) {
       PostgresHistory.fill(database, shape);
-      String dumping = costOf(() -> database.dumpTo(dump));
+      JobCost dumping = JobCost.ofChildren(() -> database.dumpTo(dump));
       database.execute("drop schema public cascade; create schema public; checkpoint");
-      String restoring = costOf(() -> database.restoreFrom(dump));
-      long events = Long.parseLong(database.execute("select count(*) from event_journal"));
-      if (events != shape.events()) {
-        throw new IllegalStateException("pg_restore has brought " + events + " events");
-      }
       return "pg_dump writes %.2f GB in %s. pg_restore loads %,d events in %s"
-          .formatted(Files.size(dump) / 1e9, dumping, events, restoring);
+          .formatted(
+              Files.size(dump) / 1e9,
+              dumping.describeOnDatabase(),
+              shape.events(),
+              restore(database, dump, shape).describeOnDatabase());
     }
   }
 
-  private static String costOf(Runnable job) throws IOException {
-    double before = ProcessUse.cpuSecondsOfChildren();
-    long began = System.nanoTime();
-    job.run();
-    return "%.0f s, in which it and the server use %.1f s of CPU"
-        .formatted((System.nanoTime() - began) / 1e9, ProcessUse.cpuSecondsOfChildren() - before);
+  /** Restores a dump into an empty database, and fails unless that then has all events. */
+  static JobCost restore(Postgres database, Path dump, History.Shape shape) throws IOException {
+    JobCost cost = JobCost.ofChildren(() -> database.restoreFrom(dump));
+    long events = Long.parseLong(database.execute("select count(*) from event_journal"));
+    if (events != shape.events()) {
+      throw new IllegalStateException("pg_restore has brought " + events + " events");
+    }
+    return cost;
   }
 }

@@ -50,10 +50,10 @@ final class KeptBackup {
   }
 
   /**
-   * Restores the backup into nodes that have just started, and returns the report. The CPU and the
-   * bytes count until the nodes are at rest.
+   * Restores the backup into nodes that have just started. The CPU and the bytes count until the
+   * nodes are at rest.
    */
-  String restore(SizedStore empty) throws IOException, RunFailed {
+  JobCost restore(SizedStore empty) throws IOException, RunFailed {
     empty.askAll(Step.PLACED);
     ProcessUse before = empty.use();
     long began = System.nanoTime();
@@ -61,16 +61,7 @@ final class KeptBackup {
     empty.askAll(Step.WHOLE);
     double took = (System.nanoTime() - began) / 1e9;
     empty.settle();
-    ProcessUse all = empty.use().minus(before);
-    double state = empty.stateGigabytes(0);
-    return ("a restore takes %.0f s. A node has %.2f GB of state, and writes %.2f times as much."
-            + " All nodes use %.1f s of CPU for each GB of that state: %s")
-        .formatted(
-            took,
-            state,
-            all.writtenBytes() / 1e9 / empty.nodes() / state,
-            all.cpuSeconds() / state,
-            all.describe());
+    return new JobCost(took, empty.use().minus(before));
   }
 
   /** Fails unless the restored store has the events of the backup. */

@@ -90,10 +90,15 @@ final class Postgres implements AutoCloseable {
     primary.runClient("pg_dump", "--format=custom", "--compress=0", "--file=" + file);
   }
 
-  /** Returns when the tables and their indexes are on disk. */
+  /** Returns when the tables and their indexes are on disk, and all standbys have applied them. */
   void restoreFrom(Path dump) {
     primary.runClient("pg_restore", "--exit-on-error", dump.toString());
     primary.execute("checkpoint");
+    String end = primary.execute("select pg_current_wal_lsn()");
+    awaitCount(
+        "all standbys have applied the restore",
+        "pg_stat_replication where replay_lsn >= '" + end + "'",
+        standbys.size());
   }
 
   String url() {

@@ -51,7 +51,6 @@ public final class SizeBenchmark extends Benchmark {
     RESTORE
   }
 
-  private static final int ENTITIES_PER_STEP = 25_000;
   private static final int WOKEN = 500;
 
   /** The state, its merges and the journal; and what Troupe wants to stay free. */
@@ -167,7 +166,7 @@ public final class SizeBenchmark extends Benchmark {
   }
 
   private int entities() {
-    return (int) (gigabytes * 1e9 / SizeMain.EVENT_BYTES / SizeMain.EVENTS_EACH);
+    return SizedStore.entitiesOf(gigabytes);
   }
 
   private void requireRoom(double usedGigabytes) {
@@ -186,11 +185,11 @@ public final class SizeBenchmark extends Benchmark {
     try (SizedStore first = new SizedStore(directory, 1, engine, entities, forks);
         SizedStore store = new SizedStore(directory, nodes, engine, entities, forks)) {
       if (nodes > 1 && first.filled() < entities) { // copies cost far less than writes
-        startAll(first);
+        first.startAll();
         fill(first, entities);
         first.stop(0);
       }
-      startAll(store);
+      store.startAll();
       fill(store, entities);
       for (Task task : chosen) {
         measure(task, store, backup);
@@ -202,7 +201,16 @@ public final class SizeBenchmark extends Benchmark {
       throws IOException, RunFailed {
     try (SizedStore store = new SizedStore(directory, nodes, engine, entities(), forks)) {
       store.startForRestore();
-      System.out.printf("- %s.%n", backup.restore(store));
+      JobCost cost = backup.restore(store);
+      double state = store.stateGigabytes(0);
+      System.out.printf(
+          "- a restore takes %.0f s. A node has %.2f GB of state, and writes %.2f times as much."
+              + " All nodes use %.1f s of CPU for each GB of that state: %s.%n",
+          cost.seconds(),
+          state,
+          cost.use().writtenBytes() / 1e9 / nodes / state,
+          cost.use().cpuSeconds() / state,
+          cost.use().describe());
       System.out.printf("- %s.%n", backup.check(store, entities()));
       if (recordings.isPresent()) {
         store.stop(0);
@@ -210,17 +218,6 @@ public final class SizeBenchmark extends Benchmark {
     } finally {
       Directories.deleteAll(directory);
     }
-  }
-
-  private void startAll(SizedStore store) throws IOException, RunFailed {
-    for (int node = 0; node < store.nodes(); node++) {
-      store.start(node);
-    }
-    store.askAll(Step.STARTED);
-    if (store.nodes() > 1) {
-      store.ask(0, Step.GROW, store.nodes());
-    }
-    store.askAll(Step.WHOLE);
   }
 
   private void measure(Task task, SizedStore store, KeptBackup backup)
@@ -253,16 +250,7 @@ public final class SizeBenchmark extends Benchmark {
   private void fill(SizedStore store, int entities) throws IOException, RunFailed {
     ProcessUse before = store.use();
     int first = store.filled();
-    for (int from = first; from < entities; from += ENTITIES_PER_STEP) {
-      int to = Math.min(entities, from + ENTITIES_PER_STEP);
-      MeasuredRun step = store.ask(0, Step.FILL, from, to);
-      if (step.get(Figure.TROUBLED) > 0) {
-        throw new RunFailed("a write of the fill has failed: run the command again to go on");
-      }
-      store.noteFilled(to);
-      System.err.printf("%,d of %,d entities are stored%n", to, entities);
-    }
-    store.settle();
+    store.fill();
     if (first < entities) {
       System.out.printf(
           "- %,d events were stored: %s.%n",
@@ -348,28 +336,17 @@ public final class SizeBenchmark extends Benchmark {
     return copies;
   }
 
-  /** The CPU counts from when the new JVM has started its node. */
   private String refill(SizedStore store) throws IOException, RunFailed {
     int node = nodes - 1;
-    store.stop(node);
-    Directories.deleteAll(store.directoryOf(node));
-    store.start(node);
-    store.ask(node, Step.STARTED);
-    ProcessUse before = store.use();
-    long began = System.nanoTime();
-    store.ask(0, Step.REPLACE, SizedStore.idOf(node));
-    store.askAll(Step.WHOLE);
-    double took = secondsSince(began);
-    store.settle();
-    ProcessUse all = store.use().minus(before);
+    JobCost cost = store.refillLastNode();
     double state = store.stateGigabytes(node); // older nodes may have tables that are replaced
     return ("a refill takes %.0f s. The node writes %.2f times the state. All nodes use %.1f s of"
             + " CPU for each GB of state: %s")
         .formatted(
-            took,
+            cost.seconds(),
             store.useOf(node).writtenBytes() / 1e9 / state,
-            all.cpuSeconds() / state,
-            all.describe());
+            cost.use().cpuSeconds() / state,
+            cost.use().describe());
   }
 
   private String busyRefill(SizedStore store) throws IOException, RunFailed {

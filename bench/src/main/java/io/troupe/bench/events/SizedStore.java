@@ -1,11 +1,13 @@
 package io.troupe.bench.events;
 
 import io.troupe.bench.driver.ClusterSpec;
+import io.troupe.bench.driver.Figure;
 import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.driver.ForkedNodes;
 import io.troupe.bench.driver.MeasuredRun;
 import io.troupe.bench.driver.ProcessUse;
 import io.troupe.bench.driver.RunFailed;
+import io.troupe.persistence.Directories;
 import io.troupe.persistence.database.StateDatabase;
 import io.troupe.persistence.database.StateOptions;
 import io.troupe.testkit.multijvm.FreePorts;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +37,7 @@ import java.util.zip.CRC32C;
 final class SizedStore implements AutoCloseable {
   private static final int SHARDS = 31;
   private static final int MAX_NODES = 3;
+  private static final int ENTITIES_PER_STEP = 25_000;
 
   /** The kinds of keys that are equal on all replicas: events, and the records of their ids. */
   private static final String COMPARED_KINDS = "ens";
@@ -55,12 +59,14 @@ final class SizedStore implements AutoCloseable {
       troupe.sharding { replace-lost-disk-after = off, backup.max-rate = 0 }
       """;
 
+  /** Makes the names of the JVMs unique, and so those of their directories and logs. */
+  private static final AtomicInteger LIVES = new AtomicInteger();
+
   private final ClusterSpec spec;
   private final String engine;
   private final int entities;
   private final ForkedJvm.Options forks;
   private final Map<Integer, ForkedJvm> running = new TreeMap<>();
-  private int lives;
 
   SizedStore(Path directory, int nodes, String engine, int entities, ForkedJvm.Options forks)
       throws IOException {
@@ -75,6 +81,11 @@ final class SizedStore implements AutoCloseable {
     this.engine = engine;
     this.entities = entities;
     this.forks = forks;
+  }
+
+  /** Returns how many old entities have events of this size. */
+  static int entitiesOf(double gigabytes) {
+    return (int) (gigabytes * 1e9 / SizeMain.EVENT_BYTES / SizeMain.EVENTS_EACH);
   }
 
   int nodes() {
@@ -99,8 +110,45 @@ final class SizedStore implements AutoCloseable {
     return Files.exists(file) ? Integer.parseInt(Files.readString(file)) : 0;
   }
 
-  void noteFilled(int count) throws IOException {
-    Files.writeString(spec.directory().resolve("filled"), String.valueOf(count));
+  /** Stores the old entities that are missing, and waits until the nodes are at rest. */
+  void fill() throws IOException, RunFailed {
+    for (int from = filled(); from < entities; from += ENTITIES_PER_STEP) {
+      int to = Math.min(entities, from + ENTITIES_PER_STEP);
+      if (ask(0, SizeMain.Step.FILL, from, to).get(Figure.TROUBLED) > 0) {
+        throw new RunFailed("a write of the fill has failed: run the command again to go on");
+      }
+      Files.writeString(spec.directory().resolve("filled"), String.valueOf(to));
+      System.err.printf("%,d of %,d entities are stored%n", to, entities);
+    }
+    settle();
+  }
+
+  /** Starts all nodes, and waits until each has all shards. */
+  void startAll() throws IOException, RunFailed {
+    for (int node = 0; node < nodes(); node++) {
+      start(node);
+    }
+    askAll(SizeMain.Step.STARTED);
+    if (nodes() > 1) {
+      ask(0, SizeMain.Step.GROW, nodes());
+    }
+    askAll(SizeMain.Step.WHOLE);
+  }
+
+  /** Starts the last node on an empty disk. The cost counts from when that node has started. */
+  JobCost refillLastNode() throws IOException, RunFailed {
+    int node = nodes() - 1;
+    stop(node);
+    Directories.deleteAll(directoryOf(node));
+    start(node);
+    ask(node, SizeMain.Step.STARTED);
+    ProcessUse before = use();
+    long began = System.nanoTime();
+    ask(0, SizeMain.Step.REPLACE, idOf(node));
+    askAll(SizeMain.Step.WHOLE);
+    double took = (System.nanoTime() - began) / 1e9;
+    settle();
+    return new JobCost(took, use().minus(before));
   }
 
   /** Starts a node. The first one founds the store alone, and the others join it. */
@@ -134,7 +182,7 @@ final class SizedStore implements AutoCloseable {
         node,
         new ForkedJvm(
             forks,
-            idOf(node) + "-of-" + nodes() + "-" + purpose + "-" + ++lives,
+            idOf(node) + "-of-" + nodes() + "-" + purpose + "-" + LIVES.incrementAndGet(),
             FLAGS,
             ForkedJvm.CLASS_PATH,
             SizeMain.class,
