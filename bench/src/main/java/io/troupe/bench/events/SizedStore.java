@@ -68,6 +68,9 @@ final class SizedStore implements AutoCloseable {
   private final ForkedJvm.Options forks;
   private final Map<Integer, ForkedJvm> running = new TreeMap<>();
 
+  /** Unless the store is restored, the first node founds it alone, and the others join it. */
+  private String founding = "founding-nodes = [%s], replicas = 1".formatted(idOf(0));
+
   SizedStore(Path directory, int nodes, String engine, int entities, ForkedJvm.Options forks)
       throws IOException {
     Path ports = Files.createDirectories(directory).resolve("ports");
@@ -151,23 +154,16 @@ final class SizedStore implements AutoCloseable {
     return new JobCost(took, use().minus(before));
   }
 
-  /** Starts a node. The first one founds the store alone, and the others join it. */
-  void start(int node) throws IOException {
-    start(node, "start", "founding-nodes = [%s], replicas = 1".formatted(idOf(0)));
-  }
-
   /** Starts all nodes as the founders of a store that waits for a restore. */
   void startForRestore() throws IOException {
     List<String> all = IntStream.range(0, nodes()).mapToObj(SizedStore::idOf).toList();
+    founding = "founding-nodes = %s, replicas = %d, await-restore = on".formatted(all, nodes());
     for (int node = 0; node < nodes(); node++) {
-      start(
-          node,
-          "restore",
-          "founding-nodes = %s, replicas = %d, await-restore = on".formatted(all, nodes()));
+      start(node);
     }
   }
 
-  private void start(int node, String purpose, String founding) throws IOException {
+  void start(int node) throws IOException {
     String settings =
         Application.settings(
                 new Deployment(Store.TROUPE, nodes(), 0, SHARDS), spec, Optional.empty())
@@ -182,7 +178,7 @@ final class SizedStore implements AutoCloseable {
         node,
         new ForkedJvm(
             forks,
-            idOf(node) + "-of-" + nodes() + "-" + purpose + "-" + LIVES.incrementAndGet(),
+            idOf(node) + "-of-" + nodes() + "-" + LIVES.incrementAndGet(),
             FLAGS,
             ForkedJvm.CLASS_PATH,
             SizeMain.class,
