@@ -157,7 +157,8 @@ class ReleaseRehearsalTest {
         .endsWith("checking records");
     assertThat(steps).last().matches(it -> it.done() > 0 && it.done() == it.total());
     assertThat(rehearsal.withBackup(full.id()).run(step -> {}))
-        .isEqualTo(new Result(full, 3, 0, 3, 5, List.of(), List.of()));
+        .as("without the entity that the later backup knows as erased")
+        .isEqualTo(new Result(full, 2, 0, 2, 3, List.of(), List.of()));
   }
 
   @Test
