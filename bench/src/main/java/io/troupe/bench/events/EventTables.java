@@ -61,12 +61,13 @@ public final class EventTables {
     }
     turns.putAll(curves.measure(contest, REFINEMENTS, seconds));
     Files.writeString(plot, curves.picture());
-    turns.putAll(contest.compare(onBothSides(FULL), seconds * LONG_TURN));
     List<Entry> replays = onBothSides(BESIDE_REPLAY);
     for (List<Entry> entries : List.of(replays, Phase.ANSWERS.entries(SIDES))) {
       contest.warmUpFurther(entries, warmupSeconds);
       turns.putAll(contest.compare(entries, seconds));
     }
+    // Full load comes last, as it leaves the faster side with the larger store.
+    turns.putAll(contest.compare(onBothSides(FULL), seconds * LONG_TURN));
     String details = contest.finish();
 
     addThroughput();
