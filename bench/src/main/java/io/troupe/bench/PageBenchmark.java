@@ -39,7 +39,7 @@ final class PageBenchmark extends NodesBenchmark {
   @Option(
       names = "--gigabytes",
       description = "Of the events that are restored: a million for each gigabyte.")
-  private double gigabytes = 1;
+  private double gigabytes = 0.5;
 
   @Option(
       names = "--max-others",
@@ -50,7 +50,7 @@ final class PageBenchmark extends NodesBenchmark {
   private Path plot = Release.CHECKOUT.resolve("bench/target/latency.svg");
 
   PageBenchmark() {
-    super(/* seconds= */ 10, /* warmupSeconds= */ 300, /* rounds= */ 3);
+    super(/* seconds= */ 8, /* warmupSeconds= */ 240, /* rounds= */ 3);
   }
 
   @Override
@@ -75,7 +75,7 @@ final class PageBenchmark extends NodesBenchmark {
         case EVENTS ->
             new EventTables(page, turns, rounds, forks).measure(warmupSeconds, seconds, plot);
         case FAILOVER -> new OutageTables(page, turns, forks).measureFailover();
-        case RESTART -> new OutageTables(page, turns, forks).measureRestart(rounds);
+        case RESTART -> new OutageTables(page, turns, forks).measureRestart();
         case RECOVERY -> new RecoveryTables(page, turns, gigabytes, forks).measure();
       }
     }

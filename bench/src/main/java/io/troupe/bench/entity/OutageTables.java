@@ -28,7 +28,7 @@ import java.util.Objects;
  */
 public final class OutageTables {
   private static final List<ShardingContestant> SIDES = List.of(TROUPE, PEKKO);
-  private static final int KILLS = 5;
+  private static final int KILLS = 3;
 
   /** A kill takes the rival a minute, nearly all of which are fixed waits. */
   private static final int RIVAL_KILLS = 1;
@@ -51,8 +51,8 @@ public final class OutageTables {
     var turns = rounds.compare(1, SIDES, Rounds.withOthers(this::kills));
     compare("the time of a failover", Figure.P50_MILLIS, turns);
     Table table = sides("until the killed node's entities answer, ms");
-    row(table, "the median entity", Figure.P50_MILLIS, 50, turns);
-    row(table, "the slowest entity", Figure.MAX_MILLIS, 100, turns);
+    row(table, "the median entity", Figure.P50_MILLIS, turns);
+    row(table, "the slowest entity", Figure.MAX_MILLIS, turns);
     page.section("Failover", table);
   }
 
@@ -75,13 +75,12 @@ public final class OutageTables {
     }
   }
 
-  /** Measures so many rolling restarts of each side, each in a new cluster. */
-  public void measureRestart(int count) throws RunFailed, IOException {
-    var turns = rounds.compare(count, SIDES, Rounds.withOthers(this::restart));
+  public void measureRestart() throws RunFailed, IOException {
+    var turns = rounds.compare(1, SIDES, Rounds.withOthers(this::restart));
     compare("the slowest answer in a rolling restart", Figure.MAX_MILLIS, turns);
     Table table = sides("in a rolling restart");
-    row(table, "the slowest answer, ms", Figure.MAX_MILLIS, 50, turns);
-    row(table, "failed asks in the worst round", Figure.TROUBLED, 100, turns);
+    row(table, "the slowest answer, ms", Figure.MAX_MILLIS, turns);
+    row(table, "failed asks", Figure.TROUBLED, turns);
     page.section("A rolling restart", table);
   }
 
@@ -122,15 +121,11 @@ public final class OutageTables {
   }
 
   private static void row(
-      Table table,
-      String title,
-      Figure figure,
-      int percentile,
-      Map<ShardingContestant, List<MeasuredRun>> turns) {
+      Table table, String title, Figure figure, Map<ShardingContestant, List<MeasuredRun>> turns) {
     table.row(
         title,
-        Sample.of(of(TROUPE, turns), figure).percentile(percentile),
-        Sample.of(of(PEKKO, turns), figure).percentile(percentile));
+        Sample.of(of(TROUPE, turns), figure).median(),
+        Sample.of(of(PEKKO, turns), figure).median());
   }
 
   private static List<MeasuredRun> of(
