@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
     description = {
       "Makes the tables and the plot of docs/reference/performance.md, with PostgreSQL or Cluster",
       "Sharding beside each figure. Takes under an hour on a quiet machine with two cores.",
-      "Needs Linux, 15 GB of disk, and Debian's package postgresql."
+      "Needs Linux, 20 GB of disk, and Debian's package postgresql."
     })
 final class PageBenchmark extends NodesBenchmark {
   /** The parts of the page, in their order. */

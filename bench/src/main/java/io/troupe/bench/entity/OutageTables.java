@@ -49,7 +49,8 @@ public final class OutageTables {
 
   public void measureFailover() throws RunFailed, IOException {
     var turns = rounds.compare(1, SIDES, Rounds.withOthers(this::kills));
-    compare("the time of a failover", Figure.P50_MILLIS, turns);
+    page.compareCosts(
+        "the time of a failover", Figure.P50_MILLIS, of(TROUPE, turns), of(PEKKO, turns));
     Table table = sides("until the killed node's entities answer, ms");
     row(table, "the median entity", Figure.P50_MILLIS, turns);
     row(table, "the slowest entity", Figure.MAX_MILLIS, turns);
@@ -75,9 +76,9 @@ public final class OutageTables {
     }
   }
 
+  /** Adds no row to the summary: with a failed ask, a factor would only reflect the timeout. */
   public void measureRestart() throws RunFailed, IOException {
     var turns = rounds.compare(1, SIDES, Rounds.withOthers(this::restart));
-    compare("the slowest answer in a rolling restart", Figure.MAX_MILLIS, turns);
     Table table = sides("in a rolling restart");
     row(table, "the slowest answer, ms", Figure.MAX_MILLIS, turns);
     row(table, "failed asks", Figure.TROUBLED, turns);
@@ -109,11 +110,6 @@ public final class OutageTables {
     if (missing > 0) {
       throw new RunFailed("%,d acknowledged events are missing".formatted(missing));
     }
-  }
-
-  private void compare(
-      String measure, Figure figure, Map<ShardingContestant, List<MeasuredRun>> turns) {
-    page.compareCosts(measure, figure, of(TROUPE, turns), of(PEKKO, turns));
   }
 
   private static Table sides(String head) {
