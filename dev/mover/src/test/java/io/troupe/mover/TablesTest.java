@@ -6,12 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import bank.CborSerializable;
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import io.troupe.mover.Ledgers.Action;
 import io.troupe.mover.Ledgers.Kind;
 import io.troupe.mover.Ledgers.Ledger;
 import io.troupe.sharding.CopySource;
 import io.troupe.sharding.EventCopy.Copied;
+import io.troupe.sharding.internal.mover.tables.Tables;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -30,6 +35,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 
 /** Copies that read and write the tables of the JDBC plugin. */
 class TablesTest {
@@ -82,6 +88,32 @@ class TablesTest {
     stores.renewTablesOfDatabase();
     assertEquals(List.of(), stores.copyOut().warnings());
     assertEquals(stored, stores.bytesOfDatabase());
+  }
+
+  /** A node that stops interrupts its jobs, and these then close their connections. */
+  @Test
+  void an_interrupted_job_closes_its_pool_without_a_warning_and_stays_interrupted() {
+    try (BothStores stores = new BothStores(SERVER.postgres(), directory)) {
+      Tables tables = new Tables(stores.troupe().system().classicSystem(), DATABASE);
+      assertEquals(0, tables.orderedEvents().orElseThrow().lastOrdering());
+
+      Logger pool = (Logger) LoggerFactory.getLogger("com.zaxxer.hikari");
+      ListAppender<ILoggingEvent> warnings = new ListAppender<>();
+      warnings.start();
+      pool.addAppender(warnings);
+      boolean isStillInterrupted;
+      try {
+        Thread.currentThread().interrupt();
+        tables.close();
+      } finally {
+        isStillInterrupted = Thread.interrupted();
+        pool.detachAppender(warnings);
+      }
+
+      warnings.list.removeIf(event -> !event.getLevel().isGreaterOrEqual(Level.WARN));
+      assertEquals(List.of(), warnings.list);
+      assertTrue(isStillInterrupted);
+    }
   }
 
   @Test

@@ -131,12 +131,18 @@ final class Database implements AutoCloseable {
     return reason.toString().lines().findFirst().orElse("");
   }
 
+  /** Closes the connections, also for an interrupted thread, which a pool would not let wait. */
   @Override
   public void close() {
+    boolean wasInterrupted = Thread.interrupted();
     try {
       connections.close();
     } catch (SQLException e) {
       throw failure(e);
+    } finally {
+      if (wasInterrupted) {
+        Thread.currentThread().interrupt();
+      }
     }
   }
 }
