@@ -65,6 +65,12 @@ final class PageBenchmark extends NodesBenchmark {
   }
 
   @Override
+  protected String describeRounds() {
+    return "The figures of the part `events` are medians of %d round(s); the other parts run once."
+        .formatted(rounds);
+  }
+
+  @Override
   protected String measure(ForkedJvm.Options forks) throws RunFailed, IOException {
     // PostgreSQL's user must get to its directories.
     forks.scratch().toFile().setExecutable(true, false);

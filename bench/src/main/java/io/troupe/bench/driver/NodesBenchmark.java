@@ -41,10 +41,15 @@ public abstract class NodesBenchmark extends ForkingBenchmark {
     if (isQuickCompiler) {
       flags.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:ReservedCodeCacheSize=240m"));
     }
-    return "Each node has its own JVM (`%s`). Medians of %d round(s).%n%n%s"
+    return "Each node has its own JVM (`%s`). %s%n%n%s"
         .formatted(
             String.join(" ", flags),
-            rounds,
+            describeRounds(),
             measure(new ForkedJvm.Options(flags, forks.scratch(), forks.recordings())));
+  }
+
+  /** Returns the sentence of the report that says which figures come from several rounds. */
+  protected String describeRounds() {
+    return "Medians of %d round(s).".formatted(rounds);
   }
 }
