@@ -38,6 +38,12 @@ class EntityHistoryTest {
   /** The clients write to all entities in this time; the fault comes when some are done. */
   private static final int WARNING_MILLIS_MAX = 100;
 
+  /**
+   * A run counts only if a node in trouble has answered a read. On a slow machine, short faults can
+   * end before that.
+   */
+  private static final int FURTHER_CUTS_MAX = 3;
+
   private final long seed = Long.getLong("seed", 1);
   private final int seconds = Integer.getInteger("troupe.soak.seconds", 300);
 
@@ -51,7 +57,7 @@ class EntityHistoryTest {
         "",
         (nodes, random) ->
             Stream.of(
-                Disruption.cut("node-1", nodes.network().linksOf("node-1")),
+                cutOfFirst(nodes),
                 Disruption.pause(List.of(nodes.jvms().get(1))),
                 Disruption.kill(nodes.jvms())));
   }
@@ -103,9 +109,19 @@ class EntityHistoryTest {
       faults
           .of(nodes, random)
           .forEachOrdered(fault -> cause(fault, adversary, nodes, notebooks, random));
+      for (int cuts = 0;
+          cuts < FURTHER_CUTS_MAX
+              && new Findings(notebooks.all(), adversary.troubles()).readsInTrouble() == 0;
+          cuts++) {
+        cause(cutOfFirst(nodes), adversary, nodes, notebooks, random);
+      }
       nodes.end();
       return new Findings(notebooks.all(), adversary.troubles());
     }
+  }
+
+  private static Disruption cutOfFirst(HistoryNodes nodes) {
+    return Disruption.cut("node-1", nodes.network().linksOf("node-1"));
   }
 
   /** After the fault, clients on every node must write again. */
