@@ -16,8 +16,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /**
- * A shard's whole state on its way to another replica: all its keys, without the shard's number,
- * and values, each with its length before it; a length of -1 ends them.
+ * A shard's whole state on its way to another replica: all its keys in ascending order, without the
+ * shard's number, and values, each with its length before it; a length of -1 ends them.
  */
 public final class Transfer {
   private static final int BATCH_BYTES = 1 << 20;
@@ -61,26 +61,27 @@ public final class Transfer {
     database.replace(
         keys.all(),
         new ShardKeys(keys.shard() + 1).all(),
-        consumer ->
-            readEntries(
-                snapshot,
-                (key, value) -> {
-                  if (Arrays.equals(key, keys.applied())) {
-                    last.put(key, value);
-                  } else {
-                    consumer.accept(key, value);
-                  }
-                }));
+        consumer -> readEntries(snapshot, consumer, last));
     database.write(last);
   }
 
-  private void readEntries(InputStream snapshot, BiConsumer<byte[], byte[]> consumer)
+  /** Passes on the entries, except that of how far the state was applied: {@code last} gets it. */
+  private void readEntries(InputStream snapshot, BiConsumer<byte[], byte[]> consumer, Changes last)
       throws IOException {
     DataInputStream in = new DataInputStream(new BufferedInputStream(snapshot, BATCH_BYTES));
+    byte[] previous = {};
     for (int length = in.readInt(); length != END; length = in.readInt()) {
       byte[] inShard = read(in, length);
       byte[] key = ByteBuffer.allocate(Integer.BYTES + length).put(keys.all()).put(inShard).array();
-      consumer.accept(key, read(in, in.readInt()));
+      byte[] value = read(in, in.readInt());
+      if (Arrays.equals(key, keys.applied())) {
+        last.put(key, value);
+      } else if (Arrays.compareUnsigned(key, previous) > 0) {
+        consumer.accept(key, value);
+        previous = key;
+      } else {
+        throw new IOException(damaged("its keys are out of order"));
+      }
     }
   }
 
@@ -88,14 +89,13 @@ public final class Transfer {
   private byte[] read(InputStream in, int length) throws IOException {
     byte[] bytes = in.readNBytes(Math.max(0, length));
     if (bytes.length != length) {
-      throw new EOFException(
-          "a snapshot of shard "
-              + keys.shard()
-              + " is damaged: it has no entry of "
-              + length
-              + " bytes");
+      throw new EOFException(damaged("it has no entry of " + length + " bytes"));
     }
     return bytes;
+  }
+
+  private String damaged(String how) {
+    return "a snapshot of shard " + keys.shard() + " is damaged: " + how;
   }
 
   /** Returns whether there is anything, be it what a deletion that was interrupted has left. */
