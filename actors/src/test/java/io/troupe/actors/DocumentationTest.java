@@ -224,6 +224,15 @@ class DocumentationTest {
 
   /** A reader of "What the log has" must first find out what the thing is. */
   @Test
+  void the_page_of_alerts_lists_the_rules_in_their_order() {
+    List<String> rules = all("alert: (\\w+)", ROOT.resolve("integrations/monitoring/alerts.yml"));
+
+    assertThat(all("(?m)^\\| `(Troupe\\w+)`", ROOT.resolve("docs/reference/alerts.md")))
+        .isNotEmpty()
+        .isEqualTo(rules);
+  }
+
+  @Test
   void no_javadoc_begins_with_a_question() throws IOException {
     for (String module : MODULES) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
@@ -256,6 +265,11 @@ class DocumentationTest {
         .matcher(read(page))
         .results()
         .toList();
+  }
+
+  /** Returns the first group of each match in the file. */
+  private static List<String> all(String pattern, Path file) {
+    return Pattern.compile(pattern).matcher(read(file)).results().map(it -> it.group(1)).toList();
   }
 
   /** Returns the anchors that GitHub makes of the headings of a page. */

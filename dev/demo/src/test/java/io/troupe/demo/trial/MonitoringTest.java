@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 class MonitoringTest {
   private static final Path RULES = Path.of("../../integrations/monitoring/alerts.yml");
   private static final Path BOARD = Path.of("../../integrations/monitoring/grafana.json");
-  private static final Path MANUAL = Path.of("../../docs/reference/alerts.md");
   private static final Path METRICS = Path.of("../../docs/reference/metrics.md");
 
   private final Deque<AutoCloseable> running = new ArrayDeque<>();
@@ -135,7 +134,6 @@ class MonitoringTest {
     stored.addAll(all("(?m)^\\| `(troupe_(?:view|projection|calls?)_\\w+)`", metrics));
     stored.add("troupe_call_attempt_seconds_count");
     JsonNode rules = prometheus.get("rules").at("/groups/0/rules");
-    String manual = Files.readString(MANUAL);
 
     for (JsonNode rule : rules) {
       prometheus.query(rule.get("query").asText());
@@ -156,7 +154,8 @@ class MonitoringTest {
         .isSubsetOf(stored);
     assertThat(all("(?m)^\\| `(troupe_(?!view_|projection_|calls?_)\\w+)`", metrics))
         .containsExactlyInAnyOrderElementsOf(all("(?m)^# TYPE (\\w+)(?<!_max) ", scraped));
-    assertThat(all("(?m)^\\| `(Troupe\\w+)`", manual)).isEqualTo(rules.findValuesAsText("name"));
+    assertThat(rules.findValuesAsText("name"))
+        .isEqualTo(all("alert: (\\w+)", Files.readString(RULES)));
     assertThat(prometheus.query("ALERTS{alertname=~'.*(Down|Unavailable)',alertstate='firing'}"))
         .isEmpty();
   }
