@@ -13,6 +13,7 @@ import io.troupe.sharding.ring.Placement;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Cluster;
@@ -88,7 +89,17 @@ class UnsafeStopTest {
       Cluster.get(cluster.system("node-1")).prepareForFullClusterShutdown();
       awaitStatus(cluster, MemberStatus.shutDown());
 
-      cluster.systems().forEach(UnsafeStopTest::leave);
+      List<ActorSystem<?>> members = new ArrayList<>(cluster.systems());
+      while (!members.isEmpty()) {
+        leave(members.remove(0));
+        // Pekko's merge of concurrent gossip prefers ReadyForShutdown to Leaving. So a member that
+        // leaves during the removal of another one may stay.
+        until(
+            "the others have removed the member",
+            () ->
+                members.stream()
+                    .allMatch(it -> Cluster.get(it).state().members().size() == members.size()));
+      }
 
       assertThat(ring.placement()).contains(before);
     }
