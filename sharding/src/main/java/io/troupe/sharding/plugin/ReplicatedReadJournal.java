@@ -63,6 +63,12 @@ public sealed class ReplicatedReadJournal
   private final Persistence persistence;
   private final EventQueries events;
 
+  static ReplicatedReadJournal of(ExtendedActorSystem system, Config config) {
+    return config.hasPath(PluginSections.REPLACED_CLASS)
+        ? new UseAnInterfaceSuchAsEventsByTagQuery(system, config)
+        : new ReplicatedReadJournal(system, config);
+  }
+
   ReplicatedReadJournal(ExtendedActorSystem system, Config config) {
     PluginSections.check(config, IDENTIFIER, IDENTIFIER);
     this.persistence = Persistence.get(system);

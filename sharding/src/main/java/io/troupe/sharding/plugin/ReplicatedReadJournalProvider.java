@@ -2,7 +2,6 @@ package io.troupe.sharding.plugin;
 
 import com.typesafe.config.Config;
 import io.troupe.persistence.internal.pekko.PekkoVersion;
-import io.troupe.persistence.internal.settings.PluginSections;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.Persistence;
 import org.apache.pekko.persistence.query.ReadJournalProvider;
@@ -14,18 +13,13 @@ public final class ReplicatedReadJournalProvider implements ReadJournalProvider 
 
   public ReplicatedReadJournalProvider(ExtendedActorSystem system, Config config) {
     PekkoVersion.requireQueries();
-    this.journal =
-        config.hasPath(PluginSections.REPLACED_CLASS)
-            ? new ReplicatedReadJournal.UseAnInterfaceSuchAsEventsByTagQuery(system, config)
-            : new ReplicatedReadJournal(system, config);
+    this.journal = ReplicatedReadJournal.of(system, config);
     this.persistence = Persistence.get(system);
   }
 
   @Override
   public ScalaReplicatedReadJournal scaladslReadJournal() {
-    return journal instanceof ReplicatedReadJournal.UseAnInterfaceSuchAsEventsByTagQuery
-        ? new ScalaReplicatedReadJournal.UseAnInterfaceSuchAsEventsByTagQuery(journal, persistence)
-        : new ScalaReplicatedReadJournal(journal, persistence);
+    return ScalaReplicatedReadJournal.of(journal, persistence);
   }
 
   @Override

@@ -36,6 +36,12 @@ public sealed class ScalaReplicatedReadJournal extends ScalaReadJournal
   private final ReplicatedReadJournal journal;
   private final Persistence persistence;
 
+  static ScalaReplicatedReadJournal of(ReplicatedReadJournal journal, Persistence persistence) {
+    return journal instanceof ReplicatedReadJournal.UseAnInterfaceSuchAsEventsByTagQuery
+        ? new UseAnInterfaceSuchAsEventsByTagQuery(journal, persistence)
+        : new ScalaReplicatedReadJournal(journal, persistence);
+  }
+
   ScalaReplicatedReadJournal(ReplicatedReadJournal journal, Persistence persistence) {
     super(journal);
     this.journal = journal;

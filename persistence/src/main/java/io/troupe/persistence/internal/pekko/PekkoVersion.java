@@ -34,7 +34,8 @@ public final class PekkoVersion {
 
   /**
    * Throws on a Pekko that lacks an interface of Troupe's read journals. Call it before such a
-   * class is loaded, as Pekko ends the JVM for a {@link LinkageError}.
+   * class is loaded, as Pekko ends the JVM for a {@link LinkageError}. The caller's class must not
+   * convert a read journal to another of Troupe's types: the JVM's verifier would load both.
    */
   public static void requireQueries() {
     if (compareWith(OLDEST_WITH_QUERIES) < 0) {
