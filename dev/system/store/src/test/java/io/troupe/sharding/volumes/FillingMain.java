@@ -107,9 +107,13 @@ final class FillingMain {
     }
     assertThat(failures)
         .allSatisfy(it -> assertThat(it).hasMessageContainingAll("has no effect", "disk space"));
-    // A merge may have ended meanwhile. What follows needs nodes that stay short.
-    volumes.forEach(volume -> volume.leave(63));
-    until("all are short", () -> cluster.nodes().stream().allMatch(node -> says(node, SHORT)));
+    // A merge may end at any time, and give room back. What follows needs nodes that stay short.
+    until(
+        "all are short",
+        () -> {
+          volumes.forEach(volume -> volume.leave(63));
+          return cluster.nodes().stream().allMatch(node -> says(node, SHORT));
+        });
     until("all shards refuse", () -> logs.write(PATIENCE).size() == logs.ids.size());
 
     // Only a failure lets the backoff restart the actor. A rejection would stop it for good.
