@@ -129,7 +129,10 @@ final class NodeScrub {
     RingState state = setup.ring().newestState();
     long last = state.getErasures().getLast();
     List<Integer> due = dueIn(state);
-    if (isRunning || due.isEmpty() || reported == last) {
+    if (due.isEmpty()) {
+      failure = null; // the ring group has the report of a round, even if its answer was lost
+      return;
+    } else if (isRunning || reported == last) {
       return;
     }
     isRunning = true;
