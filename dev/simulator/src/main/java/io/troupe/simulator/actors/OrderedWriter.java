@@ -55,7 +55,7 @@ final class OrderedWriter {
    */
   private record Open(String id, Command command, WriteHistory.Write write, Runnable ifSentOnce) {}
 
-  private final ActorWorld<?> world;
+  private final StoreSimulation world;
   private final WriteHistory history;
   private final RandomGenerator random;
   private final Runnable onAcknowledged;
@@ -66,7 +66,7 @@ final class OrderedWriter {
   private int attempts;
 
   OrderedWriter(
-      ActorWorld<?> world,
+      StoreSimulation world,
       String name,
       WriteHistory history,
       RandomGenerator random,
@@ -134,7 +134,10 @@ final class OrderedWriter {
               ? append(subject)
               : remember(subject, subject.entities.remove(), true);
       case 5, 6 -> changeState(subject);
-      case 7 -> random.nextBoolean() ? appendOrErase(subject) : append(subject);
+      case 7 ->
+          random.nextBoolean() && world.scenario().allowsErasuresUnderLoad()
+              ? appendOrErase(subject)
+              : append(subject);
       default -> append(subject);
     };
   }
