@@ -97,10 +97,13 @@ class CassandraMoveTest {
       for (int at = 0; at < 200; at++) {
         written.add(app.write(TROUPE, "Cart|" + at % 50, "carts"));
       }
+      // Across shards, Troupe's offsets are only roughly in the order of writing.
+      List<EventEnvelope> byOffset =
+          new ArrayList<>(app.tagged(TROUPE, "carts", Offset.noOffset()));
       copyBack(app);
       assertThat(names(app.tagged(CASSANDRA, "carts", Offset.noOffset())))
-          .hasSize(200)
-          .isEqualTo(written);
+          .containsExactlyInAnyOrderElementsOf(written)
+          .isEqualTo(names(byOffset));
 
       for (String id : List.of("Cart|0", "Cart|cut", "Cart|gone")) {
         app.write(TROUPE, id, "carts");
@@ -110,9 +113,12 @@ class CassandraMoveTest {
       for (String id : List.of("Cart|0", "Cart|1", "Cart|cut", "Cart|0", "Cart|cut")) {
         written.add(app.write(TROUPE, id, "carts"));
       }
+      byOffset.addAll(app.tagged(TROUPE, "carts", byOffset.get(199).offset()));
       copyBack(app);
       assertThat(app.ids(CASSANDRA)).hasSize(52);
-      assertThat(names(app.tagged(CASSANDRA, "carts", Offset.noOffset()))).isEqualTo(written);
+      assertThat(names(app.tagged(CASSANDRA, "carts", Offset.noOffset())))
+          .containsExactlyInAnyOrderElementsOf(written)
+          .isEqualTo(names(byOffset));
 
       Offset end = Waiting.get(app.admin().offsetsOfCopy(JOURNAL)).get("carts");
       List.of("Cart|1", "Cart|cut", "Cart|gone").forEach(id -> app.write(CASSANDRA, id, "carts"));
