@@ -108,12 +108,20 @@ final class FillingMain {
     assertThat(failures)
         .allSatisfy(it -> assertThat(it).hasMessageContainingAll("has no effect", "disk space"));
     // A merge may end at any time, and give room back. What follows needs nodes that stay short.
-    until(
-        "all are short",
-        () -> {
-          volumes.forEach(volume -> volume.leave(63));
-          return cluster.nodes().stream().allMatch(node -> says(node, SHORT));
-        });
+    volumes.forEach(volume -> volume.leave(63));
+    for (int node = 1; node <= volumes.size(); node++) {
+      String name = "node-" + node;
+      Volume volume = volumes.get(node - 1);
+      until(
+          name + " is short",
+          () -> {
+            boolean isShort = says(name, SHORT);
+            if (!isShort) {
+              volume.leave(63);
+            }
+            return isShort;
+          });
+    }
     until("all shards refuse", () -> logs.write(PATIENCE).size() == logs.ids.size());
 
     // Only a failure lets the backoff restart the actor. A rejection would stop it for good.
