@@ -222,7 +222,6 @@ class DocumentationTest {
         .contains(blocks("hocon", ROOT.resolve("README.md")).get(0).group(1));
   }
 
-  /** A reader of "What the log has" must first find out what the thing is. */
   @Test
   void the_page_of_alerts_lists_the_rules_in_their_order() {
     List<String> rules = all("alert: (\\w+)", ROOT.resolve("integrations/monitoring/alerts.yml"));
@@ -232,6 +231,7 @@ class DocumentationTest {
         .isEqualTo(rules);
   }
 
+  /** A reader of "What the log has" must first find out what the thing is. */
   @Test
   void no_javadoc_begins_with_a_question() throws IOException {
     for (String module : MODULES) {
