@@ -45,12 +45,18 @@ abstract class BootstrapSteps extends StoreSteps {
     world.kill(node);
     world.node(node).copyDisk();
     world.node(node).wipe();
-    world.node(node).restart();
+    startOnOtherDisk(node);
   }
 
   final void mount(int node) {
     world.kill(node);
     world.node(node).restoreCopy();
+    startOnOtherDisk(node);
+  }
+
+  /** Only the time of day orders the starts on two disks, so a start must take time. */
+  private void startOnOtherDisk(int node) {
+    world.pass(Duration.ofMillis(100));
     world.node(node).restart();
   }
 
