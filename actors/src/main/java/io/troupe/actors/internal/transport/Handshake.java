@@ -8,6 +8,7 @@ import io.troupe.actors.internal.wire.RunHistory;
 import io.troupe.actors.spi.Duplicate;
 import io.troupe.actors.spi.PeerFilter;
 import io.troupe.protocols.NodeId;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ final class Handshake {
   /** The addresses of nodes whose rejection was logged. */
   private final Set<String> reported = new HashSet<>();
 
-  /** The ids that were logged as used by two nodes. */
+  /** The ids that were logged as used by two nodes, or on two directories. */
   private final Set<NodeId> reportedIds = new HashSet<>();
 
   /** The time at which the peers first showed a node to be of a clone; the latest heard last. */
@@ -240,6 +241,7 @@ final class Handshake {
       if (known.address().equals(hello.address())) {
         known.onHello();
       }
+      warnOfClock(known, hello);
     } else if (known != null && isDuplicate) {
       greeter.tellDuplicate(hello, known.address());
     } else if (known == null || mayReplace(known, hello)) {
@@ -255,6 +257,23 @@ final class Handshake {
           hello.node(),
           hello.address(),
           known.address());
+    }
+  }
+
+  /** Only the time of day orders a node's starts on two data directories. */
+  private void warnOfClock(Peer known, Hello ignored) {
+    if (!ignored.isGuest()
+        && !known.isGuest()
+        && !known.hasDirectoryOf(ignored)
+        && mayReplace(known, ignored)
+        && reportedIds.add(ignored.node())) {
+      LOG.warn(
+          "node {} at {} is ignored: it has another data directory, and by its clock it has started"
+              + " before its last start on the former one. Check its clock, and restart it after"
+              + " {}",
+          ignored.node(),
+          ignored.address(),
+          Instant.ofEpochMilli(known.incarnation()));
     }
   }
 

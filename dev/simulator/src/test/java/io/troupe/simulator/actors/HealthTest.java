@@ -298,6 +298,31 @@ class HealthTest extends StoreSteps {
   }
 
   @Test
+  @Given(settings = "troupe.sharding.replace-lost-disk-after = 5s")
+  void a_new_disk_that_starts_before_the_last_start_on_the_old_one_needs_a_later_restart() {
+    world.setTimeOfDayError(2, Duration.ofSeconds(20));
+    world.restart(2);
+    awaitHolders(3);
+    world.setTimeOfDayError(2, Duration.ZERO);
+
+    List<String> warnings =
+        Warnings.of(
+            "io.troupe.actors.internal.transport",
+            soFar -> {
+              loseDisk(2);
+              world.pass(Duration.ofSeconds(30));
+            });
+
+    assertThat(warnings)
+        .as("one of each other node")
+        .hasSize(2)
+        .allSatisfy(it -> assertThat(it).contains("node n3", "Check its clock, and restart it"));
+    assertThat(world.admin(2).readiness().isYes()).isFalse();
+    world.restart(2);
+    world.await(() -> world.admin(2).readiness().isYes(), () -> "n3 is not ready");
+  }
+
+  @Test
   @Given(settings = "troupe.sharding.replace-lost-disk-after = off")
   void a_lost_disk_is_critical_if_the_store_may_not_fill_it() {
     loseDisk(2);
