@@ -48,12 +48,18 @@ final class ActorNode<P> implements FaultyNode {
     private final SimulatedSystem process;
     private final MountedDisk disk;
     private final P part;
+    private final long startNanos;
     private boolean isOver;
 
-    private Life(SimulatedSystem process, MountedDisk disk, P part) {
+    private Life(SimulatedSystem process, MountedDisk disk, P part, long startNanos) {
       this.process = process;
       this.disk = disk;
       this.part = part;
+      this.startNanos = startNanos;
+    }
+
+    long startNanos() {
+      return startNanos;
     }
 
     /** Returns what was started in the process. */
@@ -177,7 +183,7 @@ final class ActorNode<P> implements FaultyNode {
                     world.setupOf(id(), lives).stream())
                 .toArray(Setup[]::new));
     world.orderOfTurns(id(), lives).ifPresent(order -> process.shuffle(order, world.time()));
-    life = new Life<>(process, disk, world.start(id(), process.system()));
+    life = new Life<>(process, disk, world.start(id(), process.system()), world.time().nowNanos());
   }
 
   /**

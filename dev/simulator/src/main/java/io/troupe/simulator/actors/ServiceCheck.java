@@ -20,6 +20,7 @@ import java.util.function.Supplier;
  */
 record ServiceCheck(StoreSimulation world) {
   private static final Duration LIMIT = Duration.ofSeconds(10);
+  private static final Duration TIME_TO_HEAR = Duration.ofSeconds(3);
 
   void run() {
     long dueNanos = world.time().nowNanos() + LIMIT.toNanos();
@@ -41,15 +42,20 @@ record ServiceCheck(StoreSimulation world) {
     requireNoneStopped();
   }
 
-  /** L8: no write is taken once the disks of all nodes have been short of space for a while. */
+  /**
+   * L8: no write is taken once the disks of all nodes have been short of space for a while. A node
+   * that has just started must first hear that from the others, which say it once a second.
+   */
   void requireRefusalIfFull(Outage outage) {
     if (outage.faults().get(0) instanceof StoreFault.DisksFill full
         && full.nodes().size() == world.nodes().size()
         && outage.length().toSeconds() >= 5) {
-      var write =
-          StateWriter.storeAt(world.processes().get(0))
-              .upsertObject("full", 1, "", "")
-              .toCompletableFuture();
+      NodeProcess writer = world.processes().get(0);
+      Duration age = Duration.ofNanos(world.time().nowNanos() - writer.life().startNanos());
+      if (age.compareTo(TIME_TO_HEAR) < 0) {
+        world.pass(TIME_TO_HEAR.minus(age));
+      }
+      var write = StateWriter.storeAt(writer).upsertObject("full", 1, "", "").toCompletableFuture();
       world.pass(Duration.ofSeconds(1));
       if (write.isDone() && !write.isCompletedExceptionally()) {
         world.fail("L8", "a write is taken although all disks are short of space");
