@@ -88,6 +88,7 @@ public final class ShardHandOver {
     this.group = group;
     this.schedule = schedule;
     group.watchLeader(now -> end());
+    joinHandOvers(); // also without a type, as the first one may be added during a transfer
   }
 
   /** Adds a type, before any of its entities starts. A hand-over under way waits for it (I30). */
@@ -98,6 +99,11 @@ public final class ShardHandOver {
         advance(current);
       }
     }
+    joinHandOvers();
+  }
+
+  /** Has the group wait for the types. If the group has asked already, it asks again. */
+  private void joinHandOvers() {
     group.beforeHandOver(mayRefuse -> finish().thenApply(stopped -> Done.getInstance()));
   }
 
