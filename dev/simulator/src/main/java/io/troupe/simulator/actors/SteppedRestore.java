@@ -169,8 +169,8 @@ final class SteppedRestore implements Destination, Replicas {
   }
 
   @Override
-  public CompletionStage<?> awaitMoves() {
-    return answered(world, real.replicas().awaitMoves());
+  public CompletionStage<?> awaitReplicas() {
+    return answered(world, real.replicas().awaitReplicas());
   }
 
   @Override

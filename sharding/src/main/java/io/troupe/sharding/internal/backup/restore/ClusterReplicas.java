@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * The replicas of a running cluster. A step is repeated while its replica's node is reachable, for
@@ -29,7 +30,7 @@ public record ClusterReplicas(
     Steps steps)
     implements Replicas {
   private static final Duration POLL = Duration.ofMillis(250);
-  private static final Duration MAX_WAIT_FOR_MOVES = Duration.ofMinutes(1);
+  private static final Duration MAX_WAIT_FOR_REPLICAS = Duration.ofMinutes(1);
   private static final Duration MAX_SILENCE = Duration.ofSeconds(30);
 
   /** The last records may be durable only when the engine has caught up with its compactions. */
@@ -43,13 +44,21 @@ public record ClusterReplicas(
   }
 
   @Override
-  public CompletionStage<?> awaitMoves() {
+  public CompletionStage<?> awaitReplicas() {
     long began = steps.nowNanos();
     return steps.repeat(
         () ->
-            placement.get().moves().isEmpty() || hasPassed(MAX_WAIT_FOR_MOVES, began)
+            canLoad(placement.get()) || hasPassed(MAX_WAIT_FOR_REPLICAS, began)
                 ? CompletableFuture.completedStage(false)
                 : steps.pause(POLL));
+  }
+
+  /** A node that has just started serves its shards a moment before it reaches the other nodes. */
+  private boolean canLoad(Placement now) {
+    return now.moves().isEmpty()
+        && IntStream.range(0, now.table().keys().shards())
+            .mapToObj(now::nodesOf)
+            .allMatch(nodes -> 2 * nodes.stream().filter(isReachable).count() > nodes.size());
   }
 
   @Override

@@ -68,7 +68,7 @@ final class LoadPass {
       throws IOException, InterruptedException {
     boolean isBesideLog = closed.stream().anyMatch(LoadStatus::getIsBesideLog);
     if (isBesideLog) {
-      Blocking.await(destination.replicas().awaitMoves());
+      Blocking.await(destination.replicas().awaitReplicas());
     }
     Batches batches = new Batches(destination, this::send, forAll(ShardReplicas::begin));
     records.readInto(batches);

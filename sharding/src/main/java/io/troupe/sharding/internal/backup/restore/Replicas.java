@@ -14,8 +14,8 @@ public interface Replicas {
   /** Returns the nodes that hold a shard, and, if the shard is moving, those that will hold it. */
   List<List<NodeId>> memberships(int shard);
 
-  /** Completes when no shard is moving, or after a while. */
-  CompletionStage<?> awaitMoves();
+  /** Completes when no shard is moving and each has a reachable majority, or after a while. */
+  CompletionStage<?> awaitReplicas();
 
   /**
    * Has a replica take a step, and returns a status that is not pending. The message of a failure

@@ -250,7 +250,7 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   }
 
   @Override
-  public CompletionStage<?> awaitMoves() {
+  public CompletionStage<?> awaitReplicas() {
     return CompletableFuture.completedStage(true);
   }
 
