@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each engine against a sorted map. {@code -Dseed=N} repeats the operations of a run. */
 class EngineModelTest {
   private static final long SEED = Long.getLong("seed", 1);
-  private static final int SOAK_OPERATIONS = Integer.getInteger("troupe.operations", 3_000_000);
+  private static final int SOAK_OPERATIONS = Integer.getInteger("tests.operations", 3_000_000);
   private static final int OPERATIONS_PER_DATABASE = 100_000;
 
   @TempDir Path directory;

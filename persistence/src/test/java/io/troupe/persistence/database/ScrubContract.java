@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Timeout(120)
 public abstract class ScrubContract {
   private static final long SEED = Long.getLong("seed", 1);
-  protected static final int ROUNDS = Integer.getInteger("troupe.rounds", 2);
+  protected static final int ROUNDS = Integer.getInteger("tests.rounds", 2);
   private static final int BUFFER_BYTES = 64 << 10;
 
   @TempDir protected Path directory;

@@ -24,12 +24,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Large and hard histories are decided, and rightly. Times are printed, not asserted; the bound of
- * a check is far above them. {@code -Dtroupe.rounds=21} measures more often.
+ * a check is far above them. {@code -Dtests.rounds=21} measures more often.
  */
 @Tag("soak")
 @Isolated
 class CheckerSpeedTest {
-  private static final int ROUNDS = Integer.getInteger("troupe.rounds", 3);
+  private static final int ROUNDS = Integer.getInteger("tests.rounds", 3);
   private static final Bounds BOUNDS = new Bounds(Duration.ofMinutes(1), 2_000_000);
 
   /** The times of checks of equal histories with equal verdicts, in milliseconds. */

@@ -25,11 +25,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The checker agrees with the definition on random small histories, and proves what it says: its
  * linearizations are some, and its contradictions are none that the definition could explain. The
- * soak tries {@code -Dtroupe.histories}, or 20,000, of each model.
+ * soak tries {@code -Dtests.histories}, or 20,000, of each model.
  */
 class TwoDecidersTest {
   private static final int HISTORIES = 200;
-  private static final int MANY_HISTORIES = Integer.getInteger("troupe.histories", 20_000);
+  private static final int MANY_HISTORIES = Integer.getInteger("tests.histories", 20_000);
 
   /** A model, and how to draw inputs and outputs that are often wrong. */
   record Subject<S, I, O>(

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The bytes of version 1, kept in files: what one version of Troupe wrote, the next must read.
  *
- * <p>{@code -Dtroupe.golden.write=true} writes the files anew. Look at the difference before it is
+ * <p>{@code -Dtests.golden.write=true} writes the files anew. Look at the difference before it is
  * committed: a changed file means that old journals and old peers are not understood any more,
  * unless the format's version number changed too.
  */
@@ -27,7 +27,7 @@ class GoldenFilesTest {
 
   @BeforeAll
   static void write_them_anew_if_asked_to() throws IOException {
-    if (!Boolean.getBoolean("troupe.golden.write")) {
+    if (!Boolean.getBoolean("tests.golden.write")) {
       return;
     }
     Files.createDirectories(DIRECTORY);
@@ -61,7 +61,7 @@ class GoldenFilesTest {
 
   @Test
   void every_golden_file_has_its_sample() throws IOException {
-    assumeFalse(Boolean.getBoolean("troupe.golden.write"), "old files may still lie there");
+    assumeFalse(Boolean.getBoolean("tests.golden.write"), "old files may still lie there");
 
     try (Stream<Path> files = Files.list(DIRECTORY)) {
       assertThat(files.map(file -> file.getFileName().toString().replace(".hex", "")))
@@ -74,7 +74,7 @@ class GoldenFilesTest {
       return Encoded.parse(Files.readString(file(name)));
     } catch (IOException e) {
       throw new UncheckedIOException(
-          "no golden file for " + name + ": run this test with -Dtroupe.golden.write=true", e);
+          "no golden file for " + name + ": run this test with -Dtests.golden.write=true", e);
     }
   }
 

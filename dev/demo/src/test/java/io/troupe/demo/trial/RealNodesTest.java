@@ -47,8 +47,8 @@ class RealNodesTest {
   private static final String QUICK_RECONNECTION =
       "pekko.remote.artery.advanced.outbound-restart-backoff = 10 ms";
 
-  private final int seconds = Integer.getInteger("troupe.soak.seconds", 300);
-  private final int disruptions = Integer.getInteger("troupe.soak.disruptions", 10_000);
+  private final int seconds = Integer.getInteger("tests.soak.seconds", 300);
+  private final int disruptions = Integer.getInteger("tests.soak.disruptions", 10_000);
   private final long seed = Long.getLong("seed", 1);
   private final Tally tally = new Tally();
 
@@ -218,7 +218,7 @@ class RealNodesTest {
     return String.format(
         "seed %d; logs, history.txt and perhaps history.html are kept in %s, the diary in %s; the"
             + " same again, as far as a seed decides: add -Dseed=%d, and for the soak -Psoak"
-            + " -Dtroupe.soak.seconds=%d",
+            + " -Dtests.soak.seconds=%d",
         seed, directory, DIARY.toAbsolutePath(), seed, seconds);
   }
 }

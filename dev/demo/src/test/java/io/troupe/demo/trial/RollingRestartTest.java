@@ -33,10 +33,10 @@ class RollingRestartTest {
   private static final int NODES = 3;
   private static final int CLIENTS = 4;
 
-  private final int stops = Integer.getInteger("troupe.soak.stops", 9);
+  private final int stops = Integer.getInteger("tests.soak.stops", 9);
 
   /** Without a pause, clients take all of the CPU that the nodes leave. */
-  private final Duration pause = Duration.ofMillis(Integer.getInteger("troupe.soak.pause", 0));
+  private final Duration pause = Duration.ofMillis(Integer.getInteger("tests.soak.pause", 0));
 
   private final StoreClient store = new StoreClient();
   private final ConcurrentLinkedQueue<Wait> waits = new ConcurrentLinkedQueue<>();

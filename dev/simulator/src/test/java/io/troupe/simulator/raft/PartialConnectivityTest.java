@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 /**
  * Trap P29: nobody is down, but not everybody hears everybody, for as long as clients go on. The
  * topologies are those of Ng, Haridi and Carbone ("Omni-Paxos: Breaking the Barriers of Partial
- * Connectivity", 2023). {@code -Dtroupe.seeds=N} runs N of each.
+ * Connectivity", 2023). {@code -Dtests.seeds=N} runs N of each.
  */
 @Tag("ci")
 class PartialConnectivityTest {
-  private static final long SEEDS = Long.getLong("troupe.seeds", 3);
+  private static final long SEEDS = Long.getLong("tests.seeds", 3);
   private static final long CUT_NANOS = Duration.ofSeconds(1).toNanos();
   private static final long FOR_EVER = Duration.ofHours(1).toNanos();
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 class DamagedFilesTest {
   private static final long SEED = Long.getLong("seed", 1);
-  private static final int FLIPS = Integer.getInteger("troupe.damages", 60);
+  private static final int FLIPS = Integer.getInteger("tests.damages", 60);
   private static final int STEPS = 40;
   private static final byte[] ALL = {};
 

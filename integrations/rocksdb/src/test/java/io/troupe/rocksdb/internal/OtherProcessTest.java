@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledOnOs(OS.WINDOWS)
 class OtherProcessTest {
   private static final long SEED = Long.getLong("seed", 1);
-  private static final int KILLS = Integer.getInteger("troupe.kills", 4);
+  private static final int KILLS = Integer.getInteger("tests.kills", 4);
   private static final String DURABLE = "durable ";
 
   @TempDir Path directory;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("ci")
 @Timeout(300)
 class UnderLoadTest {
-  private static final int ROUNDS = Integer.getInteger("troupe.rounds", 5);
+  private static final int ROUNDS = Integer.getInteger("tests.rounds", 5);
 
   @TempDir Path directory;
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import troupe.shaded.protobuf.ByteString;
 import troupe.shaded.protobuf.MessageLite;
 
-/** {@code -Dtroupe.golden.write=true} writes the golden file if it is missing. */
+/** {@code -Dtests.golden.write=true} writes the golden file if it is missing. */
 class BackupMessagesTest {
   @Test
   void what_nodes_send_and_store_to_take_a_backup_has_the_bytes_of_level_2() throws IOException {
@@ -78,7 +78,7 @@ class BackupMessagesTest {
                         + HexFormat.of().formatHex(it.toByteArray()))
             .toList();
     Path file = Path.of("src/test/resources/golden", name);
-    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(file)) {
+    if (Boolean.getBoolean("tests.golden.write") && !Files.exists(file)) {
       Files.write(file, lines);
     }
 

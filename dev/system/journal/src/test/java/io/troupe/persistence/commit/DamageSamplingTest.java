@@ -131,7 +131,7 @@ class DamageSamplingTest {
   @ParameterizedTest(name = "native engine: {0}")
   @ValueSource(booleans = {true, false})
   void thousands_of_damages(boolean useNative) throws Exception {
-    int samples = Integer.getInteger("troupe.damages", 2_000);
+    int samples = Integer.getInteger("tests.damages", 2_000);
     System.out.printf(
         "native engine: %s, %d damages, reported: %s, seed %d%n",
         useNative, samples, sample(useNative, samples), SEED);

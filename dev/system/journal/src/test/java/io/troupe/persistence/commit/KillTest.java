@@ -35,7 +35,7 @@ class KillTest {
   @Tag("soak")
   @Test
   void every_acknowledged_event_is_there_in_order_after_hundreds_of_kills() throws Exception {
-    int kills = Integer.getInteger("troupe.kills", 200);
+    int kills = Integer.getInteger("tests.kills", 200);
     long started = System.nanoTime();
 
     kill(kills, 2_000);

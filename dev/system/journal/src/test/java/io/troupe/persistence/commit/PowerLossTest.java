@@ -178,7 +178,7 @@ class PowerLossTest {
   @Test
   @Tag("soak")
   void thousands_of_power_losses() throws Exception {
-    int runs = Integer.getInteger("troupe.powerlosses", 2_500) / 125;
+    int runs = Integer.getInteger("tests.powerlosses", 2_500) / 125;
     Map<Names, Integer> refused = new EnumMap<>(Names.class);
     for (int run = 0; run < runs; run++) {
       List<DiskOp> operations = run(1 + random.nextInt(3), 300);

@@ -30,11 +30,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Migration of a journal that is (with native LevelDB) larger than the heap, in a JVM that is
- * killed on the way and begun anew. {@code -Dtroupe.migration.mebibytes=N} chooses another size.
+ * killed on the way and begun anew. {@code -Dtests.migration.mebibytes=N} chooses another size.
  */
 @Tag("soak")
 class LargeMigrationTest {
-  private static final long MEBIBYTES = Long.getLong("troupe.migration.mebibytes", 110);
+  private static final long MEBIBYTES = Long.getLong("tests.migration.mebibytes", 110);
   private static final int STEPS = 10_000;
 
   /** Much smaller than the journal. */

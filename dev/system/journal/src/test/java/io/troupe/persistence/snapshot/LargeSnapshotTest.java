@@ -24,11 +24,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A snapshot in a JVM whose heap has room for its bytes once and a half; {@code
- * -Dtroupe.snapshot.mebibytes=N} chooses another size.
+ * -Dtests.snapshot.mebibytes=N} chooses another size.
  */
 @Tag("ci")
 class LargeSnapshotTest {
-  private static final int MEBIBYTES = Integer.getInteger("troupe.snapshot.mebibytes", 64);
+  private static final int MEBIBYTES = Integer.getInteger("tests.snapshot.mebibytes", 64);
   private static final int PEKKO_MEBIBYTES = 24;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 

@@ -36,7 +36,7 @@ final class BridgedCluster implements AutoCloseable {
 
   /** The class path of the nodes: this package's classes, then those of any build of Troupe. */
   private static final String CLASS_PATH =
-      Optional.ofNullable(System.getProperty("troupe.network.classpath"))
+      Optional.ofNullable(System.getProperty("tests.network.classpath"))
           .map(other -> ownClasses() + File.pathSeparator + other)
           .orElse(System.getProperty("java.class.path"));
 

@@ -43,8 +43,8 @@ class ChargedOrdersTest {
   private static final int FAULT_MILLIS_MAX = 8_000;
 
   private final long seed = Long.getLong("seed", 1);
-  private final int charged = Integer.getInteger("troupe.orders", 10_000);
-  private final int faults = Integer.getInteger("troupe.faults", 8);
+  private final int charged = Integer.getInteger("tests.orders", 10_000);
+  private final int faults = Integer.getInteger("tests.faults", 8);
 
   /** Some further orders have cards that are declined. */
   private final int all = charged + charged / 50;
@@ -64,7 +64,7 @@ class ChargedOrdersTest {
   @Tag("soak")
   void each_order_is_charged_once_under_one_key_and_knows_its_outcome() {
     HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
-    assertThat(all).as("troupe.orders, against troupe.faults").isGreaterThanOrEqualTo(faults);
+    assertThat(all).as("tests.orders, against tests.faults").isGreaterThanOrEqualTo(faults);
     System.out.println("Charged orders, seed " + seed);
     ExecutorService customer = Executors.newSingleThreadExecutor();
     try (CardProvider provider = new CardProvider(charged, seed);
@@ -188,8 +188,8 @@ class ChargedOrdersTest {
     return String.format(
         "seed %d; logs of the nodes and faults.txt are kept in %s; the same again, as far as a seed"
             + " decides: mvn -B -ntp -pl dev/system/store -am verify -Dtest=ChargedOrdersTest"
-            + " -Dsurefire.failIfNoSpecifiedTests=false -Psoak -Dtroupe.orders=%d"
-            + " -Dtroupe.faults=%d -Dseed=%d",
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Psoak -Dtests.orders=%d"
+            + " -Dtests.faults=%d -Dseed=%d",
         seed, directory, charged, faults, seed);
   }
 }

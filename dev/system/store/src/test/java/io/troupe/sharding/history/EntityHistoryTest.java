@@ -45,7 +45,7 @@ class EntityHistoryTest {
   private static final int FURTHER_CUTS_MAX = 3;
 
   private final long seed = Long.getLong("seed", 1);
-  private final int seconds = Integer.getInteger("troupe.soak.seconds", 300);
+  private final int seconds = Integer.getInteger("tests.soak.seconds", 300);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
@@ -66,7 +66,7 @@ class EntityHistoryTest {
   @Tag("soak")
   void what_clients_see_of_entities_is_linearizable_whatever_is_done_to_the_nodes() {
     check(
-        " -Psoak -Dtroupe.soak.seconds=" + seconds,
+        " -Psoak -Dtests.soak.seconds=" + seconds,
         (nodes, random) -> {
           long untilNanos = System.nanoTime() + Duration.ofSeconds(seconds).toNanos();
           return Stream.generate(nodes.randomFaults(random)::next)

@@ -36,7 +36,7 @@ class KeyedAsksTest {
   private static final Duration WARNING = Duration.ofMillis(300);
 
   private final long seed = Long.getLong("seed", 1);
-  private final int faults = Integer.getInteger("troupe.faults", 50);
+  private final int faults = Integer.getInteger("tests.faults", 50);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
@@ -194,7 +194,7 @@ class KeyedAsksTest {
         "seed %d; logs of the nodes, faults.txt and failed-asks.txt are kept in %s; the same again,"
             + " as far as a seed decides: mvn -B -ntp -pl dev/system/store -am verify"
             + " -Dtest=KeyedAsksTest -Dsurefire.failIfNoSpecifiedTests=false -Psoak"
-            + " -Dtroupe.faults=%d -Dseed=%d",
+            + " -Dtests.faults=%d -Dseed=%d",
         seed, directory, faults, seed);
   }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** A network that is slow and loses packets, but has no fault. A busy machine causes elections. */
 @Tag("network")
 class LossyNetworkTest {
-  private static final Duration LENGTH = ofSeconds(Integer.getInteger("troupe.soak.seconds", 20));
+  private static final Duration LENGTH = ofSeconds(Integer.getInteger("tests.soak.seconds", 20));
 
   /** A node that stands still for so long may lose a shard on any network. */
   private static final long STALL_MILLIS = 300;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Assumptions;
  * failure, the cluster's files stay in {@code target/network}, and the next case gets a new one.
  */
 final class NetworkRounds implements AutoCloseable {
-  private static final int ROUNDS = Integer.getInteger("troupe.rounds", 1);
+  private static final int ROUNDS = Integer.getInteger("tests.rounds", 1);
   private static final Path FILES = Path.of("target", "network").toAbsolutePath();
 
   private final int shards;

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("network")
 class SlowLinkTest {
-  private static final int MEGABYTES = Integer.getInteger("troupe.megabytes", 80);
+  private static final int MEGABYTES = Integer.getInteger("tests.megabytes", 80);
   private static final String NODE = Ballast.READER;
 
   /** Longer than the timeout of an ask. */

@@ -42,7 +42,7 @@ class StoreSoakTest {
   private static final Duration PROJECTION_TIMEOUT = Duration.ofMinutes(3);
 
   private final long seed = Long.getLong("seed", 1);
-  private final int faults = Integer.getInteger("troupe.faults", 200);
+  private final int faults = Integer.getInteger("tests.faults", 200);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
@@ -51,7 +51,7 @@ class StoreSoakTest {
   void nothing_is_lost_or_wrong_with_one_node_of_each_engine() throws IOException {
     HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     FileFaults files = new FileFaults(directory, "node-3");
-    String run = "-Dseed=%d -Dtroupe.faults=%d".formatted(seed, faults);
+    String run = "-Dseed=%d -Dtests.faults=%d".formatted(seed, faults);
     System.out.println(run + "; logs and faults.txt are in " + directory);
     try (HistoryNodes nodes =
         new HistoryNodes(

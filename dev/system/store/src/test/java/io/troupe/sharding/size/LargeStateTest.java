@@ -24,16 +24,16 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three JVMs with 256 MiB of heap hold {@code -Dtroupe.large.mebibytes} of events. One loses its
+ * Three JVMs with 256 MiB of heap hold {@code -Dtests.large.mebibytes} of events. One loses its
  * disk and is taken in again, while 5 MiB/s are written.
  */
-@EnabledIfSystemProperty(named = "troupe.large.mebibytes", matches = "\\d+")
+@EnabledIfSystemProperty(named = "tests.large.mebibytes", matches = "\\d+")
 class LargeStateTest {
   private static final List<String> NAMES = List.of("node-1", "node-2", "node-3");
   private static final Path LOGBACK = Path.of("../../../conf/logback.xml").toAbsolutePath();
   private static final Duration PATIENCE = Duration.ofMinutes(20);
 
-  private final long mebibytes = Long.getLong("troupe.large.mebibytes", 0);
+  private final long mebibytes = Long.getLong("tests.large.mebibytes", 0);
   private final List<Integer> ports = FreePorts.take(NAMES.size());
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Three JVMs with the manual's flags for a small node, and the default settings, get up to {@code
- * -Dtroupe.soak.rate} commands a second for {@code -Dtroupe.soak.seconds}. Each command is alone in
+ * -Dtests.soak.rate} commands a second for {@code -Dtests.soak.seconds}. Each command is alone in
  * its frame, which costs the most heap.
  */
 @Tag("soak")
@@ -49,8 +49,8 @@ class SmallNodesTest {
   private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(1);
 
   private final Duration part =
-      Duration.ofSeconds(Long.getLong("troupe.soak.seconds", 1_800)).dividedBy(PARTS);
-  private final int rate = Integer.getInteger("troupe.soak.rate", 100);
+      Duration.ofSeconds(Long.getLong("tests.soak.seconds", 1_800)).dividedBy(PARTS);
+  private final int rate = Integer.getInteger("tests.soak.rate", 100);
   private final List<Integer> ports = FreePorts.take(NAMES.size());
   private final Map<String, Long> peakLiveMib = new TreeMap<>();
   private final Map<String, Long> peakResidentMib = new TreeMap<>();

@@ -131,7 +131,7 @@ class BackupFormatTest {
         .toList();
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void a_chain_has_the_same_objects_as_ever_and_is_read_back() throws IOException {
     BackupWriter writer = BackupWriter.increment(backups.target, backups.full(1), backups.random);
@@ -153,7 +153,7 @@ class BackupFormatTest {
               + " "
               + HexFormat.of().formatHex(Files.readAllBytes(backups.directory.resolve(name))));
     }
-    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(GOLDEN)) {
+    if (Boolean.getBoolean("tests.golden.write") && !Files.exists(GOLDEN)) {
       Files.write(GOLDEN, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(GOLDEN));

@@ -57,10 +57,10 @@ class EncryptedBackupsTest {
     return Verification.ofAll(reader.target, progress -> {});
   }
 
-  /** Encryption is random, so the file is read. {@code -Dtroupe.golden.write=true} writes it. */
+  /** Encryption is random, so the file is read. {@code -Dtests.golden.write=true} writes it. */
   @Test
   void a_chain_of_format_4_with_two_keys_is_read_back() throws IOException {
-    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(GOLDEN)) {
+    if (Boolean.getBoolean("tests.golden.write") && !Files.exists(GOLDEN)) {
       Manifest full = backups.full(1);
       Backups.rotateKey(keys);
       BackupWriter writer = BackupWriter.increment(with(keys).target, full, backups.random);

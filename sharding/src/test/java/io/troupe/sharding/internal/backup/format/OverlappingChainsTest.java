@@ -168,7 +168,7 @@ class OverlappingChainsTest {
         .build();
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void the_manifests_and_the_report_to_the_ring_have_the_bytes_of_level_4() throws IOException {
     EndBackup report =
@@ -181,7 +181,7 @@ class OverlappingChainsTest {
             "increment " + HexFormat.of().formatHex(Envelope.wrap(ofHour4)),
             "full " + HexFormat.of().formatHex(Envelope.wrap(slow.complete(at(3)))),
             "EndBackup " + HexFormat.of().formatHex(report.toByteArray()));
-    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(GOLDEN)) {
+    if (Boolean.getBoolean("tests.golden.write") && !Files.exists(GOLDEN)) {
       Files.write(GOLDEN, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(GOLDEN));

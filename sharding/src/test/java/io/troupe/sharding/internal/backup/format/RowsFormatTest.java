@@ -64,7 +64,7 @@ class RowsFormatTest {
     return ByteBuffer.wrap(Files.readAllBytes(object)).getInt(8);
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void a_chain_has_format_2_from_its_first_row_on_and_the_same_objects_as_ever()
       throws IOException {

@@ -108,14 +108,14 @@ final class WrittenBackups {
     return Backups.verify(directory.toUri(), progress -> {});
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   void assertObjectsAre(Path golden) throws IOException {
     List<String> lines = new ArrayList<>();
     for (String name : objects()) {
       byte[] object = Files.readAllBytes(directory.resolve(name));
       lines.add(name + " " + HexFormat.of().formatHex(object));
     }
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+    if (Boolean.getBoolean("tests.golden.write") && Files.notExists(golden)) {
       Files.write(golden, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(golden));

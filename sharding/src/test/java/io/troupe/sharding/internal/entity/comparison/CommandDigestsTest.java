@@ -155,7 +155,7 @@ class CommandDigestsTest {
     }
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void the_digests_of_level_5_never_change() throws Exception {
     ClassLoader release = releasedClasses();
@@ -168,7 +168,7 @@ class CommandDigestsTest {
         commands.stream()
             .map(it -> HexFormat.of().formatHex(digestOf(it, 5).toByteArray()))
             .toList();
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(LEVEL_5)) {
+    if (Boolean.getBoolean("tests.golden.write") && Files.notExists(LEVEL_5)) {
       Files.write(LEVEL_5, lines);
     }
 

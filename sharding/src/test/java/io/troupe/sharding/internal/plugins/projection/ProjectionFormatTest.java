@@ -30,7 +30,7 @@ class ProjectionFormatTest {
           .setIsPaused(true)
           .build();
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void positions_and_layouts_have_the_same_ids_and_bytes_as_ever() throws IOException {
     Path golden = Path.of("src/test/resources/golden/projection-level-3.txt");
@@ -60,7 +60,7 @@ class ProjectionFormatTest {
           line(offset.getClass().getSimpleName(), StoredOffsets.movedTo(tagged, offset).build()));
     }
 
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+    if (Boolean.getBoolean("tests.golden.write") && Files.notExists(golden)) {
       Files.write(golden, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(golden));

@@ -60,7 +60,7 @@ import troupe.shaded.protobuf.ByteString;
 /**
  * The bytes of commands, and what a replica answers and stores for them. Replicas of different
  * releases apply the same log, so a difference needs a new level of compatibility and a new file.
- * Release 58752d80 wrote the file of level 1. {@code -Dtroupe.golden.write=true} writes a file that
+ * Release 58752d80 wrote the file of level 1. {@code -Dtests.golden.write=true} writes a file that
  * is missing.
  */
 class ShardFormatTest {
@@ -507,7 +507,7 @@ class ShardFormatTest {
           .forEach((key, value) -> text.append("key " + hex(key) + " = " + hex(value) + ".\n"));
     }
     Path file = Path.of("src/test/resources/golden", name);
-    if (Boolean.getBoolean("troupe.golden.write") && !Files.exists(file)) {
+    if (Boolean.getBoolean("tests.golden.write") && !Files.exists(file)) {
       Files.writeString(file, text);
     }
     assertThat(text.toString().lines()).containsExactlyElementsOf(Files.readAllLines(file));

@@ -115,7 +115,7 @@ class SliceEndsTest {
 
   private void assertGolden(String name) throws IOException {
     Path golden = Path.of("src/test/resources/golden", name);
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+    if (Boolean.getBoolean("tests.golden.write") && Files.notExists(golden)) {
       Files.write(golden, List.of(HexFormat.of().formatHex(notes.build().toByteArray())));
     }
     assertThat(CopiedJournal.parseFrom(HexFormat.of().parseHex(Files.readString(golden).strip())))

@@ -134,7 +134,7 @@ class CopiedEventsTest {
     }
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void the_messages_and_notes_of_copies_have_the_same_bytes_as_ever() throws IOException {
     Path golden = Path.of("src/test/resources/golden/copy-level-3.txt");
@@ -169,7 +169,7 @@ class CopiedEventsTest {
                         .build()))
             .map(it -> it.getKey() + " " + HexFormat.of().formatHex(it.getValue().toByteArray()))
             .toList();
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+    if (Boolean.getBoolean("tests.golden.write") && Files.notExists(golden)) {
       Files.write(golden, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(golden));

@@ -375,7 +375,7 @@ class RowsRoundTripTest {
     assertThat(waiting(store, "a|0")).isEmpty();
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void the_messages_and_rows_of_imports_and_cuts_have_the_same_bytes_as_ever() throws IOException {
     Path golden = Path.of("src/test/resources/golden/import-level-3-rows.txt");
@@ -402,7 +402,7 @@ class RowsRoundTripTest {
             "release " + hex.formatHex(release.toByteArray()),
             "released " + hex.formatHex(waiting(store, "a|0").get(0).toByteArray()),
             "read-cut " + hex.formatHex(read.build().toByteArray()));
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+    if (Boolean.getBoolean("tests.golden.write") && Files.notExists(golden)) {
       Files.write(golden, lines);
     }
     assertThat(lines).isEqualTo(Files.readAllLines(golden));

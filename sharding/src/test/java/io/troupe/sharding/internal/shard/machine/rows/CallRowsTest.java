@@ -90,7 +90,7 @@ class CallRowsTest {
     return shard.link().deliveries().nextAttempt();
   }
 
-  /** {@code -Dtroupe.golden.write=true} writes the file if it is missing. */
+  /** {@code -Dtests.golden.write=true} writes the file if it is missing. */
   @Test
   void giving_up_ends_a_pause_and_the_first_outcome_stays_and_all_keeps_its_bytes()
       throws IOException {
@@ -115,7 +115,7 @@ class CallRowsTest {
   }
 
   private void assertBytesAre(Path golden) throws IOException {
-    if (Boolean.getBoolean("troupe.golden.write") && Files.notExists(golden)) {
+    if (Boolean.getBoolean("tests.golden.write") && Files.notExists(golden)) {
       Files.write(golden, bytes);
     }
     assertThat(bytes).isEqualTo(Files.readAllLines(golden));
