@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the outcomes of a shard's attempts to its log, one command at a time. Delivered sends are
@@ -80,8 +81,18 @@ final class EndedAttempts {
 
   /** Returns the end of a pause that the shard may not have yet, or 0. */
   long unwrittenPauseEnd(DeliveryId id) {
-    FailedAttempt last = failed.getOrDefault(id.getNumber(), writing.get(id.getNumber()));
+    FailedAttempt last = unwrittenFailure(id);
     return last == null ? 0 : last.getNextAttempt();
+  }
+
+  /** Returns whether a call has a failure that this row of it neither counts nor pauses for. */
+  boolean hasFailureAfter(Delivery row) {
+    FailedAttempt last = unwrittenFailure(row.getId());
+    return last != null && !last.getPause().equals(row.getCall().getPause());
+  }
+
+  private @Nullable FailedAttempt unwrittenFailure(DeliveryId id) {
+    return failed.getOrDefault(id.getNumber(), writing.get(id.getNumber()));
   }
 
   void outcome(Delivery call, Serialized command, long nowMillis) {

@@ -243,8 +243,8 @@ final class ShardCalls implements CallTurns.Sender {
         conclude(known);
       }
       return;
-    } else if (ended.unwrittenPauseEnd(item.delivery.getId()) > run.currentMillis()) {
-      turn.end(); // the row is older than the last failure, whose write will replace it
+    } else if (ended.hasFailureAfter(item.delivery)) {
+      turn.end(); // the write of that failure will replace the row
       queues.putBack(queue, item, ShardDeliveries.PAUSES.first().toMillis());
       return;
     }
