@@ -102,9 +102,22 @@ final class Cleanup {
     try (CompactRangeOptions options = new CompactRangeOptions()) {
       options.setExclusiveManualCompaction(false).setBottommostLevelCompaction(lastLevel);
       for (Range range : joinNeighbours(ranges)) {
-        handle.run(
-            db -> db.compactRange(db.getDefaultColumnFamily(), range.from, range.to, options));
+        compactWithinRoom(range, options);
       }
+    }
+  }
+
+  private void compactWithinRoom(Range range, CompactRangeOptions options) {
+    Handle.Action compaction =
+        db -> db.compactRange(db.getDefaultColumnFamily(), range.from, range.to, options);
+    try {
+      handle.run(compaction);
+    } catch (JournalException.Unavailable failed) {
+      if (!writes.isWaitingForRoom()) {
+        throw failed;
+      }
+      FirstLevel.moveDown(handle);
+      handle.run(compaction);
     }
   }
 

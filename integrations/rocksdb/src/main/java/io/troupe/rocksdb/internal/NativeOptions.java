@@ -73,6 +73,16 @@ final class NativeOptions implements AutoCloseable {
    */
   private static final int LEVEL_FACTOR = 4;
 
+  /** RocksDB's default for a step of a compaction. */
+  private static final int TABLES_PER_STEP = 25;
+
+  /**
+   * A step takes at most the room between the reserve and the floor, divided by this, and one more
+   * table with all that the table overlaps. A step must fit below the reserve, or deletions would
+   * give no room back to a full store.
+   */
+  private static final int SHARE_OF_STEP = 3;
+
   private final Deque<RocksObject> owned = new ArrayDeque<>();
   private final Options options;
   private final MergeRoom room;
@@ -162,6 +172,11 @@ final class NativeOptions implements AutoCloseable {
         .setMaxBytesForLevelMultiplier(LEVEL_FACTOR)
         .setTargetFileSizeBase(tableBytes)
         .setMaxBytesForLevelBase(NEW_TABLES_PER_MERGE * tableBytes);
+    if (disk.totalBytes() > 0) {
+      long roomBytes = disk.reserveBytes() - disk.floorBytes();
+      options.setMaxCompactionBytes(
+          Math.min(TABLES_PER_STEP * tableBytes, roomBytes / SHARE_OF_STEP));
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.troupe.sharding.TestEngine;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,12 @@ class SmallVolumesTest {
   void an_engine_does_not_fill_its_disk_and_goes_on_when_there_is_room(TestEngine engine)
       throws Exception {
     Volume.inOwnJvm(EngineMain.class, directory, engine.name());
+  }
+
+  @Tag("full")
+  @Test
+  void rocksdb_gives_room_back_below_the_reserve_whatever_its_levels_hold() throws Exception {
+    Volume.inOwnJvm(DeletionMain.class, directory);
   }
 
   @Tag("soak")
