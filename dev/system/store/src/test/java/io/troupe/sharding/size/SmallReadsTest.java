@@ -109,6 +109,8 @@ class SmallReadsTest {
   @Test
   void small_events_are_read_as_fast_beside_states_of_a_megabyte() {
     inGroups(2_000, 100, event -> put(LOG, event % 200, event));
+    byte[] small = new byte[8 << 10]; // these fill the write buffer, so both reads go to tables
+    inGroups(12_000, 200, it -> states.upsertObject("Small|" + it, 1, small, ""));
     ReplicatedReadJournal journal =
         PersistenceQuery.get(system)
             .getReadJournalFor(ReplicatedReadJournal.class, ReplicatedReadJournal.IDENTIFIER);
