@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loads native LevelDB, once. Its jar unpacks it into {@code java.io.tmpdir}. If that directory is
- * relative, read-only or mounted {@code noexec}, the library is unpacked beside the first database.
+ * Loads native LevelDB, once. It is unpacked into {@code java.io.tmpdir}, or beside the first
+ * database if that directory is read-only or mounted {@code noexec}. The copy is deleted at once,
+ * so that a crash leaves none.
  */
 final class NativeLibrary {
   private static final Logger LOG = LoggerFactory.getLogger(NativeLibrary.class);
@@ -54,20 +55,25 @@ final class NativeLibrary {
   }
 
   private static void link(Path spareDirectory) throws IOException {
+    if (System.getProperty(DIRECTORY) != null) {
+      NativeDB.LIBRARY.load();
+      return;
+    }
+    try {
+      linkFrom(Files.createTempDirectory("troupe-leveldb").toAbsolutePath());
+    } catch (LinkageError | IOException notFromTmpdir) {
+      delete(spareDirectory); // a crash may have left it
+      linkFrom(Files.createDirectories(spareDirectory));
+    }
+  }
+
+  private static void linkFrom(Path directory) {
+    System.setProperty(DIRECTORY, directory.toString());
     try {
       NativeDB.LIBRARY.load();
-    } catch (UnsatisfiedLinkError notFromTmpdir) {
-      if (System.getProperty(DIRECTORY) != null) {
-        throw notFromTmpdir;
-      }
-      delete(spareDirectory); // a crash may have left it
-      System.setProperty(DIRECTORY, Files.createDirectories(spareDirectory).toString());
-      try {
-        NativeDB.LIBRARY.load();
-      } finally {
-        System.clearProperty(DIRECTORY);
-        delete(spareDirectory);
-      }
+    } finally {
+      System.clearProperty(DIRECTORY);
+      delete(directory);
     }
   }
 
@@ -75,7 +81,7 @@ final class NativeLibrary {
     try {
       Directories.deleteAll(directory);
     } catch (IOException e) {
-      // Windows deletes no library that is loaded. The next start tries again.
+      // Windows deletes no library that is loaded.
       LOG.debug("{} is not deleted", directory, e);
     }
   }

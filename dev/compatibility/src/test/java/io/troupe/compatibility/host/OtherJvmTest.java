@@ -3,8 +3,11 @@ package io.troupe.compatibility.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.database.StateDatabase;
+import io.troupe.persistence.database.StateOptions;
 import io.troupe.sharding.ReplicatedSharding;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -80,6 +83,27 @@ class OtherJvmTest {
         .doesNotContain("engine JAVA");
     try (Stream<Path> files = Files.walk(directory.resolve("data"))) {
       assertThat(files).noneMatch(file -> file.toString().contains("native-library"));
+    }
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, architectures = "amd64")
+  void a_crash_leaves_no_copy_of_native_leveldb() throws Exception {
+    Path temporary = Files.createDirectory(directory.resolve("temporary"));
+
+    java(List.of("-Djava.io.tmpdir=" + temporary), "-cp", CLASS_PATH, Crash.class.getName());
+
+    assertThat(temporary).isEmptyDirectory();
+  }
+
+  /** Opens a database, and ends its JVM without shutdown hooks. */
+  static final class Crash {
+    private Crash() {}
+
+    public static void main(String[] arguments) throws IOException {
+      StateOptions options = StateOptions.leveldb(/* useNative= */ true, 1 << 20);
+      StateDatabase.open(Path.of("state").toAbsolutePath(), options).close();
+      Runtime.getRuntime().halt(0);
     }
   }
 
