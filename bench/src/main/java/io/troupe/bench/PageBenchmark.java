@@ -66,8 +66,10 @@ final class PageBenchmark extends NodesBenchmark {
 
   @Override
   protected String describeRounds() {
-    return "The figures of the part `events` are medians of %d round(s); the other parts run once."
-        .formatted(rounds);
+    return parts.contains(Part.EVENTS)
+        ? "The figures of the part `events` are medians of %d round(s); the other parts run once."
+            .formatted(rounds)
+        : "Each part runs once.";
   }
 
   @Override

@@ -3,11 +3,13 @@ package io.troupe.bench.driver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
@@ -32,6 +34,13 @@ public abstract class Benchmark implements Callable<Integer> {
 
   @Override
   public final Integer call() throws Exception {
+    for (OptionSpec option : spec.commandLine().getParseResult().matchedOptions()) {
+      require(
+          !(option.getValue() instanceof Collection<?> values && values.isEmpty()),
+          option.longestName(),
+          "an empty list",
+          "is not allowed; name a value, or leave the option out");
+    }
     return run() ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
   }
 
@@ -59,10 +68,28 @@ public abstract class Benchmark implements Callable<Integer> {
 
   protected final void requireWritable(String option, Path file) {
     require(
-        !Files.isDirectory(file) && Files.isWritable(file.toAbsolutePath().resolveSibling("")),
+        !Files.isDirectory(file) && isWritableDirectory(file.toAbsolutePath().resolveSibling("")),
         option,
         file,
         "is no file in a directory that can be written to");
+  }
+
+  protected final void requireWritableDirectory(String option, Path directory) {
+    require(
+        isWritableDirectory(directory),
+        option,
+        directory,
+        "is not a directory that can be written to");
+  }
+
+  /** Creates the directory of an option if it is missing, or refuses the option. */
+  protected final void createWritableDirectory(String option, Path directory) {
+    directory.toFile().mkdirs();
+    requireWritableDirectory(option, directory);
+  }
+
+  private static boolean isWritableDirectory(Path directory) {
+    return Files.isDirectory(directory) && Files.isWritable(directory);
   }
 
   /** Refuses sizes that {@link Values} cannot have. */

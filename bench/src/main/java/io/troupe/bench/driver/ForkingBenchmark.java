@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
@@ -77,10 +78,10 @@ public abstract class ForkingBenchmark extends Benchmark {
         "--dir",
         parentDirectory,
         "is in memory, where a sync costs nothing; name a disk");
-    if (recordings.isPresent()) {
-      Files.createDirectories(recordings.get());
-    }
-    String command = String.join(" ", spec.commandLine().getParseResult().originalArgs());
+    String command =
+        spec.commandLine().getParseResult().originalArgs().stream()
+            .map(ForkingBenchmark::quoted)
+            .collect(Collectors.joining(" "));
     String report = "Machine: %s.%n%nCommand: `bench/run %s`%n%n".formatted(machine, command);
     try {
       report += report(new ForkedJvm.Options(jvmFlags, scratch, recordings));
@@ -99,11 +100,15 @@ public abstract class ForkingBenchmark extends Benchmark {
     require(seconds > 0, "--seconds", seconds, "must be above 0");
     require(warmupSeconds >= 0, "--warmup", warmupSeconds, "must not be negative");
     requireAtLeast(1, "--rounds", List.of(rounds));
-    require(
-        Files.isWritable(parentDirectory),
-        "--dir",
-        parentDirectory,
-        "is not a directory that can be written to");
+    requireWritableDirectory("--dir", parentDirectory);
     out.ifPresent(file -> requireWritable("--out", file));
+    recordings.ifPresent(directory -> createWritableDirectory("--jfr", directory));
+  }
+
+  /** Returns an argument as a shell needs it. */
+  private static String quoted(String argument) {
+    return argument.matches("[\\w@%+=:,./-]+")
+        ? argument
+        : "'" + argument.replace("'", "'\\''") + "'";
   }
 }

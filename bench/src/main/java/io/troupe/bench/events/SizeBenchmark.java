@@ -119,10 +119,8 @@ public final class SizeBenchmark extends Benchmark {
     requireAtLeast(1, "--rate", List.of(rate));
     requireAtLeast(1, "--seconds", List.of(seconds));
     requireAtLeast(1, "--away", List.of(away));
-    Path directory =
-        Files.createDirectories(stores)
-            .toAbsolutePath()
-            .resolve(engine + "-" + nodes + "-" + gigabytes);
+    createWritableDirectory("--stores", stores);
+    Path directory = stores.toAbsolutePath().resolve(engine + "-" + nodes + "-" + gigabytes);
     KeptBackup backup = new KeptBackup(directory.resolveSibling("backup-" + gigabytes));
     Set<Task> onFilled = EnumSet.copyOf(tasks);
     boolean restores = onFilled.remove(Task.RESTORE);
