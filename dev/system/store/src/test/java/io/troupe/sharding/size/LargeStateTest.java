@@ -109,6 +109,7 @@ class LargeStateTest {
     troupe.data-dir = "%s"
     troupe.gateway.contact-points = [%s]
     troupe.sharding { founding-nodes = [%s], shards = 7 }
+    troupe.sharding.replace-lost-disk-after = off # the writer fills the disk, a group at a time
     pekko {
       loglevel = WARNING
       logger-startup-timeout = 60s
