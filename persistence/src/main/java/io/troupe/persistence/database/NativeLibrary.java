@@ -3,6 +3,7 @@ package io.troupe.persistence.database;
 import io.troupe.persistence.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import org.fusesource.leveldbjni.JniDBFactory;
 import org.fusesource.leveldbjni.internal.NativeDB;
@@ -60,8 +61,9 @@ final class NativeLibrary {
       return;
     }
     try {
-      linkFrom(Files.createTempDirectory("troupe-leveldb").toAbsolutePath());
-    } catch (LinkageError | IOException notFromTmpdir) {
+      Path parent = Path.of(System.getProperty("java.io.tmpdir")).toAbsolutePath();
+      linkFrom(Files.createTempDirectory(parent, "troupe-leveldb"));
+    } catch (LinkageError | IOException | InvalidPathException notFromTmpdir) {
       delete(spareDirectory); // a crash may have left it
       linkFrom(Files.createDirectories(spareDirectory));
     }
