@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.pekko.cluster.sharding.typed.javadsl.Entity;
 import org.junit.jupiter.api.AfterEach;
@@ -101,10 +102,8 @@ class LostDisksTest {
     lose("node-3");
     awaitUnreachable("node-1", 2);
 
-    assertThat(done(admin("node-1").recover(List.of(new NodeId("node-1"))))).hasSize(6);
-    assertThat(done(admin("node-1").recover(List.of(new NodeId("node-1")))))
-        .as("asked again")
-        .isEmpty();
+    assertThat(done(recover("node-1", List.of(new NodeId("node-1"))))).hasSize(6);
+    assertThat(done(recover("node-1", List.of(new NodeId("node-1"))))).as("asked again").isEmpty();
 
     assertServed("node-1");
     startEmpty("node-2");
@@ -125,15 +124,15 @@ class LostDisksTest {
     awaitUnreachable("node-2", 3);
     List<NodeId> survivors = List.of(new NodeId("node-2"), new NodeId("node-1"));
 
-    assertThat(admin("node-1").recover(survivors).toCompletableFuture().join())
+    assertThat(get(recover("node-1", survivors)))
         .as("the second is asked first")
         .isInstanceOf(AdminResult.Refused.class)
         .asString()
         .contains("call recover there first");
     until("its replicas run again", () -> replicas("node-1").size() == 6);
     assertThat(replicas("node-1")).allMatch(replica -> replica.lastIndex() > 0);
-    assertThat(done(admin("node-2").recover(survivors))).hasSize(6);
-    assertThat(done(admin("node-1").recover(survivors))).hasSize(6);
+    assertThat(done(recover("node-2", survivors))).hasSize(6);
+    assertThat(done(recover("node-1", survivors))).hasSize(6);
 
     assertServed("node-1");
     for (String node : List.of("node-3", "node-4", "node-5")) {
@@ -233,6 +232,15 @@ class LostDisksTest {
 
   private void startEmpty(String node) {
     cluster.startUnready(node, "troupe.raft.begin-groups = off");
+  }
+
+  /** A late message of a stopped node makes that node reachable again for a moment. */
+  private CompletionStage<AdminResult<List<GroupId>>> recover(String node, List<NodeId> survivors) {
+    return until(
+        "no stopped node seems to run",
+        () -> admin(node).recover(survivors),
+        result ->
+            !result.toCompletableFuture().join().toString().contains("name them as survivors"));
   }
 
   private void awaitUnreachable(String node, int count) {
