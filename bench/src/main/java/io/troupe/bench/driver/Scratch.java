@@ -1,7 +1,11 @@
 package io.troupe.bench.driver;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.troupe.persistence.Directories;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -20,11 +24,14 @@ final class Scratch {
   }
 
   private static void cleanUp(Path scratch) {
+    PrintStream errors = System.err;
+    // The benchmark's threads still run, and would report the end of each child as a failure.
+    System.setErr(new PrintStream(OutputStream.nullOutputStream(), false, UTF_8));
     ProcessHandle.current().children().forEach(ForkedJvm::end);
     try {
       Directories.deleteAll(scratch);
     } catch (IOException e) {
-      System.err.println("could not delete " + scratch + ": " + e);
+      errors.println("could not delete " + scratch + ": " + e);
     }
   }
 }

@@ -98,7 +98,7 @@ final class ContestReport {
                 Figure.VERIFIED.show(result.get(Figure.VERIFIED)),
                 compiling < WARM_PERCENT
                     ? "had finished compiling"
-                    : "**were still compiling**: raise --warmup, or use --quick-compiler",
+                    : "**were still compiling**: raise --warmup",
                 result.settings()));
   }
 

@@ -189,6 +189,7 @@ public final class SizeBenchmark extends Benchmark {
       }
       store.startAll();
       fill(store, entities);
+      System.out.printf("- The state of a node has %.2f GB.%n", store.stateGigabytes(0));
       for (Task task : chosen) {
         measure(task, store, backup);
       }
@@ -254,7 +255,6 @@ public final class SizeBenchmark extends Benchmark {
           "- %,d events were stored: %s.%n",
           (long) (entities - first) * SizeMain.EVENTS_EACH, store.use().minus(before).describe());
     }
-    System.out.printf("- The state of a node has %.2f GB.%n", store.stateGigabytes(0));
   }
 
   private String write(SizedStore store) throws IOException, RunFailed {
