@@ -56,9 +56,13 @@ final class Bench {
 
   private Bench() {}
 
+  static CommandLine commands() {
+    return new CommandLine(new Bench()).setCaseInsensitiveEnumValuesAllowed(true);
+  }
+
   public static void main(String[] args) {
     ForkedJvm.shareTheCommonPool();
-    CommandLine commands = new CommandLine(new Bench()).setCaseInsensitiveEnumValuesAllowed(true);
+    CommandLine commands = commands();
     if (args.length == 0) {
       commands.usage(System.out);
       System.exit(CommandLine.ExitCode.USAGE);

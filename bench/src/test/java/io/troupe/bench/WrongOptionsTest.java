@@ -43,4 +43,25 @@ class WrongOptionsTest {
         .startsWith(option + ": ")
         .contains(rule);
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "events, --stores",
+    "idle, --stores",
+    "lone, --stores",
+    "restart, --stores",
+    "entities, --build",
+    "busy, --build",
+    "engines, --builds"
+  })
+  void an_unknown_commit_is_refused_before_anything_is_measured(String command, String option) {
+    String unknown = "0123456789abcdef";
+    StringWriter errors = new StringWriter();
+
+    int exitCode =
+        Bench.commands().setErr(new PrintWriter(errors, true)).execute(command, option, unknown);
+
+    assertThat(exitCode).isEqualTo(CommandLine.ExitCode.USAGE);
+    assertThat(errors.toString()).startsWith(option + ": " + unknown + " is no commit");
+  }
 }

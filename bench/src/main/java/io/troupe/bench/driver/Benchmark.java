@@ -66,6 +66,15 @@ public abstract class Benchmark implements Callable<Integer> {
     names.forEach(name -> require(known.contains(name), option, name, "is none of " + known));
   }
 
+  /** Refuses the hash of a commit that cannot be built here. Any other name passes. */
+  protected final void requireAvailableCommit(String option, String build) {
+    require(
+        !Release.isCommit(build) || Release.isAvailable(build),
+        option,
+        build,
+        "is no commit of this checkout; correct the hash, or run git fetch --unshallow");
+  }
+
   protected final void requireWritable(String option, Path file) {
     require(
         !Files.isDirectory(file) && isWritableDirectory(file.toAbsolutePath().resolveSibling("")),

@@ -31,6 +31,7 @@ public abstract class NodesBenchmark extends ForkingBenchmark {
           "--stores",
           store,
           "is no commit's hash, no path of a directory, and none of " + names);
+      requireAvailableCommit("--stores", store);
       require(titles.add(Release.title(store)), "--stores", store, "has the name of another store");
     }
   }

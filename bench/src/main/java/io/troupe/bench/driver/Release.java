@@ -2,6 +2,7 @@ package io.troupe.bench.driver;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,6 +30,30 @@ public final class Release {
 
   public static boolean isCommit(String name) {
     return name.matches("[0-9a-f]{7,40}");
+  }
+
+  /** Returns whether a commit is built already, or can be built from the checkout's history. */
+  static boolean isAvailable(String commit) {
+    if (isBuilt(commit)) {
+      return true;
+    }
+    try {
+      Process git =
+          new ProcessBuilder("git", "cat-file", "-e", commit + "^{commit}")
+              .directory(CHECKOUT.toFile())
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      return git.onExit().join().exitValue() == 0;
+    } catch (IOException e) {
+      throw new UncheckedIOException("building commit " + commit + " needs git; install git", e);
+    }
+  }
+
+  private static boolean isBuilt(String commit) {
+    Path tree = BUILDS.resolve(commit);
+    Path projection = tree.resolve(PROJECTION);
+    return Files.exists(tree.resolve("sharding").resolve(LIBRARIES))
+        && (!Files.exists(projection) || Files.exists(projection.resolve(LIBRARIES)));
   }
 
   /** Returns whether a name is the hash of a commit, or a directory's path with a slash. */
@@ -66,8 +91,7 @@ public final class Release {
     Path tree = BUILDS.toAbsolutePath().resolve(commit);
     Path libraries = tree.resolve("sharding").resolve(LIBRARIES);
     Path projection = tree.resolve(PROJECTION);
-    if (!Files.exists(libraries)
-        || (Files.exists(projection) && !Files.exists(projection.resolve(LIBRARIES)))) {
+    if (!isBuilt(commit)) {
       build(commit);
     }
     List<Path> entries = new ArrayList<>();
@@ -135,9 +159,7 @@ public final class Release {
             .redirectOutput(log.toFile())
             .start();
     if (process.onExit().join().exitValue() != 0) {
-      throw new RunFailed(
-          "%s failed; see %s. A shallow clone needs git fetch --unshallow."
-              .formatted(command[0], log));
+      throw new RunFailed("%s failed; see %s".formatted(command[0], log));
     }
   }
 }

@@ -79,6 +79,7 @@ public final class EnginesBenchmark extends Benchmark {
           "--builds",
           build,
           "is not troupe, and no path of a directory");
+      requireAvailableCommit("--builds", build);
     }
     ForkedJvm.Options forks =
         new ForkedJvm.Options(List.of("-Xmx512m", "-XX:+UseG1GC"), scratch(), Optional.empty());

@@ -76,6 +76,7 @@ public final class EntityBenchmark extends Benchmark {
         "--build",
         build,
         "is neither troupe nor the hash of a commit");
+    requireAvailableCommit("--build", build);
     Process process =
         new ProcessBuilder(
                 ForkedJvm.JAVA,

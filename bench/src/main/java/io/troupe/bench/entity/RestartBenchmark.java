@@ -101,6 +101,7 @@ public final class RestartBenchmark extends Benchmark {
           "--stores",
           store,
           "is neither troupe nor the hash of a commit");
+      requireAvailableCommit("--stores", store);
     }
   }
 

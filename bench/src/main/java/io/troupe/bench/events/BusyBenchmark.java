@@ -103,6 +103,7 @@ public final class BusyBenchmark extends NodesBenchmark {
         "--build",
         build,
         "is not troupe, no commit's hash and no path of a directory");
+    requireAvailableCommit("--build", build);
     if (keep.isPresent()) {
       require(!Files.isRegularFile(keep.get()), "--keep", keep.get(), "is no directory");
       KeptStore kept = storeBelow(keep.get());
