@@ -164,13 +164,23 @@ public final class GroupView {
       return Optional.of(Trouble.LEARNING);
     }
     return switch (replica.condition()) {
-      case COUNTS -> Optional.empty();
+      case COUNTS -> isBecomingVoter(node) ? Optional.of(Trouble.BECOMING_VOTER) : Optional.empty();
       case EMPTY -> Optional.of(Trouble.EMPTY);
       case LOST_LOG -> Optional.of(Trouble.LOST_LOG);
       case OLD_COPY -> Optional.of(Trouble.OLD_COPY);
       case LACKS_STATE -> Optional.of(Trouble.LACKS_STATE);
       case NO_VOTER -> Optional.of(Trouble.LEARNING);
     };
+  }
+
+  /** Returns whether the change under way takes a holder in again. A move adds no holder. */
+  private boolean isBecomingVoter(NodeId node) {
+    for (List<NodeId> voters : majorities()) {
+      if (!voters.contains(node)) {
+        return staysOn(node) && next().contains(node);
+      }
+    }
+    return false;
   }
 
   /** Returns whether a node's replica follows the leader, and has stored and applied its log. */

@@ -100,7 +100,7 @@ final class ReadinessCheck {
         isAnyServed |= !group.id().equals(Survey.RING);
         health
             .trouble(group, self)
-            .filter(Trouble::costsVote)
+            .filter(trouble -> trouble.costsVote() || trouble == Trouble.BECOMING_VOTER)
             .ifPresent(trouble -> obstacles.add(trouble.of(self)));
       }
     }

@@ -22,6 +22,7 @@ public record SelfRepairs(HealthCheck health) {
         && switch (trouble) {
           case EMPTY, NEW, LOST_LOG -> willFill(node);
           case LEARNING -> isLearner(group, node);
+          case BECOMING_VOTER -> true;
           case LACKS_STATE -> !says(node, DISK_FAILS);
           case DAMAGED, STOPPED -> repairsItsState(node); // replicas pause during that repair
           case AWAY, STOPPING, RESERVED, FULL, SILENT, OLD_COPY, BEHIND, CUT_OFF, STARTING -> false;

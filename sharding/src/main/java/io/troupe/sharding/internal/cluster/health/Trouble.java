@@ -70,6 +70,15 @@ public enum Trouble {
       Outlook.MAY_PASS,
       "is receiving the state, and does not vote yet",
       "wait, and stop no other node"),
+  /**
+   * A filled node votes in the joint consensus that takes it in again. But each decision also needs
+   * a majority of the voters without it, so with three replicas the group needs both other nodes.
+   */
+  BECOMING_VOTER(
+      Vote.GIVEN,
+      Outlook.MAY_PASS,
+      "is becoming a voter, and its vote cannot replace that of another node yet",
+      "wait, and stop no other node"),
   BEHIND(
       Vote.GIVEN,
       Outlook.PASSES,
@@ -155,7 +164,7 @@ public enum Trouble {
       case STOPPED -> FindingCode.REPLICAS_STOPPED;
       case EMPTY, LOST_LOG -> FindingCode.DISK_LOST;
       case OLD_COPY -> FindingCode.OLD_COPY;
-      case NEW, LACKS_STATE, LEARNING -> FindingCode.REPLICAS_FILLING;
+      case NEW, LACKS_STATE, LEARNING, BECOMING_VOTER -> FindingCode.REPLICAS_FILLING;
       case BEHIND -> FindingCode.REPLICAS_BEHIND;
       case CUT_OFF -> FindingCode.LINK_CUT;
       case STOPPING, RESERVED, STARTING -> FindingCode.OTHER; // these only hold up a stop

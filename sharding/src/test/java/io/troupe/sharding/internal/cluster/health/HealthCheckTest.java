@@ -3,6 +3,7 @@ package io.troupe.sharding.internal.cluster.health;
 import static io.troupe.sharding.internal.cluster.health.Reports.id;
 import static io.troupe.sharding.internal.cluster.health.Reports.ids;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.troupe.actors.spi.ReplicaReport.Condition;
 import io.troupe.protocols.NodeId;
@@ -159,6 +160,46 @@ class HealthCheckTest {
             ReadinessCheck.ofStart(
                 id("c"), reports.survey(), WELL, node -> true, node -> false, false))
         .containsExactly(Trouble.BEHIND.of(id("c")));
+  }
+
+  @Test
+  void a_filled_node_is_neither_ready_nor_well_until_its_vote_can_replace_another() {
+    Reports joint = new Reports();
+    joint.majorities = List.of("ac", "abc");
+    Survey now = joint.survey();
+    String waits = "node b is becoming a voter";
+
+    assertThat(ReadinessCheck.ofStart(id("b"), now, now, node -> true, node -> true, false))
+        .singleElement(STRING)
+        .contains(waits);
+    assertThat(ReadinessCheck.ofRunning(new HealthCheck(id("b"), now, now, node -> true)))
+        .singleElement(STRING)
+        .contains(waits);
+    assertThat(check(now, joint).health(false, List.of()).findings())
+        .map(Finding::code)
+        .containsExactly("replicas-filling");
+    assertThat(new LostDisks(now).isFilled(id("b"))).isFalse();
+    assertThat(ReadinessCheck.ofRunning(check(now, joint))).as("of node a").isEmpty();
+  }
+
+  @Test
+  void a_store_is_served_while_most_of_its_nodes_are_becoming_voters_after_a_recovery() {
+    Reports joint = new Reports();
+    joint.majorities = List.of("a", "abc");
+
+    assertThat(joint.isServed()).isTrue();
+  }
+
+  @Test
+  void the_joint_consensus_of_a_move_is_no_trouble_of_any_node() {
+    Reports moving = new Reports().with("d", d -> {});
+    moving.members = "abcd";
+    moving.moves = Map.of(0, ids("abd"), 1, ids("abd"));
+    moving.majorities = List.of("abc", "abd");
+    moving.next = "abd";
+    GroupView shard = moving.survey().shards().get(0);
+
+    assertThat(ids("abcd")).allMatch(node -> shard.trouble(node).isEmpty());
   }
 
   @Test
