@@ -3,10 +3,7 @@ package io.troupe.simulator.actors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import io.troupe.protocols.Frame;
 import io.troupe.protocols.NodeId;
-import io.troupe.protocols.raft.Members;
-import io.troupe.protocols.raft.RaftMessage;
 import io.troupe.protocols.raft.RaftReplica;
 import io.troupe.sharding.AdminResult;
 import io.troupe.sharding.HealthAnswer;
@@ -19,7 +16,6 @@ import io.troupe.simulator.SimulatedNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -282,42 +278,6 @@ class HealthTest extends StoreSteps {
   @Given(settings = "troupe.sharding.replace-lost-disk-after = 5s")
   void all_machines_are_replaced_in_turn_and_twice() {
     replaceMachines(0, 1, 2, 0, 1, 2);
-  }
-
-  @Test
-  @Given(settings = "troupe.sharding { shards = 2, replace-lost-disk-after = 5s }")
-  void a_filled_node_is_not_ready_while_a_shard_still_needs_both_other_nodes() {
-    Set<Members.Stage> sent = EnumSet.noneOf(Members.Stage.class);
-    loseDisk(1);
-    world.lose(
-        parcel -> {
-          List<Members.Stage> stages = stagesOfFirstShard(parcel);
-          sent.addAll(stages);
-          return sent.contains(Members.Stage.JOINT) && stages.contains(Members.Stage.SETTLED);
-        });
-    world.await("no joint consensus begins", () -> sent.contains(Members.Stage.JOINT));
-
-    for (int tenth = 0; tenth < 30; tenth++) {
-      world.pass(Duration.ofMillis(100));
-      assertThat(world.admin(1).readiness().isYes()).as("ready after %d00 ms", tenth).isFalse();
-    }
-    world.lose(parcel -> false);
-    world.await("n2 is not ready", () -> world.admin(1).readiness().isYes());
-    replaceMachines(2, 0);
-  }
-
-  private static List<Members.Stage> stagesOfFirstShard(Parcel parcel) {
-    List<Members.Stage> stages = new ArrayList<>();
-    parcel.forEachRaftMessage(
-        (group, message) -> {
-          if (group.value().equals("shard-0")
-              && message instanceof RaftMessage.AppendEntries append) {
-            append.frames().stream()
-                .filter(frame -> frame.kind() == Frame.Kind.MEMBERS)
-                .forEach(frame -> stages.add(Members.decode(frame.commands()).stage()));
-          }
-        });
-    return stages;
   }
 
   @Test

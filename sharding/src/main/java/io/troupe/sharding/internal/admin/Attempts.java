@@ -19,7 +19,7 @@ record Attempts(Steps steps) {
   /** No attempt begins later than this after the first. */
   private static final Duration TIME_LIMIT = Duration.ofSeconds(30);
 
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  static final Duration PAUSE = Duration.ofMillis(500);
 
   static <T> CompletionStage<AdminResult<T>> once(Supplier<CompletionStage<T>> step) {
     return CompletableFuture.completedStage(step)

@@ -119,9 +119,7 @@ public final class MemberJobs {
   CompletionStage<AdminResult<List<GroupId>>> replace(NodeId node, Predicate<GroupId> isWanted) {
     return run(
         Order.of("replace", "replace the disk of node " + node).on(node.value()),
-        shards ->
-            new DiskReplacement(store.ring().client(), shards, attempts, node)
-                .run(isReachable, isWanted));
+        shards -> new DiskReplacement(store, shards, attempts, node).run(isReachable, isWanted));
   }
 
   public CompletionStage<AdminResult<List<GroupId>>> recover(List<NodeId> survivors) {

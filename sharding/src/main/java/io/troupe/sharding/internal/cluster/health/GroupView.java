@@ -110,9 +110,13 @@ public final class GroupView {
 
   /** Returns whether each holder has reported an empty replica, and no other node has entries. */
   boolean isEmptyEverywhere() {
-    return holders.stream().allMatch(replicas::containsKey)
-        && replicas.values().stream()
-            .allMatch(it -> it.condition() == ReplicaReport.Condition.EMPTY);
+    return holders.stream().allMatch(replicas::containsKey) && !hasEntries();
+  }
+
+  /** Returns whether any node has reported a replica that is not empty. */
+  boolean hasEntries() {
+    return replicas.values().stream()
+        .anyMatch(it -> it.condition() != ReplicaReport.Condition.EMPTY);
   }
 
   /** Returns the sets of voters of which each decision needs a majority. */

@@ -54,7 +54,9 @@ public record LostDisks(Survey now) {
     } else if (now.reports().stream().anyMatch(LostDisks::showsOldCopy)) {
       return Optional.of("a node was started on an old copy of its disk");
     } else if (now.reports().stream().anyMatch(it -> !it.survivors().isEmpty())) {
-      return Optional.of("a recovery is under way");
+      return Optional.of(
+          "a recovery is under way, or has ended less than %d minutes ago"
+              .formatted(SurvivorLists.AFTERWARDS.toMinutes()));
     } else if (now.placement().table().replicas().contains(List.of(node))) {
       return Optional.of(
           "it had the only replica of some shards, whose data is lost with that disk");

@@ -6,8 +6,11 @@ import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.ring.Finding;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /**
  * The facts that a node gives about itself.
@@ -119,5 +122,13 @@ public record NodeReport(
     boolean concerns(NodeReport report) {
       return node.equals(report.node()) && (run == 0 || run == report.run());
     }
+  }
+
+  /** Returns the groups in which the node's replica counts, as far as its own log says. */
+  Set<GroupId> countingGroups() {
+    return replicas.entrySet().stream()
+        .filter(each -> each.getValue().condition() == ReplicaReport.Condition.COUNTS)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toUnmodifiableSet());
   }
 }

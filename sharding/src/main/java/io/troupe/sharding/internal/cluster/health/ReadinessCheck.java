@@ -12,6 +12,9 @@ import java.util.function.Predicate;
 
 /** Decides whether a node should get requests. Pure. */
 final class ReadinessCheck {
+  private static final Set<Trouble> UNTIL_FILLED =
+      Set.of(Trouble.EMPTY, Trouble.LOST_LOG, Trouble.LEARNING, Trouble.BECOMING_VOTER);
+
   private ReadinessCheck() {}
 
   /**
@@ -37,6 +40,8 @@ final class ReadinessCheck {
             .trouble(self)
             .or(() -> Optional.of(Trouble.BEHIND).filter(it -> !group.hasCaughtUp(self, due)))
             .ifPresent(trouble -> obstacles.add(trouble.of(self)));
+      } else if (group.staysOn(self) && isBeingFilled(group, self)) {
+        obstacles.add(group.trouble(self).orElseThrow().of(self));
       } else if (!group.isLed()
           && (group.staysOn(self) || (now.asksOthers() && !group.holders().isEmpty()))) {
         leaderless.add(group.id());
@@ -50,6 +55,14 @@ final class ReadinessCheck {
       obstacles.addAll(missingTypes(self, now));
     }
     return List.copyOf(obstacles);
+  }
+
+  /**
+   * Patience does not end the wait for such a replica: a platform replaces the next machine as soon
+   * as this node is ready, and the group needs the disk of that machine.
+   */
+  private static boolean isBeingFilled(GroupView group, NodeId self) {
+    return group.hasEntries() && group.trouble(self).filter(UNTIL_FILLED::contains).isPresent();
   }
 
   /**

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  */
 public final class SurvivorLists {
   /** The list of a recovery that has changed anything is shown so long after its end. */
-  private static final Duration AFTERWARDS = Duration.ofMinutes(10);
+  static final Duration AFTERWARDS = Duration.ofMinutes(10);
 
   private final NodeId self;
   private final Surveyor surveyor;
