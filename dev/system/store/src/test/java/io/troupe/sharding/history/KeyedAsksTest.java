@@ -75,9 +75,9 @@ class KeyedAsksTest {
   void a_node_that_returns_empty_is_filled_so_that_another_may_die_within_three_minutes()
       throws IOException {
     System.out.println("seed " + seed + "; the logs are in " + directory);
-    try (HistoryNodes nodes =
-        new HistoryNodes(
-            HistoryNodes.FOUNDERS, directory, seed, SETTINGS + "history.clients = 2")) {
+    // An empty first seed node that hears no member in this time forms a Pekko Cluster of its own.
+    String settings = SETTINGS + "history.clients = 2, pekko.cluster.seed-node-timeout = 60s";
+    try (HistoryNodes nodes = new HistoryNodes(HistoryNodes.FOUNDERS, directory, seed, settings)) {
       Notebooks notebooks = new Notebooks(directory);
       nodes.start(HistoryNodes.FOUNDERS);
       notebooks.awaitWrites(nodes.jvms());

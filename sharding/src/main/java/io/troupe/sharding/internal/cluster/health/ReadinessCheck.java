@@ -22,7 +22,8 @@ final class ReadinessCheck {
    *
    * @param before the survey before {@code now}, whose commits the node must have
    * @param hasArtery whether Artery has carried messages to a node and back
-   * @param isPatient whether it also waits for what may never come, as it depends on other nodes
+   * @param isPatient whether it also waits for what may never come, as it depends on other nodes. A
+   *     replica that {@linkplain #isBeingFilled is being filled} is always waited for
    */
   static List<String> ofStart(
       NodeId self,
