@@ -6,6 +6,7 @@ import io.troupe.protocols.Frame;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.raft.Members;
 import io.troupe.protocols.raft.RaftMessage;
+import io.troupe.sharding.AdminResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -58,6 +59,29 @@ class FilledNodeTest extends StoreSteps {
     assertThat(replies[0]).as("replies, of which the first is lost").isPositive();
     assertThat(happensWithin(Duration.ofSeconds(35), this::isChanging)).as("is renewed").isFalse();
     replaceWhenReady(0);
+  }
+
+  @Test
+  @Steps.Given(settings = "troupe.sharding { shards = 3, replace-lost-disk-after = off }")
+  void after_a_lost_reply_replace_does_not_guess_whether_a_silent_node_is_filled() {
+    loseDisk(FILLED);
+    world.pass(Duration.ofSeconds(20));
+    int[] replies = {0};
+    world.lose(
+        parcel ->
+            parcel.kind().equals("ClientReply")
+                ? isChanging() && replies[0]++ == 0
+                : parcel.kind().equals("Answer") && replies[0] > 0);
+
+    AdminResult<List<GroupId>> result =
+        world.get(world.admin(0).replace(world.nodes().get(FILLED)));
+
+    assertThat(result)
+        .isInstanceOfSatisfying(
+            AdminResult.Unknown.class,
+            it -> assertThat(it.message()).contains("node n3 does not say what its replicas are"));
+    world.lose(parcel -> false);
+    world.await("n3 is not ready", this::isReady);
   }
 
   @ParameterizedTest(name = "node {0} crashes")
