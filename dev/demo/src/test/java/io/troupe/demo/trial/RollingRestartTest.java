@@ -9,12 +9,13 @@ import io.troupe.demo.trial.Request.Put;
 import io.troupe.testkit.multijvm.Waiting;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class RollingRestartTest {
 
   private final StoreClient store = new StoreClient();
   private final ConcurrentLinkedQueue<Wait> waits = new ConcurrentLinkedQueue<>();
-  private final AtomicInteger failed = new AtomicInteger();
+  private final ConcurrentLinkedQueue<String> failed = new ConcurrentLinkedQueue<>();
 
   /** The numbers of nodes that have asked their clients to go elsewhere. */
   private final Set<Integer> leaving = ConcurrentHashMap.newKeySet();
@@ -80,8 +81,8 @@ class RollingRestartTest {
       System.out.printf(
           "%d writes, %d without an outcome; longest wait in 3 s around a stop: median %d ms, all"
               + " %s; without a stop: median %d ms, all %s%n",
-          waits.size(), failed.get(), median(around), around, median(steady), steady);
-      assertThat(failed).hasValue(0);
+          waits.size(), failed.size(), median(around), around, median(steady), steady);
+      assertThat(failed).as("writes without an outcome; the logs are in %s", directory).isEmpty();
       assertThat(IntStream.range(0, CLIENTS).mapToObj(client -> read(cluster, client)).toList())
           .containsExactly(written);
     }
@@ -129,7 +130,12 @@ class RollingRestartTest {
       Answer answer = store.ask(cluster.node(node).url(), put, 0);
       while (!(answer instanceof Answered)) {
         if (answer instanceof Unknown) {
-          failed.incrementAndGet();
+          failed.add(
+              "%s at %s, after %d ms"
+                  .formatted(
+                      cluster.node(node).jvm().name(),
+                      LocalTime.now(ZoneId.systemDefault()),
+                      new Wait(from, System.nanoTime()).millis()));
         }
         node = nextAfter(node); // this one takes no requests now
         answer = store.ask(cluster.node(node).url(), put, 0);
