@@ -37,7 +37,7 @@ final class Clients implements AutoCloseable {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   private final List<URI> nodes;
-  private final StoreClient store = new StoreClient();
+  private final StoreClient store = new StoreClient(StoreClient.USUAL_TIMEOUT);
   private final HistoryRecorder<Request, Reply> recorder = new HistoryRecorder<>();
   private final Versions versions = new Versions();
   private final Tally tally;

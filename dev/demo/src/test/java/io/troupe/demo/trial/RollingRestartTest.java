@@ -39,8 +39,10 @@ class RollingRestartTest {
   /** Without a pause, clients take all of the CPU that the nodes leave. */
   private final Duration pause = Duration.ofMillis(Integer.getInteger("tests.soak.pause", 0));
 
-  private final StoreClient store = new StoreClient();
-  private final ConcurrentLinkedQueue<Wait> waits = new ConcurrentLinkedQueue<>();
+  /** Waits for the node's own verdict: on busy cores, a new JVM's first answers take seconds. */
+  private final StoreClient store = new StoreClient(TIMEOUT);
+
+  private final ConcurrentLinkedQueue<Span> waits = new ConcurrentLinkedQueue<>();
   private final ConcurrentLinkedQueue<String> failed = new ConcurrentLinkedQueue<>();
 
   /** The numbers of nodes that have asked their clients to go elsewhere. */
@@ -51,10 +53,9 @@ class RollingRestartTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path directory = Path.of("");
 
-  /** How long a client waited for the answer to a write. */
-  private record Wait(long fromNanos, long toNanos) {
-    boolean meets(long from, long to) {
-      return toNanos - from >= 0 && fromNanos - to <= 0;
+  private record Span(long fromNanos, long toNanos) {
+    boolean meets(Span other) {
+      return toNanos - other.fromNanos >= 0 && fromNanos - other.toNanos <= 0;
     }
 
     long millis() {
@@ -73,16 +74,20 @@ class RollingRestartTest {
       clients.start(CLIENTS, client -> written[client] = String.valueOf(write(cluster, client)));
       Waiting.pause(WARM_UP_NANOS);
 
-      List<Long> steady = IntStream.range(0, stops).mapToObj(i -> longest(() -> {})).toList();
-      List<Long> around = IntStream.range(0, stops).mapToObj(i -> restartLeader(replicas)).toList();
+      List<Span> calm = IntStream.range(0, stops).mapToObj(i -> spanOf(() -> {})).toList();
+      List<Span> stopping =
+          IntStream.range(0, stops).mapToObj(i -> restartLeader(replicas)).toList();
 
       clients.stop();
       clients.awaitEnd();
+      List<Long> steady = calm.stream().map(this::longestWaitMillis).toList();
+      List<Long> around = stopping.stream().map(this::longestWaitMillis).toList();
       System.out.printf(
-          "%d writes, %d without an outcome; longest wait in 3 s around a stop: median %d ms, all"
+          "%d writes, %d without an outcome; longest wait around a stop: median %d ms, all"
               + " %s; without a stop: median %d ms, all %s%n",
           waits.size(), failed.size(), median(around), around, median(steady), steady);
       assertThat(failed).as("writes without an outcome; the logs are in %s", directory).isEmpty();
+      assertThat(around).allMatch(millis -> millis < StoreClient.USUAL_TIMEOUT.toMillis());
       assertThat(IntStream.range(0, CLIENTS).mapToObj(client -> read(cluster, client)).toList())
           .containsExactly(written);
     }
@@ -92,27 +97,27 @@ class RollingRestartTest {
     return all.stream().sorted().toList().get(all.size() / 2);
   }
 
-  private long restartLeader(StoreReplicas replicas) {
+  /** Returns the time of the stop. */
+  private Span restartLeader(StoreReplicas replicas) {
     NodeProcess leader = replicas.awaitLeader();
-    long longest = longest(() -> leader.jvm().stop(TIMEOUT));
+    Span stop = spanOf(() -> leader.jvm().stop(TIMEOUT));
     leader.jvm().start();
     leaving.clear();
     replicas.awaitLeader();
     Waiting.pause(WINDOW_NANOS); // it is as busy as its clients for a while
-    return longest;
+    return stop;
   }
 
-  /** Returns the longest wait, in milliseconds, from now until some time after {@code event}. */
-  private long longest(Runnable event) {
+  /** Returns the time that {@code event} takes, but no less than the window. */
+  private static Span spanOf(Runnable event) {
     long from = System.nanoTime();
     event.run();
     Waiting.pause(Math.max(0, from + WINDOW_NANOS - System.nanoTime()));
-    long to = from + WINDOW_NANOS;
-    return waits.stream()
-        .filter(wait -> wait.meets(from, to))
-        .mapToLong(Wait::millis)
-        .max()
-        .orElse(0);
+    return new Span(from, System.nanoTime());
+  }
+
+  private long longestWaitMillis(Span span) {
+    return waits.stream().filter(span::meets).mapToLong(Span::millis).max().orElse(0);
   }
 
   /**
@@ -135,12 +140,12 @@ class RollingRestartTest {
                   .formatted(
                       cluster.node(node).jvm().name(),
                       LocalTime.now(ZoneId.systemDefault()),
-                      new Wait(from, System.nanoTime()).millis()));
+                      new Span(from, System.nanoTime()).millis()));
         }
         node = nextAfter(node); // this one takes no requests now
         answer = store.ask(cluster.node(node).url(), put, 0);
       }
-      waits.add(new Wait(from, System.nanoTime()));
+      waits.add(new Span(from, System.nanoTime()));
       if (((Answered) answer).isLast()) {
         leaving.add(node);
       }

@@ -23,12 +23,17 @@ import java.util.Optional;
 
 /** Translates the requests and answers of a history to and from HTTP. Thread-safe. */
 final class StoreClient {
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
+  static final Duration USUAL_TIMEOUT = Duration.ofSeconds(2);
 
   private final NodeApi api = new NodeApi();
+  private final Duration timeout;
+
+  StoreClient(Duration timeout) {
+    this.timeout = timeout;
+  }
 
   /**
-   * Asks one node, and waits at most two seconds.
+   * Asks one node, and waits no longer than the timeout.
    *
    * @param version of the value that a compare-and-set expects; 0 if it expects none
    * @throws TrialFailure if the answer is none that this request can have
@@ -36,7 +41,7 @@ final class StoreClient {
   Answer ask(URI node, Request request, long version) {
     HttpRequest.Builder builder = HttpRequest.newBuilder(node.resolve("kv/" + request.key()));
     try {
-      return answer(request, api.send(build(builder, request, version), REQUEST_TIMEOUT));
+      return answer(request, api.send(build(builder, request, version), timeout));
     } catch (NoAnswer e) {
       return e.isUnconnected() ? new WithoutEffect() : undecided(request);
     }
