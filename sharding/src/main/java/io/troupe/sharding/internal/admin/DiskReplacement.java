@@ -5,7 +5,7 @@ import io.troupe.actors.MembersChangeException;
 import io.troupe.protocols.GroupId;
 import io.troupe.protocols.NodeId;
 import io.troupe.sharding.AdminResult;
-import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.cluster.health.Surveyor;
 import io.troupe.sharding.internal.cluster.ring.RingClient;
 import io.troupe.sharding.internal.node.StoreNode;
 import io.troupe.sharding.internal.shard.client.Shard;
@@ -41,7 +41,7 @@ final class DiskReplacement {
   private record Asked(long nanos, CompletionStage<Optional<Set<GroupId>>> countingGroups) {}
 
   private final RingClient ring;
-  private final HealthMonitor health;
+  private final Surveyor surveyor;
   private final List<Shard> shards;
   private final Attempts attempts;
   private final NodeId node;
@@ -51,7 +51,7 @@ final class DiskReplacement {
 
   DiskReplacement(StoreNode store, List<Shard> shards, Attempts attempts, NodeId node) {
     this.ring = store.ring().client();
-    this.health = store.health();
+    this.surveyor = store.health().surveyor();
     this.shards = shards;
     this.attempts = attempts;
     this.node = node;
@@ -120,7 +120,7 @@ final class DiskReplacement {
   private synchronized CompletionStage<Optional<Set<GroupId>>> countingGroups() {
     long nowNanos = attempts.steps().nowNanos();
     if (asked == null || nowNanos - asked.nanos() >= ANSWER_SHARED.toNanos()) {
-      asked = new Asked(nowNanos, health.groupsThatCountOn(node));
+      asked = new Asked(nowNanos, surveyor.groupsThatCountOn(node));
     }
     return asked.countingGroups();
   }

@@ -30,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -499,31 +498,6 @@ public final class HealthMonitor {
   public long storedBytes() {
     File[] files = host.directory("shards").resolve("db").toFile().listFiles();
     return files == null ? 0 : Stream.of(files).mapToLong(File::length).sum();
-  }
-
-  /** Asks a node for the random id of its run; empty if it does not answer. */
-  public CompletionStage<OptionalLong> runOf(NodeId node) {
-    return ask(node).thenApply(report -> report.stream().mapToLong(NodeReport::run).findAny());
-  }
-
-  /**
-   * Asks a node for the groups in which its replica counts; empty if it does not answer. At a
-   * compatibility level without such questions, another node is not known to count in any group.
-   */
-  public CompletionStage<Optional<Set<GroupId>>> groupsThatCountOn(NodeId node) {
-    return node.equals(self) || surveyor.asksOthers()
-        ? ask(node).thenApply(report -> report.map(NodeReport::countingGroups))
-        : CompletableFuture.completedStage(Optional.of(Set.of()));
-  }
-
-  private CompletionStage<Optional<NodeReport>> ask(NodeId node) {
-    if (!node.equals(self) && !(surveyor.asksOthers() && host.isReachable(node))) {
-      return CompletableFuture.completedStage(Optional.empty());
-    }
-    return surveyor
-        .ask(
-            List.of(node), new Question(surveyor.newQuestion(), Optional.empty()), Surveyor.TIMEOUT)
-        .thenApply(reports -> reports.stream().findAny());
   }
 
   /**

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -151,6 +152,29 @@ public final class Surveyor {
         origin.number(),
         known -> new Question(origin, Optional.empty(), OptionalLong.of(known.number())),
         TIMEOUT);
+  }
+
+  /** Asks a node for the random id of its run; empty if it does not answer. */
+  public CompletionStage<OptionalLong> runOf(NodeId node) {
+    return reportOf(node).thenApply(report -> report.stream().mapToLong(NodeReport::run).findAny());
+  }
+
+  /**
+   * Asks a node for the groups in which its replica counts; empty if it does not answer. At a
+   * compatibility level without such questions, another node is not known to count in any group.
+   */
+  public CompletionStage<Optional<Set<GroupId>>> groupsThatCountOn(NodeId node) {
+    return node.equals(self) || asksOthers()
+        ? reportOf(node).thenApply(report -> report.map(NodeReport::countingGroups))
+        : CompletableFuture.completedStage(Optional.of(Set.of()));
+  }
+
+  private CompletionStage<Optional<NodeReport>> reportOf(NodeId node) {
+    if (!node.equals(self) && !(asksOthers() && host.isReachable(node))) {
+      return CompletableFuture.completedStage(Optional.empty());
+    }
+    return ask(List.of(node), new Question(newQuestion(), Optional.empty()), TIMEOUT)
+        .thenApply(reports -> reports.stream().findAny());
   }
 
   /** Returns the reports of these nodes that come in time. */

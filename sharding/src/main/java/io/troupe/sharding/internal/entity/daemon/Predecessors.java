@@ -1,6 +1,6 @@
 package io.troupe.sharding.internal.entity.daemon;
 
-import io.troupe.sharding.internal.cluster.health.HealthMonitor;
+import io.troupe.sharding.internal.cluster.health.Surveyor;
 import io.troupe.sharding.internal.common.NodeRun;
 import io.troupe.sharding.internal.node.RingView;
 import java.util.Optional;
@@ -26,17 +26,17 @@ final class Predecessors {
 
   private final NodeRun run;
   private final RingView ring;
-  private final HealthMonitor health;
+  private final Surveyor surveyor;
   private final @Nullable Cluster cluster;
 
   /** One question at a time, however many workers wait. */
   private CompletionStage<OptionalLong> lastQuestion =
       CompletableFuture.completedStage(OptionalLong.empty());
 
-  Predecessors(ActorSystem<?> system, NodeRun run, RingView ring, HealthMonitor health) {
+  Predecessors(ActorSystem<?> system, NodeRun run, RingView ring, Surveyor surveyor) {
     this.run = run;
     this.ring = ring;
-    this.health = health;
+    this.surveyor = surveyor;
     this.cluster =
         system.settings().classicSettings().HasCluster()
             ? Cluster.get(system.classicSystem())
@@ -60,7 +60,7 @@ final class Predecessors {
   synchronized CompletionStage<Fate> fateOf(Runner runner) {
     lastQuestion =
         lastQuestion
-            .thenCompose(before -> health.runOf(runner.node()))
+            .thenCompose(before -> surveyor.runOf(runner.node()))
             .exceptionally(noAnswer -> OptionalLong.empty());
     return lastQuestion.thenApply(run -> fate(runner, run));
   }

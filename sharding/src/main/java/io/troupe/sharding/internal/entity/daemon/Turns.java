@@ -34,7 +34,7 @@ final class Turns {
     this.run = store.run();
     this.health = store.health();
     this.access = store.shards();
-    this.predecessors = new Predecessors(system, run, store.ring(), health);
+    this.predecessors = new Predecessors(system, run, store.ring(), health.surveyor());
   }
 
   /** Adds the waits to the node's health, and the releases to its shutdown. Call it once. */
