@@ -53,6 +53,12 @@ class RepairSimulationTest {
     assertThatNoException().isThrownBy(() -> REPAIRS.run(112396686));
   }
 
+  /** The last reports are from the middle of the move, and name the two voters that it replaced. */
+  @Test
+  void health_advises_no_recovery_when_the_old_nodes_of_a_move_have_just_ended() {
+    assertThatNoException().isThrownBy(() -> REPAIRS.run(12241095));
+  }
+
   @Test
   void a_node_without_replicas_is_whole_again_after_its_database_was_rebuilt() {
     assertThatNoException().isThrownBy(() -> REPAIRS.run(814545095));

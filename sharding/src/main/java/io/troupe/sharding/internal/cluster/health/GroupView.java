@@ -127,6 +127,16 @@ public final class GroupView {
     return holders.isEmpty() ? List.of() : List.of(holders);
   }
 
+  /**
+   * Returns the nodes on which the group may depend. A voter need not be a holder: during a move,
+   * and in reports that are older than the placement.
+   */
+  List<NodeId> holdersAndVoters() {
+    return Stream.concat(holders.stream(), majorities().stream().flatMap(List::stream))
+        .distinct()
+        .toList();
+  }
+
   /** Returns the voters after the change of members that is under way, or the present ones. */
   List<NodeId> next() {
     return newest == null ? holders : newest.next();

@@ -69,7 +69,7 @@ public record HealthCheck(
         Remedy remedy =
             (hasLostAllDisks(group) ? Remedy.MOUNT_OR_RESTORE : remedy(group.id()))
                 .given(
-                    group.holders().stream()
+                    group.holdersAndVoters().stream()
                         .filter(isReachable.negate())
                         .map(node -> absences.computeIfAbsent(node, links::absenceOf))
                         .toList());
@@ -159,11 +159,11 @@ public record HealthCheck(
     return shard >= 0 && hasBegun.test(shard);
   }
 
-  /** Returns whether no holder has restarted, and each one's replica is as damaged as it was. */
+  /** Returns whether no node of a shard has restarted, and each replica is as damaged as it was. */
   private boolean isUnchanged(GroupId shard) {
     GroupView before = earlier.group(shard).orElseThrow();
     GroupView after = now.group(shard).orElseThrow();
-    return after.holders().stream()
+    return after.holdersAndVoters().stream()
         .allMatch(
             node ->
                 runOf(earlier, node).equals(runOf(now, node))

@@ -71,23 +71,24 @@ enum Remedy {
     Predicate<NodeId> mayHaveState = node -> condition.apply(node) == Condition.COUNTS;
     Predicate<NodeId> votes =
         mayHaveState.or(node -> condition.apply(node) == Condition.LACKS_STATE);
+    List<NodeId> nodes = group.holdersAndVoters();
     Predicate<NodeId> isAway = isReachable.negate();
     Predicate<NodeId> showsNothing =
         node -> group.replica(node).filter(it -> it.condition() != Condition.EMPTY).isEmpty();
     if (group.holders().stream().allMatch(isReachable.and(showsNothing))) {
       return UNCLEAR; // the group has not begun, or its replicas do not run
     } else if (hasMajorities(group, isReachable.and(votes))
-        && group.holders().stream().anyMatch(isReachable.and(mayHaveState))
+        && nodes.stream().anyMatch(isReachable.and(mayHaveState))
         && !isOnlyStale(group, isReachable)) {
       return WAIT;
-    } else if (group.holders().stream().anyMatch(isAway)) {
+    } else if (nodes.stream().anyMatch(isAway)) {
       boolean isStateLost =
-          group.holders().stream().anyMatch(node -> condition.apply(node) == Condition.LACKS_STATE)
-              && (group.holders().stream().noneMatch(isReachable.and(mayHaveState))
+          nodes.stream().anyMatch(node -> condition.apply(node) == Condition.LACKS_STATE)
+              && (nodes.stream().noneMatch(isReachable.and(mayHaveState))
                   || isOnlyStale(group, isReachable));
       return isStateLost ? START_OR_RESTORE : START_NODES;
     }
-    if (group.holders().stream().noneMatch(mayHaveState) || isOnlyStale(group, isReachable)) {
+    if (nodes.stream().noneMatch(mayHaveState) || isOnlyStale(group, isReachable)) {
       return RESTORE;
     }
     return ring.isEmptyEverywhere() ? RESTORE_WITHOUT_RING : RECOVER;
@@ -115,8 +116,9 @@ enum Remedy {
    * a whole state.
    */
   private static boolean isOnlyStale(GroupView group, Predicate<NodeId> isReachable) {
+    List<NodeId> nodes = group.holdersAndVoters();
     long newestState =
-        group.holders().stream()
+        nodes.stream()
             .filter(node -> !group.isDamagedOn(node))
             .mapToLong(
                 node ->
@@ -126,10 +128,10 @@ enum Remedy {
                         .orElse(0L))
             .max()
             .orElse(0);
-    return group.holders().stream()
+    return nodes.stream()
             .filter(isReachable)
             .allMatch(node -> group.replica(node).isPresent() || group.isDamagedOn(node))
-        && group.holders().stream()
+        && nodes.stream()
             .flatMap(node -> group.replica(node).stream())
             .anyMatch(
                 it -> it.condition() == Condition.LACKS_STATE && it.storedIndex() > newestState);

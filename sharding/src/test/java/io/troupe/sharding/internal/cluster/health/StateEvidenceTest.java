@@ -100,6 +100,19 @@ class StateEvidenceTest {
   }
 
   @Test
+  void no_restore_is_advised_while_the_new_voter_of_a_move_may_have_a_whole_state() {
+    reports.majorities = List.of("abc", "abd");
+    List.of("a", "b", "c").forEach(name -> reports.node(name).condition = Condition.LACKS_STATE);
+    assertThat(remedy()).isEqualTo(Remedy.START_OR_RESTORE);
+
+    reports.node("d").condition = Condition.COUNTS;
+    assertThat(remedy()).isEqualTo(Remedy.WAIT);
+
+    reports.node("d").index = INDEX - 1;
+    assertThat(remedy()).isEqualTo(Remedy.RESTORE);
+  }
+
+  @Test
   void no_recovery_is_advised_without_any_disk_of_the_ring_group() {
     reports.node("a").hasEmptyRing = true;
     List.of("b", "c").forEach(node -> reports.node(node).condition = Condition.EMPTY);
