@@ -21,6 +21,7 @@ public final class GroupView {
   private final List<NodeId> target;
   private final Map<NodeId, ReplicaReport> replicas;
   private final List<NodeId> damaged;
+  private final List<NodeId> silent;
   private final @Nullable NodeId leader;
   private final boolean isLed;
   private final long committedIndex;
@@ -32,15 +33,18 @@ public final class GroupView {
    * @param holders the group's nodes in the placement; none for a group of the application
    * @param target the nodes that it is moving to, or its holders
    * @param damaged the nodes that do not know their state of it to be whole
+   * @param silent the nodes of the store that sent no report
    */
   GroupView(
       GroupId id,
       List<NodeId> holders,
       List<NodeId> target,
       Map<NodeId, ReplicaReport> replicas,
-      List<NodeId> damaged) {
+      List<NodeId> damaged,
+      List<NodeId> silent) {
     this.id = id;
     this.damaged = damaged;
+    this.silent = silent;
     this.holders = holders;
     this.target = target;
     this.replicas = replicas;
@@ -129,12 +133,21 @@ public final class GroupView {
 
   /**
    * Returns the nodes on which the group may depend. A voter need not be a holder: during a move,
-   * and in reports that are older than the placement.
+   * and in reports that are older than the placement. If no log names the voters, any node of the
+   * move may be one.
    */
   List<NodeId> holdersAndVoters() {
-    return Stream.concat(holders.stream(), majorities().stream().flatMap(List::stream))
-        .distinct()
-        .toList();
+    Stream<NodeId> voters =
+        newest == null ? target.stream() : majorities().stream().flatMap(List::stream);
+    return Stream.concat(holders.stream(), voters.filter(this::mayHaveReplica)).distinct().toList();
+  }
+
+  /**
+   * Without a leader, the newest log may have missed a move. It then names a voter that has deleted
+   * its replica or has left the store, and to wait for that voter would never end.
+   */
+  private boolean mayHaveReplica(NodeId voter) {
+    return isLed || replicas.containsKey(voter) || target.contains(voter) || silent.contains(voter);
   }
 
   /** Returns the voters after the change of members that is under way, or the present ones. */

@@ -66,13 +66,15 @@ public record HealthCheck(
       GroupView group = now.shards().get(shard);
       if (!isServed(group)) {
         unavailable.add(shard);
+        List<Links.Absence> absent =
+            group.holdersAndVoters().stream()
+                .filter(isReachable.negate())
+                .map(node -> absences.computeIfAbsent(node, links::absenceOf))
+                .toList();
         Remedy remedy =
-            (hasLostAllDisks(group) ? Remedy.MOUNT_OR_RESTORE : remedy(group.id()))
-                .given(
-                    group.holdersAndVoters().stream()
-                        .filter(isReachable.negate())
-                        .map(node -> absences.computeIfAbsent(node, links::absenceOf))
-                        .toList());
+            absent.isEmpty() && hasLostAllDisks(group)
+                ? Remedy.MOUNT_OR_RESTORE
+                : remedy(group.id()).given(absent);
         remedies.computeIfAbsent(remedy, it -> new ArrayList<>()).add(shard);
       } else if (!group.holders().stream().allMatch(node -> isWell(group, node))) {
         degraded.add(shard);
@@ -136,7 +138,7 @@ public record HealthCheck(
         : FindingCode.RING_UNAVAILABLE.of(
             away,
             "the group ring has no majority, so no node can join, be drained or be replaced",
-            "bring back its voters " + now.placement().ringVoters());
+            "bring back its voters " + now.group(Survey.RING).orElseThrow().holdersAndVoters());
   }
 
   /**

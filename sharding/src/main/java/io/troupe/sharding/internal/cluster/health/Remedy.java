@@ -75,7 +75,7 @@ enum Remedy {
     Predicate<NodeId> isAway = isReachable.negate();
     Predicate<NodeId> showsNothing =
         node -> group.replica(node).filter(it -> it.condition() != Condition.EMPTY).isEmpty();
-    if (group.holders().stream().allMatch(isReachable.and(showsNothing))) {
+    if (group.holders().stream().allMatch(showsNothing) && nodes.stream().noneMatch(isAway)) {
       return UNCLEAR; // the group has not begun, or its replicas do not run
     } else if (hasMajorities(group, isReachable.and(votes))
         && nodes.stream().anyMatch(isReachable.and(mayHaveState))
@@ -90,6 +90,8 @@ enum Remedy {
     }
     if (nodes.stream().noneMatch(mayHaveState) || isOnlyStale(group, isReachable)) {
       return RESTORE;
+    } else if (nodes.stream().allMatch(votes)) {
+      return UNCLEAR; // no disk is known to be lost: the placement does not know the missing voters
     }
     return ring.isEmptyEverywhere() ? RESTORE_WITHOUT_RING : RECOVER;
   }

@@ -55,7 +55,9 @@ public final class Survey {
                       .put(report.node(), replica));
     }
     List<NodeReport> damaged = reports.values().stream().filter(NodeReport::isDamaged).toList();
-    add(RING, placement.ringVoters(), placement.ringVoters(), List.of(), replicas);
+    List<NodeId> silent =
+        placement.nodes().stream().filter(it -> !reports.containsKey(it)).toList();
+    add(RING, placement.ringVoters(), placement.ringVoters(), List.of(), silent, replicas);
     for (int shard = 0; shard < placement.table().keys().shards(); shard++) {
       List<NodeId> holders = placement.nodesOf(shard);
       add(
@@ -63,11 +65,12 @@ public final class Survey {
           holders,
           placement.moves().getOrDefault(shard, holders),
           damaged.isEmpty() ? List.of() : damagedIn(shard, damaged),
+          silent,
           replicas);
     }
     this.shards = groups.values().stream().skip(1).toList();
     for (GroupId group : new TreeSet<>(replicas.keySet())) {
-      add(group, List.of(), List.of(), List.of(), replicas);
+      add(group, List.of(), List.of(), List.of(), silent, replicas);
     }
   }
 
@@ -114,9 +117,10 @@ public final class Survey {
       List<NodeId> holders,
       List<NodeId> target,
       List<NodeId> damaged,
+      List<NodeId> silent,
       Map<GroupId, Map<NodeId, ReplicaReport>> replicas) {
     Map<NodeId, ReplicaReport> found = Objects.requireNonNullElse(replicas.remove(group), Map.of());
-    groups.put(group, new GroupView(group, holders, target, found, damaged));
+    groups.put(group, new GroupView(group, holders, target, found, damaged, silent));
   }
 
   private static List<NodeId> damagedIn(int shard, List<NodeReport> damaged) {

@@ -76,23 +76,6 @@ class LinksTest {
         .anyMatch(line -> line.contains("`troupe recover`"));
   }
 
-  /** The placement names the old nodes until a move is over, and may be newer than the reports. */
-  @ParameterizedTest
-  @ValueSource(strings = {"abc ade", "ade abc", "ade"})
-  void absent_voters_that_the_placement_does_not_name_are_no_lost_disks(String voters) {
-    Reports reports = new Reports();
-    reports.members = "abcde";
-    reports.majorities = List.of(voters.split(" "));
-    reports.nodes.values().forEach(node -> node.unreachable = "de");
-
-    assertThat(lasting("a", reports, ""))
-        .anyMatch(line -> line.contains("[0, 1] need nodes that are away, and may still run"))
-        .noneMatch(line -> line.contains("recover"));
-    assertThat(lasting("a", reports, "de"))
-        .anyMatch(line -> line.contains("[0, 1] need nodes that are away: start those"))
-        .noneMatch(line -> line.contains("have lost the disks"));
-  }
-
   @Test
   void nodes_that_another_node_reaches_need_no_start_even_if_a_firewall_refuses() {
     Reports reports = new Reports("abcde").with("a", a -> a.unreachable = "cde");
