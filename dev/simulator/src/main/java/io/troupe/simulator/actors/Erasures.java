@@ -3,9 +3,12 @@ package io.troupe.simulator.actors;
 import io.troupe.actors.spi.Feature;
 import io.troupe.sharding.internal.proto.store.Command;
 import io.troupe.sharding.internal.proto.store.EraseEntity;
+import io.troupe.sharding.internal.proto.store.Reply;
 import io.troupe.sharding.internal.shard.client.Shard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
 /** Sends the commands of erasures under load. The entities may be started again at any time. */
@@ -47,13 +50,16 @@ final class Erasures {
     return true;
   }
 
-  private void step(Shard shard, Erasure erasure) {
+  private static CompletionStage<Reply> stopActor(Shard shard, String id) {
     EraseEntity.Builder entity =
         EraseEntity.newBuilder()
-            .setType(erasure.id.substring(0, erasure.id.indexOf('|')))
-            .setEntityId(Ledger.entityIdOf(erasure.id));
-    shard
-        .write(Command.newBuilder().setEraseEntity(entity).build())
+            .setType(id.substring(0, id.indexOf('|')))
+            .setEntityId(Ledger.entityIdOf(id));
+    return shard.write(Command.newBuilder().setEraseEntity(entity).build());
+  }
+
+  private void step(Shard shard, Erasure erasure) {
+    stopActor(shard, erasure.id)
         .thenCompose(stopped -> shard.write(shard.erasureOf(erasure.id).build()))
         .thenAccept(
             reply -> {
@@ -85,5 +91,21 @@ final class Erasures {
             () -> erasure.id + " is not erased");
       }
     }
+  }
+
+  /**
+   * Stops an erased entity once more, as the operator's erasure does. An actor that has started
+   * between the two commands of a step still has the state that the second has erased.
+   */
+  void stopAgain(RandomGenerator choice, String id) {
+    AtomicBoolean isStopped = new AtomicBoolean(begun.stream().noneMatch(it -> it.id.equals(id)));
+    world.insist(
+        () ->
+            world
+                .anyProcess(choice)
+                .shards()
+                .ifPresent(it -> stopActor(it.of(id), id).thenRun(() -> isStopped.set(true))),
+        isStopped::get,
+        () -> id + " is not stopped");
   }
 }

@@ -218,6 +218,11 @@ final class Ledgers implements Workload {
     readAll(ALL, "", List::size);
   }
 
+  @Override
+  public void rest() {
+    ERASED.forEach(id -> erasures.stopAgain(random, id));
+  }
+
   /** L2, I33: an erasure is done, and then no disk has the entity's id. */
   @Override
   public void exercise() {
