@@ -93,7 +93,7 @@
 
     <errorprone.version>2.42.0</errorprone.version>
     <nullaway.version>0.14.3</nullaway.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- The files of one module that its Javadoc leaves out: patterns, separated by commas. -->
     <javadoc.internalSources></javadoc.internalSources>
@@ -530,7 +530,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
@@ -671,8 +671,8 @@
                 <configuration>
                   <rules>
                     <requireJavaVersion>
-                      <version>[17,18)</version>
-                      <message>Run -Plint with JDK 17: the warnings differ from one JDK to the next.</message>
+                      <version>[25,26)</version>
+                      <message>Run -Plint with JDK 25: the warnings differ from one JDK to the next.</message>
                     </requireJavaVersion>
                   </rules>
                 </configuration>

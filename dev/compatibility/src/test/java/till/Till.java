@@ -122,10 +122,9 @@ public final class Till {
   public CompletionStage<List<String>> rows() {
     return Views.get(system)
         .read(Wallet.BALANCES.all())
-        .thenApply(
-            page ->
-                page.rows().stream()
-                    .map(row -> row.key().text(0) + " " + row.entityId() + " " + row.value())
-                    .toList());
+        .thenApply(page ->
+            page.rows().stream()
+                .map(row -> row.key().text(0) + " " + row.entityId() + " " + row.value())
+                .toList());
   }
 }

@@ -83,13 +83,10 @@ class DocumentationTest {
   @MethodSource("pages")
   void every_link_to_a_heading_finds_it(Path page) {
     assertThat(LINK_TO_HEADING.matcher(read(page)).results())
-        .allSatisfy(
-            link ->
-                assertThat(
-                        anchors(
-                            link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1))))
-                    .as(link.group())
-                    .contains(link.group(2)));
+        .allSatisfy(link ->
+            assertThat(anchors(link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1))))
+                .as(link.group())
+                .contains(link.group(2)));
   }
 
   @Test
@@ -119,12 +116,11 @@ class DocumentationTest {
     Path docs = ROOT.resolve("docs");
     List<Path> listed =
         Stream.of(docs.resolve("README.md"), docs.resolve("internals/README.md"))
-            .flatMap(
-                index ->
-                    RELATIVE_LINK
-                        .matcher(read(index))
-                        .results()
-                        .map(link -> index.resolveSibling(link.group(1))))
+            .flatMap(index ->
+                RELATIVE_LINK
+                    .matcher(read(index))
+                    .results()
+                    .map(link -> index.resolveSibling(link.group(1))))
             .toList();
 
     assertThat(pages())
@@ -249,15 +245,14 @@ class DocumentationTest {
 
     assertThat(NAMED_TEST.matcher(read(ROOT.resolve("docs/internals/traps.md"))).results())
         .hasSizeGreaterThan(50)
-        .allSatisfy(
-            named ->
-                assertThat(sources)
-                    .as(named.group())
-                    .hasEntrySatisfying(
-                        named.group(1),
-                        source ->
-                            assertThat(source)
-                                .contains(method(Optional.ofNullable(named.group(2)).orElse("")))));
+        .allSatisfy(named ->
+            assertThat(sources)
+                .as(named.group())
+                .hasEntrySatisfying(
+                    named.group(1),
+                    source ->
+                        assertThat(source)
+                            .contains(method(Optional.ofNullable(named.group(2)).orElse("")))));
   }
 
   private static List<MatchResult> blocks(String language, Path page) {

@@ -76,12 +76,11 @@ public final class DirectoryAnchor implements AutoCloseable {
         .flatMap(place -> place.whyLost().stream())
         .sorted()
         .findFirst()
-        .map(
-            what ->
-                "a directory that is in use is not in its place any more: "
-                    + what
-                    + ". Nothing is stored there until that same directory is back. If it is gone"
-                    + " for good, restart this process");
+        .map(what ->
+            "a directory that is in use is not in its place any more: "
+                + what
+                + ". Nothing is stored there until that same directory is back. If it is gone"
+                + " for good, restart this process");
   }
 
   /**

@@ -24,13 +24,12 @@ record Identity(int format, UUID id, Map<String, String> owner) {
   }
 
   static void checkOwner(Map<String, String> owner) {
-    owner.forEach(
-        (key, value) -> {
-          if (key.isEmpty() || key.contains("=") || hasControl(key) || hasControl(value)) {
-            throw new IllegalArgumentException(
-                "a field of the directory's owner cannot be stored: " + key + "=" + value);
-          }
-        });
+    owner.forEach((key, value) -> {
+      if (key.isEmpty() || key.contains("=") || hasControl(key) || hasControl(value)) {
+        throw new IllegalArgumentException(
+            "a field of the directory's owner cannot be stored: " + key + "=" + value);
+      }
+    });
   }
 
   private static boolean hasControl(String text) {
@@ -41,9 +40,8 @@ record Identity(int format, UUID id, Map<String, String> owner) {
     StringBuilder text = new StringBuilder();
     text.append("format=").append(format).append('\n').append("id=").append(id).append('\n');
     new TreeMap<>(owner)
-        .forEach(
-            (key, value) ->
-                text.append(OWNER_PREFIX).append(key).append('=').append(value).append('\n'));
+        .forEach((key, value) ->
+            text.append(OWNER_PREFIX).append(key).append('=').append(value).append('\n'));
     byte[] bytes = text.toString().getBytes(UTF_8);
     DurableFile.write(file, out -> out.write(bytes));
   }
@@ -62,12 +60,11 @@ record Identity(int format, UUID id, Map<String, String> owner) {
     try {
       UUID id = UUID.fromString(fields.getOrDefault("id", ""));
       Map<String, String> owner = new TreeMap<>();
-      fields.forEach(
-          (key, value) -> {
-            if (key.startsWith(OWNER_PREFIX)) {
-              owner.put(key.substring(OWNER_PREFIX.length()), value);
-            }
-          });
+      fields.forEach((key, value) -> {
+        if (key.startsWith(OWNER_PREFIX)) {
+          owner.put(key.substring(OWNER_PREFIX.length()), value);
+        }
+      });
       return new Identity(format, id, owner);
     } catch (IllegalArgumentException e) {
       throw damaged(file, "field id is not a UUID", e);

@@ -17,16 +17,15 @@ public final class Printable {
   public static String of(String text) {
     StringBuilder shown = new StringBuilder(text.length());
     text.codePoints()
-        .forEach(
-            point -> {
-              if (isVisible(point)) {
-                shown.appendCodePoint(point);
-              } else {
-                for (char unit : Character.toChars(point)) {
-                  shown.append(unit == '\n' ? "\\n" : "\\u%04x".formatted((int) unit));
-                }
-              }
-            });
+        .forEach(point -> {
+          if (isVisible(point)) {
+            shown.appendCodePoint(point);
+          } else {
+            for (char unit : Character.toChars(point)) {
+              shown.append(unit == '\n' ? "\\n" : "\\u%04x".formatted((int) unit));
+            }
+          }
+        });
     return shown.toString();
   }
 

@@ -128,17 +128,15 @@ class ArchitectureTest {
 
   @Test
   void the_packages_show_what_others_need_and_no_more() {
-    SHOWN.forEach(
-        (name, shown) ->
-            assertThat(
-                    CLASSES.stream()
-                        .filter(
-                            type -> type.getPackageName().equals("io.troupe.persistence." + name))
-                        .filter(type -> type.isTopLevelClass())
-                        .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                        .map(JavaClass::getSimpleName))
-                .as(name)
-                .containsExactlyInAnyOrderElementsOf(shown));
+    SHOWN.forEach((name, shown) ->
+        assertThat(
+                CLASSES.stream()
+                    .filter(type -> type.getPackageName().equals("io.troupe.persistence." + name))
+                    .filter(type -> type.isTopLevelClass())
+                    .filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
+                    .map(JavaClass::getSimpleName))
+            .as(name)
+            .containsExactlyInAnyOrderElementsOf(shown));
   }
 
   @Test

@@ -114,9 +114,8 @@ public final class TableAllocationStrategy
     WishedPlaces wished = plan(regions);
     return Futures.successful(
         regions.held.entrySet().stream()
-            .flatMap(
-                entry ->
-                    entry.getValue().stream().filter(id -> !wished.of(id).equals(entry.getKey())))
+            .flatMap(entry ->
+                entry.getValue().stream().filter(id -> !wished.of(id).equals(entry.getKey())))
             .sorted()
             .limit(Math.max(1, shards / PARTS))
             .collect(Collectors.toSet()));
@@ -182,17 +181,16 @@ public final class TableAllocationStrategy
           stream(cluster.state().getMembers())
               .filter(member -> member.status().equals(MemberStatus.up()))
               .collect(Collectors.toMap(Member::address, member -> member));
-      current.forEach(
-          (region, ids) -> {
-            Address own = region.path().address();
-            Member member = up.get(own.hasGlobalScope() ? own : cluster.selfAddress());
-            if (member != null) {
-              NodeId node = nodeAt(member.address());
-              byNode.put(node, region);
-              held.put(node, List.copyOf(CollectionConverters.asJava(ids)));
-              members.put(node, new RingMember(node, weightOf(member), Rack.UNNAMED));
-            }
-          });
+      current.forEach((region, ids) -> {
+        Address own = region.path().address();
+        Member member = up.get(own.hasGlobalScope() ? own : cluster.selfAddress());
+        if (member != null) {
+          NodeId node = nodeAt(member.address());
+          byNode.put(node, region);
+          held.put(node, List.copyOf(CollectionConverters.asJava(ids)));
+          members.put(node, new RingMember(node, weightOf(member), Rack.UNNAMED));
+        }
+      });
     }
   }
 }

@@ -168,10 +168,9 @@ public final class Views {
             place.isEnd()
                 ? CompletableFuture.completedStage(Optional.<Pair<Place, P>>empty())
                 : read.apply(place.cursor())
-                    .thenApply(
-                        page -> {
-                          Optional<String> next = nextOf.apply(page);
-                          return Optional.of(Pair.create(new Place(next, next.isEmpty()), page));
-                        }));
+                    .thenApply(page -> {
+                      Optional<String> next = nextOf.apply(page);
+                      return Optional.of(Pair.create(new Place(next, next.isEmpty()), page));
+                    }));
   }
 }

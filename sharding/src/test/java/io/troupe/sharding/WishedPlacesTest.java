@@ -39,9 +39,8 @@ class WishedPlacesTest {
     Map<String, NodeId> homes = new HashMap<>();
     before.forEach((node, shards) -> shards.forEach(shard -> homes.put(shard, node)));
     return after.entrySet().stream()
-        .flatMap(
-            entry ->
-                entry.getValue().stream().filter(shard -> !entry.getKey().equals(homes.get(shard))))
+        .flatMap(entry ->
+            entry.getValue().stream().filter(shard -> !entry.getKey().equals(homes.get(shard))))
         .count();
   }
 

@@ -172,10 +172,9 @@ final class Account extends EventSourcedBehavior<AccountCommand, AccountEvent, B
   private Effect<AccountEvent, Book> onArrived(Arrived arrived) {
     return Effect()
         .persist(new Delivered(arrived.id()))
-        .thenRun(
-            () ->
-                Optional.ofNullable(waiting.remove(arrived.id()))
-                    .ifPresent(client -> client.tell(Receipt.DONE)));
+        .thenRun(() ->
+            Optional.ofNullable(waiting.remove(arrived.id()))
+                .ifPresent(client -> client.tell(Receipt.DONE)));
   }
 
   private Effect<AccountEvent, Book> onGetBalance(Book book, GetBalance get) {

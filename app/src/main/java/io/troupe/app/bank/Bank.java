@@ -76,9 +76,8 @@ public final class Bank {
    */
   public CompletionStage<Receipt> transfer(String from, String id, String to, long amount) {
     return transferLater(from, id, to, amount, 0)
-        .thenCompose(
-            receipt ->
-                receipt.isDone() ? arrival(from, id) : CompletableFuture.completedStage(receipt));
+        .thenCompose(receipt ->
+            receipt.isDone() ? arrival(from, id) : CompletableFuture.completedStage(receipt));
   }
 
   /** Withdraws money and answers. The money is sent to the other account after the delay. */
@@ -92,11 +91,10 @@ public final class Bank {
     return sharding
         .entityRefOnce(Account.TYPE, account, id)
         .ask(command, ASK_TIMEOUT)
-        .exceptionallyCompose(
-            failure ->
-                failure instanceof KeyReusedException
-                    ? CompletableFuture.completedStage(Receipt.idIsUsed(account, id))
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(failure ->
+            failure instanceof KeyReusedException
+                ? CompletableFuture.completedStage(Receipt.idIsUsed(account, id))
+                : CompletableFuture.failedStage(failure));
   }
 
   /** The question changes nothing, so it needs no key. */

@@ -35,21 +35,19 @@ final class OldTransfers {
       Entry entry) {
     ActorRef<AccountCommand> payer = account.getSelf();
     account.spawnAnonymous(
-        Behaviors.<Object>setup(
-            context -> {
-              context.setReceiveTimeout(OFFER_AGAIN, "again");
-              context.getSelf().tell("first");
-              Deposit deposit =
-                  new Deposit(name + "/" + id, entry.amount(), context.getSelf().narrow());
-              return Behaviors.receiveMessage(
-                  message -> {
-                    if (message instanceof Receipt) {
-                      payer.tell(new Arrived(id));
-                      return Behaviors.stopped();
-                    }
-                    sharding.entityRefFor(Account.TYPE, entry.to()).tell(deposit);
-                    return Behaviors.same();
-                  });
-            }));
+        Behaviors.<Object>setup(context -> {
+          context.setReceiveTimeout(OFFER_AGAIN, "again");
+          context.getSelf().tell("first");
+          Deposit deposit =
+              new Deposit(name + "/" + id, entry.amount(), context.getSelf().narrow());
+          return Behaviors.receiveMessage(message -> {
+            if (message instanceof Receipt) {
+              payer.tell(new Arrived(id));
+              return Behaviors.stopped();
+            }
+            sharding.entityRefFor(Account.TYPE, entry.to()).tell(deposit);
+            return Behaviors.same();
+          });
+        }));
   }
 }

@@ -76,9 +76,8 @@ final class AccountResource {
 
   private static <T> CompletionStage<HttpResponse> answer(
       CompletionStage<T> asked, Function<T, HttpResponse> response) {
-    return asked.handle(
-        (answer, failure) ->
-            failure == null ? response.apply(answer) : problem(failure).toResponse());
+    return asked.handle((answer, failure) ->
+        failure == null ? response.apply(answer) : problem(failure).toResponse());
   }
 
   private static Problem problem(Throwable failure) {

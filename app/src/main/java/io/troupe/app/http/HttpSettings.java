@@ -50,18 +50,13 @@ public record HttpSettings(
 
   private static void requireKnown(Config config, String path, Set<String> known) {
     new TreeMap<>(config.root())
-        .forEach(
-            (key, value) -> {
-              if (!known.contains(key)) {
-                throw new ConfigException.BadPath(
-                    value.origin(),
-                    path
-                        + "."
-                        + key
-                        + " is not a known key; the keys are: "
-                        + new TreeSet<>(known));
-              }
-            });
+        .forEach((key, value) -> {
+          if (!known.contains(key)) {
+            throw new ConfigException.BadPath(
+                value.origin(),
+                path + "." + key + " is not a known key; the keys are: " + new TreeSet<>(known));
+          }
+        });
   }
 
   private static void requireFits(long maxBodyBytes, Config config, Config http) {

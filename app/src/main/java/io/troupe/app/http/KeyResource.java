@@ -43,9 +43,8 @@ final class KeyResource {
   CompletionStage<HttpResponse> get(Key key, Preconditions preconditions, Duration maxAge) {
     return group
         .read(new Get(key), maxAge)
-        .thenApply(
-            outcome ->
-                OutcomeResponse.ofRead(outcome, done -> found(key, done.reply(), preconditions)));
+        .thenApply(outcome ->
+            OutcomeResponse.ofRead(outcome, done -> found(key, done.reply(), preconditions)));
   }
 
   private static HttpResponse found(Key key, KvReply reply, Preconditions preconditions) {

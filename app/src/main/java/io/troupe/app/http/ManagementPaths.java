@@ -41,14 +41,13 @@ final class ManagementPaths {
   private CompletionStage<HttpResponse> shards(HttpRequest request, long deadline) {
     return CompletableFuture.completedStage(request)
         .thenCompose(same -> server.forward(same, "/troupe/status"))
-        .exceptionallyCompose(
-            failure ->
-                isTooEarly(failure) && System.nanoTime() - deadline < 0
-                    ? CompletableFuture.supplyAsync(
-                            () -> request,
-                            CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS))
-                        .thenCompose(same -> shards(same, deadline))
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(failure ->
+            isTooEarly(failure) && System.nanoTime() - deadline < 0
+                ? CompletableFuture.supplyAsync(
+                        () -> request,
+                        CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS))
+                    .thenCompose(same -> shards(same, deadline))
+                : CompletableFuture.failedStage(failure));
   }
 
   private static boolean isTooEarly(Throwable failure) {

@@ -20,12 +20,11 @@ public record MemberView(
   /** Returns all members, as one node sees them. */
   public static List<MemberView> of(CurrentClusterState state) {
     return StreamSupport.stream(state.getMembers().spliterator(), false)
-        .map(
-            member ->
-                new MemberView(
-                    member.address().toString(),
-                    member.status().toString().toLowerCase(Locale.ROOT),
-                    !state.getUnreachable().contains(member)))
+        .map(member ->
+            new MemberView(
+                member.address().toString(),
+                member.status().toString().toLowerCase(Locale.ROOT),
+                !state.getUnreachable().contains(member)))
         .toList();
   }
 }

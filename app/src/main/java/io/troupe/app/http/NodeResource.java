@@ -32,9 +32,7 @@ final class NodeResource {
   CompletionStage<HttpResponse> digest() {
     return group
         .readLocal(new DigestOfAll())
-        .thenApply(
-            outcome ->
-                OutcomeResponse.ofRead(
-                    outcome, done -> Json.ok(DigestView.of((Digest) done.reply()))));
+        .thenApply(outcome ->
+            OutcomeResponse.ofRead(outcome, done -> Json.ok(DigestView.of((Digest) done.reply()))));
   }
 }

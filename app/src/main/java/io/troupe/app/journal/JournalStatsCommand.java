@@ -38,16 +38,15 @@ final class JournalStatsCommand implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     out.printf(
         "%12s %14s %12s %12s %12s  %s%n", "events", "bytes", "first", "last", "deleted to", "id");
-    ids.forEach(
-        id ->
-            out.printf(
-                "%,12d %,14d %12d %12d %12d  %s%n",
-                id.events(),
-                id.bytes(),
-                id.lowestNr(),
-                id.highestNr(),
-                id.deletedTo(),
-                id.persistenceId()));
+    ids.forEach(id ->
+        out.printf(
+            "%,12d %,14d %12d %12d %12d  %s%n",
+            id.events(),
+            id.bytes(),
+            id.lowestNr(),
+            id.highestNr(),
+            id.deletedTo(),
+            id.persistenceId()));
     out.printf(
         "%,12d %,14d %38s  %d persistence ids%n",
         ids.stream().mapToLong(IdStatistics::events).sum(),

@@ -34,9 +34,8 @@ record KvSnapshot(Digest digest, List<Item> entries) {
         digest,
         entries.entrySet().stream()
             .sorted(Map.Entry.comparingByKey())
-            .map(
-                entry ->
-                    new Item(entry.getKey(), entry.getValue().value(), entry.getValue().version()))
+            .map(entry ->
+                new Item(entry.getKey(), entry.getValue().value(), entry.getValue().version()))
             .toList());
   }
 }

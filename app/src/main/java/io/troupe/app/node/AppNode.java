@@ -95,12 +95,11 @@ public final class AppNode implements AutoCloseable {
     AppNode node = new AppNode(system, address);
     group
         .failure()
-        .whenComplete(
-            (nothing, failure) -> {
-              if (failure != null) {
-                node.stopOn(failure);
-              }
-            });
+        .whenComplete((nothing, failure) -> {
+          if (failure != null) {
+            node.stopOn(failure);
+          }
+        });
     return node;
   }
 

@@ -51,14 +51,12 @@ final class StartFailures {
     String port = string(config, portKey);
     String message =
         wrongWith(host)
-            .map(
-                wrong ->
-                    "%s = %s %s. Name an address of this machine, such as 127.0.0.1."
-                        .formatted(hostKey, host, wrong))
-            .orElseGet(
-                () ->
-                    "%s = %s: cannot listen on %s:%s. Is this node running already, or another program there? Stop it, or choose another port."
-                        .formatted(portKey, port, host, port));
+            .map(wrong ->
+                "%s = %s %s. Name an address of this machine, such as 127.0.0.1."
+                    .formatted(hostKey, host, wrong))
+            .orElseGet(() ->
+                "%s = %s: cannot listen on %s:%s. Is this node running already, or another program there? Stop it, or choose another port."
+                    .formatted(portKey, port, host, port));
     return new NodeStartException(message, cause);
   }
 

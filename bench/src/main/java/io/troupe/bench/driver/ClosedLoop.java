@@ -102,9 +102,8 @@ public final class ClosedLoop {
 
   /** Starts all callers. A caller whose request fails sends no more. */
   public ClosedLoop ask(Request request) {
-    return start(
-        caller ->
-            request.send(caller.index, caller.number).whenCompleteAsync(caller, Runnable::run));
+    return start(caller ->
+        request.send(caller.index, caller.number).whenCompleteAsync(caller, Runnable::run));
   }
 
   /**

@@ -66,12 +66,11 @@ public abstract class Comparison extends ForkingBenchmark {
     }
     ProcessHandle.current().parent().ifPresent(Comparison::haltAfter);
     checkOptions();
-    return ForkedJvm.serve(
-        directory ->
-            number -> {
-              Turn turn = turns(plan()).get(Integer.parseInt(number));
-              return turn.cell().run().measure(turn.name(), directory.resolve("measured"));
-            });
+    return ForkedJvm.serve(directory ->
+        number -> {
+          Turn turn = turns(plan()).get(Integer.parseInt(number));
+          return turn.cell().run().measure(turn.name(), directory.resolve("measured"));
+        });
   }
 
   private static void haltAfter(ProcessHandle parent) {

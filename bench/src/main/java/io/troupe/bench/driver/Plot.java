@@ -80,9 +80,8 @@ public final class Plot {
     points.forEach((at, value) -> add("%.1f,%.1f ", x(at), y(up, value)));
     add("'/>%n");
     if (points.size() <= MAX_MARKED_POINTS) {
-      points.forEach(
-          (at, value) ->
-              add("<circle cx='%.1f' cy='%.1f' r='3' fill='%s'/>%n", x(at), y(up, value), colour));
+      points.forEach((at, value) ->
+          add("<circle cx='%.1f' cy='%.1f' r='3' fill='%s'/>%n", x(at), y(up, value), colour));
     }
   }
 

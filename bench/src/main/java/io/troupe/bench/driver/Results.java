@@ -37,20 +37,17 @@ final class Results {
     table.column("of");
     figures.forEach(figure -> table.column(figure.title()));
     ratios.forEach(ratio -> table.column(ratio.figure().title() + " to " + ratio.to()));
-    all.forEach(
-        (cell, byName) ->
-            byName.forEach(
-                (name, runs) -> {
-                  List<String> row = new ArrayList<>(cell.parameters());
-                  row.add(name);
-                  figures.forEach(figure -> row.add(median(runs, figure)));
-                  for (Ratio ratio : ratios) {
-                    List<MeasuredRun> others =
-                        ratio.to().equals(name) ? null : byName.get(ratio.to());
-                    row.add(others == null ? "" : ratio(runs, others, ratio.figure()));
-                  }
-                  table.row(row.toArray());
-                }));
+    all.forEach((cell, byName) ->
+        byName.forEach((name, runs) -> {
+          List<String> row = new ArrayList<>(cell.parameters());
+          row.add(name);
+          figures.forEach(figure -> row.add(median(runs, figure)));
+          for (Ratio ratio : ratios) {
+            List<MeasuredRun> others = ratio.to().equals(name) ? null : byName.get(ratio.to());
+            row.add(others == null ? "" : ratio(runs, others, ratio.figure()));
+          }
+          table.row(row.toArray());
+        }));
     return table.toString();
   }
 

@@ -138,14 +138,13 @@ final class EntityFailover implements AutoCloseable {
   /** Asks all at once; each result is the time of the answer in milliseconds. */
   private List<CompletableFuture<Long>> askAll(int count, IntConsumer question, long sinceNanos) {
     return IntStream.range(0, count)
-        .mapToObj(
-            number ->
-                CompletableFuture.supplyAsync(
-                    () -> {
-                      question.accept(number);
-                      return Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis();
-                    },
-                    threads))
+        .mapToObj(number ->
+            CompletableFuture.supplyAsync(
+                () -> {
+                  question.accept(number);
+                  return Duration.ofNanos(System.nanoTime() - sinceNanos).toMillis();
+                },
+                threads))
         .toList();
   }
 

@@ -100,13 +100,12 @@ public final class LoneBenchmark extends NodesBenchmark {
     Table table = new Table().text("store");
     FIGURES.forEach(figure -> table.column(figure.title()));
     StringBuilder lists = new StringBuilder();
-    runs.forEach(
-        (store, own) -> {
-          Stream<String> medians =
-              FIGURES.stream().map(figure -> figure.show(Sample.of(own, figure).median()));
-          table.row(Stream.concat(Stream.of(store), medians).toArray());
-          lists.append("\n" + store + ", in its first round:\n\n" + own.get(0).settings());
-        });
+    runs.forEach((store, own) -> {
+      Stream<String> medians =
+          FIGURES.stream().map(figure -> figure.show(Sample.of(own, figure).median()));
+      table.row(Stream.concat(Stream.of(store), medians).toArray());
+      lists.append("\n" + store + ", in its first round:\n\n" + own.get(0).settings());
+    });
     return table.toString() + lists;
   }
 
@@ -163,17 +162,16 @@ public final class LoneBenchmark extends NodesBenchmark {
             .column("preemptions", "%.1f")
             .column("us CPU", "%.0f");
     Map<String, Double> byName = counts.byName();
-    byName.forEach(
-        (key, waits) -> {
-          if (key.endsWith(LoneMain.WAITS) && waits >= RARE) {
-            String name = key.substring(0, key.length() - LoneMain.WAITS.length());
-            table.row(
-                name,
-                waits,
-                byName.getOrDefault(name + LoneMain.PREEMPTIONS, 0.0),
-                byName.getOrDefault(name + LoneMain.CPU_NANOS, 0.0) / 1e3);
-          }
-        });
+    byName.forEach((key, waits) -> {
+      if (key.endsWith(LoneMain.WAITS) && waits >= RARE) {
+        String name = key.substring(0, key.length() - LoneMain.WAITS.length());
+        table.row(
+            name,
+            waits,
+            byName.getOrDefault(name + LoneMain.PREEMPTIONS, 0.0),
+            byName.getOrDefault(name + LoneMain.CPU_NANOS, 0.0) / 1e3);
+      }
+    });
     return table;
   }
 
@@ -181,13 +179,12 @@ public final class LoneBenchmark extends NodesBenchmark {
     Table table = new Table().text("actor").text("message").column("for each event", "%.2f");
     counts
         .byName()
-        .forEach(
-            (key, count) -> {
-              if (count >= RARE) {
-                String[] words = key.split(" ", 2);
-                table.row(words[0], words[1], count);
-              }
-            });
+        .forEach((key, count) -> {
+          if (count >= RARE) {
+            String[] words = key.split(" ", 2);
+            table.row(words[0], words[1], count);
+          }
+        });
     table.row("tally-N", "the journal's answers", UNSEEN);
     return table;
   }

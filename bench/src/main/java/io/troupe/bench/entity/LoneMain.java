@@ -139,12 +139,11 @@ final class LoneMain implements ForkedJvm.Program {
     return () -> {
       Map<String, Long> counts = new HashMap<>();
       ThreadUse.since(before)
-          .forEach(
-              (name, use) -> {
-                counts.put(name + WAITS, use.waits());
-                counts.put(name + PREEMPTIONS, use.preemptions());
-                counts.put(name + CPU_NANOS, use.cpuNanos());
-              });
+          .forEach((name, use) -> {
+            counts.put(name + WAITS, use.waits());
+            counts.put(name + PREEMPTIONS, use.preemptions());
+            counts.put(name + CPU_NANOS, use.cpuNanos());
+          });
       return counts;
     };
   }
@@ -154,12 +153,11 @@ final class LoneMain implements ForkedJvm.Program {
     return () -> {
       Map<String, Long> counts = new HashMap<>();
       CountingMailbox.end()
-          .forEach(
-              (kind, sent) ->
-                  counts.merge(
-                      kind.receiver() + " " + kind.message().getSimpleName(),
-                      sent.longValue(),
-                      Long::sum));
+          .forEach((kind, sent) ->
+              counts.merge(
+                  kind.receiver() + " " + kind.message().getSimpleName(),
+                  sent.longValue(),
+                  Long::sum));
       return counts;
     };
   }

@@ -87,11 +87,10 @@ final class RollingRestart implements AutoCloseable {
     List<CompletableFuture<long[]>> parts =
         IntStream.range(0, ClusterSpec.NODES)
             .filter(node -> nodes.jvms().members().get(node).isAlive())
-            .mapToObj(
-                node ->
-                    CompletableFuture.supplyAsync(
-                        () -> nodes.ask(node, "offer", rateOfNode.applyAsInt(node)),
-                        task -> new Thread(task).start()))
+            .mapToObj(node ->
+                CompletableFuture.supplyAsync(
+                    () -> nodes.ask(node, "offer", rateOfNode.applyAsInt(node)),
+                    task -> new Thread(task).start()))
             .toList();
     long slowestNanos = 0;
     for (CompletableFuture<long[]> part : parts) {

@@ -31,11 +31,10 @@ record ThreadUse(long waits, long preemptions, long cpuNanos) {
   static Map<String, ThreadUse> since(Map<Path, Named> before) throws IOException {
     Map<String, ThreadUse> byName = new TreeMap<>();
     read()
-        .forEach(
-            (task, now) -> {
-              ThreadUse earlier = before.getOrDefault(task, new Named("", NONE)).use();
-              byName.merge(now.name(), now.use().minus(earlier), ThreadUse::plus);
-            });
+        .forEach((task, now) -> {
+          ThreadUse earlier = before.getOrDefault(task, new Named("", NONE)).use();
+          byName.merge(now.name(), now.use().minus(earlier), ThreadUse::plus);
+        });
     return byName;
   }
 

@@ -150,12 +150,11 @@ final class Accounts {
             journal
                 .currentEventsByPersistenceId(persistenceId(entity), 0, Long.MAX_VALUE)
                 .runFold(0L, Accounts::countIntact, nodes.system(0))
-                .thenApply(
-                    stored -> {
-                      checkCount(entity, stored);
-                      read.add(stored);
-                      return stored;
-                    }));
+                .thenApply(stored -> {
+                  checkCount(entity, stored);
+                  read.add(stored);
+                  return stored;
+                }));
     return read.sum();
   }
 
@@ -165,11 +164,10 @@ final class Accounts {
         IntStream.range(0, sent.length()),
         entity ->
             askPatiently(entity, Account.Get::new)
-                .thenApply(
-                    reply -> {
-                      checkCount(entity, reply.count());
-                      return reply;
-                    }));
+                .thenApply(reply -> {
+                  checkCount(entity, reply.count());
+                  return reply;
+                }));
   }
 
   String persistenceId(int entity) {

@@ -60,11 +60,10 @@ final class BusyCallers {
         .get()
         .toCompletableFuture()
         .thenRun(() -> {})
-        .exceptionallyCompose(
-            failure ->
-                failure.getCause() instanceof AskInterruptedException
-                    ? request.get().thenRun(() -> {})
-                    : CompletableFuture.failedFuture(failure));
+        .exceptionallyCompose(failure ->
+            failure.getCause() instanceof AskInterruptedException
+                ? request.get().thenRun(() -> {})
+                : CompletableFuture.failedFuture(failure));
   }
 
   private Supplier<CompletionStage<?>> nextRequest() {

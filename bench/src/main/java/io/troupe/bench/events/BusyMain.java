@@ -141,9 +141,8 @@ final class BusyMain implements ForkedJvm.Program {
   private boolean isFilled() {
     return admin.readiness().isYes()
         && Waiting.get(admin.status()).replicas().stream()
-            .allMatch(
-                replica ->
-                    !replica.lacksState() && replica.members().stage() == Members.Stage.SETTLED);
+            .allMatch(replica ->
+                !replica.lacksState() && replica.members().stage() == Members.Stage.SETTLED);
   }
 
   private boolean areLeadersSpread() {

@@ -78,11 +78,9 @@ final class BusyReport {
   public String toString() {
     Table table = new Table().text("work");
     FIGURES.forEach(figure -> table.column(figure.title()));
-    rows.forEach(
-        (name, turns) ->
-            table.row(
-                Stream.concat(Stream.of(name), FIGURES.stream().map(it -> cell(turns, it)))
-                    .toArray()));
+    rows.forEach((name, turns) ->
+        table.row(
+            Stream.concat(Stream.of(name), FIGURES.stream().map(it -> cell(turns, it))).toArray()));
     return table.toString();
   }
 

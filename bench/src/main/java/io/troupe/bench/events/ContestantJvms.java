@@ -202,12 +202,11 @@ final class ContestantJvms implements AutoCloseable {
   Map<Long, Long> cpuNanosByProcess() {
     Map<Long, Long> nanos = new HashMap<>();
     Stream.concat(nodes.processes(), database.stream().flatMap(Postgres::processes))
-        .forEach(
-            process ->
-                process
-                    .info()
-                    .totalCpuDuration()
-                    .ifPresent(time -> nanos.put(process.pid(), time.toNanos())));
+        .forEach(process ->
+            process
+                .info()
+                .totalCpuDuration()
+                .ifPresent(time -> nanos.put(process.pid(), time.toNanos())));
     return nanos;
   }
 

@@ -107,9 +107,8 @@ public final class EventTables {
       if (entries.stream().anyMatch(turns::containsKey)) {
         List<Object> row = new ArrayList<>(List.of(rate));
         for (Entry entry : entries) {
-          figures.forEach(
-              figure ->
-                  row.add(turns.containsKey(entry) ? Page.median(turns.get(entry), figure) : ""));
+          figures.forEach(figure ->
+              row.add(turns.containsKey(entry) ? Page.median(turns.get(entry), figure) : ""));
         }
         table.row(row.toArray());
       }

@@ -137,22 +137,20 @@ public final class FillBenchmark extends Benchmark {
                     run -> Math.round(run.get(Figure.GIGABYTES)),
                     TreeMap::new,
                     Collectors.toList()));
-    rows.forEach(
-        (size, runs) -> {
-          double seconds = runs.stream().mapToDouble(run -> run.get(Figure.SECONDS)).sum();
-          double events = runs.stream().mapToDouble(FillBenchmark::events).sum();
-          table.row(
-              size,
-              seconds,
-              events / seconds,
-              runs.stream().mapToDouble(run -> events(run) * run.get(Figure.CPU_MICROS)).sum()
-                  / events,
-              max(runs, Figure.SILENCE_MILLIS),
-              max(runs, Figure.MAX_MILLIS),
-              max(runs, Figure.READ_MILLIS),
-              Sample.of(runs, Figure.COMPILING_PERCENT).median(),
-              Sample.of(runs, Figure.OTHERS_PERCENT).median());
-        });
+    rows.forEach((size, runs) -> {
+      double seconds = runs.stream().mapToDouble(run -> run.get(Figure.SECONDS)).sum();
+      double events = runs.stream().mapToDouble(FillBenchmark::events).sum();
+      table.row(
+          size,
+          seconds,
+          events / seconds,
+          runs.stream().mapToDouble(run -> events(run) * run.get(Figure.CPU_MICROS)).sum() / events,
+          max(runs, Figure.SILENCE_MILLIS),
+          max(runs, Figure.MAX_MILLIS),
+          max(runs, Figure.READ_MILLIS),
+          Sample.of(runs, Figure.COMPILING_PERCENT).median(),
+          Sample.of(runs, Figure.OTHERS_PERCENT).median());
+    });
     return table;
   }
 

@@ -91,11 +91,10 @@ final class History {
     return shards
         .of(id.id())
         .write(Command.newBuilder().setAppend(append).build())
-        .thenAccept(
-            reply -> {
-              if (reply.hasRefused() && reply.getRefused().getReason() != Refused.Reason.NOT_NEXT) {
-                throw new IllegalStateException(reply.toString());
-              }
-            });
+        .thenAccept(reply -> {
+          if (reply.hasRefused() && reply.getRefused().getReason() != Refused.Reason.NOT_NEXT) {
+            throw new IllegalStateException(reply.toString());
+          }
+        });
   }
 }

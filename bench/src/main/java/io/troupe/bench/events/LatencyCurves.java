@@ -58,12 +58,11 @@ final class LatencyCurves {
       Contest contest, double seconds, Function<LatencyCurve, Optional<Integer>> nextRate)
       throws RunFailed, IOException {
     List<Entry> entries = new ArrayList<>();
-    curves.forEach(
-        (contestant, curve) ->
-            nextRate
-                .apply(curve)
-                .ifPresent(
-                    rate -> entries.add(new Entry(contestant, new Load(Load.Kind.EVENTS, rate)))));
+    curves.forEach((contestant, curve) ->
+        nextRate
+            .apply(curve)
+            .ifPresent(
+                rate -> entries.add(new Entry(contestant, new Load(Load.Kind.EVENTS, rate)))));
     Map<Entry, List<MeasuredRun>> turns = contest.compare(entries, seconds);
     turns.forEach((entry, runs) -> of(entry.contestant()).add(entry.load().perSecond(), runs));
     return turns;
@@ -79,12 +78,11 @@ final class LatencyCurves {
             .text("contestant")
             .column("highest rate with p99 under " + LatencyCurve.LIMIT_MILLIS + " ms")
             .column("next rate that was tried");
-    curves.forEach(
-        (contestant, curve) ->
-            table.row(
-                contestant.title(),
-                curve.highestKept() == 0 ? "none" : Figure.RATE.show(curve.highestKept()),
-                curve.nextMissed().map(Figure.RATE::show).orElse("none")));
+    curves.forEach((contestant, curve) ->
+        table.row(
+            contestant.title(),
+            curve.highestKept() == 0 ? "none" : Figure.RATE.show(curve.highestKept()),
+            curve.nextMissed().map(Figure.RATE::show).orElse("none")));
     return table;
   }
 

@@ -150,13 +150,12 @@ final class MigrateMain implements ForkedJvm.Program {
     return ClusterSharding.get(system)
         .entityRefFor(TYPE, id)
         .<Long>ask(replyTo -> new Book(ASKER + " " + ask, replyTo), TIMEOUT)
-        .thenApply(
-            number -> {
-              synchronized (acknowledged) {
-                acknowledged.set(ask);
-              }
-              return number;
-            });
+        .thenApply(number -> {
+          synchronized (acknowledged) {
+            acknowledged.set(ask);
+          }
+          return number;
+        });
   }
 
   /** Each acknowledged ask must have one event in the database, and any other at most one. */

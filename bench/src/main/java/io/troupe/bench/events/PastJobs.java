@@ -148,23 +148,21 @@ final class PastJobs {
 
   /** Returns the value of an operator's job, or fails with its refusal. */
   static <T> CompletionStage<T> done(CompletionStage<AdminResult<T>> job) {
-    return job.thenApply(
-        result -> {
-          if (result instanceof AdminResult.Done<T> done) {
-            return done.value();
-          }
-          throw new IllegalStateException("a job has ended with " + result);
-        });
+    return job.thenApply(result -> {
+      if (result instanceof AdminResult.Done<T> done) {
+        return done.value();
+      }
+      throw new IllegalStateException("a job has ended with " + result);
+    });
   }
 
   private static CompletableFuture<?> expect(long expected, CompletionStage<Long> count) {
     return count
         .toCompletableFuture()
-        .thenAccept(
-            found -> {
-              if (found != expected) {
-                throw new IllegalStateException("a job has found " + found + " of " + expected);
-              }
-            });
+        .thenAccept(found -> {
+          if (found != expected) {
+            throw new IllegalStateException("a job has found " + found + " of " + expected);
+          }
+        });
   }
 }

@@ -145,12 +145,11 @@ public final class ReadContest {
             .column("µs of CPU for an event", "%.1f")
             .column("against the scan");
     table.row("postgresql: scan", Sample.of(scans, Figure.CPU_MICROS).median(), "1");
-    reads.forEach(
-        (title, turns) ->
-            table.row(
-                title,
-                Sample.of(turns, Figure.CPU_MICROS).median(),
-                Sample.ofRatios(turns, scans, Figure.CPU_MICROS).medianAndRange()));
+    reads.forEach((title, turns) ->
+        table.row(
+            title,
+            Sample.of(turns, Figure.CPU_MICROS).median(),
+            Sample.ofRatios(turns, scans, Figure.CPU_MICROS).medianAndRange()));
     return table;
   }
 }

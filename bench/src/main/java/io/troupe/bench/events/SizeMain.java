@@ -113,10 +113,8 @@ final class SizeMain implements ForkedJvm.Program {
       case WHOLE -> after(() -> await(this::isWhole));
       case FILL -> fill(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
       case GROW ->
-          after(
-              () ->
-                  await(
-                      () -> isDone(admin.setReplicas(Integer.parseInt(words[1]), progress -> {}))));
+          after(() ->
+              await(() -> isDone(admin.setReplicas(Integer.parseInt(words[1]), progress -> {}))));
       case WRITE -> write(Integer.parseInt(words[1]), Integer.parseInt(words[2]));
       case BEGIN -> after(() -> begin(Integer.parseInt(words[1])));
       case END -> end(Long.parseLong(words[1]));
@@ -156,10 +154,8 @@ final class SizeMain implements ForkedJvm.Program {
             .health()
             .filter(
                 it -> it.away().isEmpty() && it.unavailable().isEmpty() && it.degraded().isEmpty())
-            .filter(
-                it ->
-                    it.findings().stream()
-                        .noneMatch(one -> one.code().matches("(replicas|copies)-.*")))
+            .filter(it ->
+                it.findings().stream().noneMatch(one -> one.code().matches("(replicas|copies)-.*")))
             .isPresent();
   }
 

@@ -53,11 +53,10 @@ public final class TripsBenchmark extends ContestBenchmark {
     for (Load load : LOADS) {
       contest
           .compare(contestants.stream().map(it -> new Entry(it, load)).toList(), seconds)
-          .forEach(
-              (entry, turns) -> {
-                double millis = Sample.of(turns, Figure.P50_MILLIS).median();
-                table.row(load, entry.contestant().title(), millis, millis / roundTripMillis);
-              });
+          .forEach((entry, turns) -> {
+            double millis = Sample.of(turns, Figure.P50_MILLIS).median();
+            table.row(load, entry.contestant().title(), millis, millis / roundTripMillis);
+          });
     }
     return table + "\n";
   }

@@ -34,11 +34,10 @@ public final class LoadDriver {
   /** Begins a load, which the caller stops. */
   ClosedLoop start(int valueBytes, int outstanding) {
     return new ClosedLoop(outstanding)
-        .start(
-            caller -> {
-              long id = nextId.getAndIncrement();
-              system.write(Values.encode(id, valueBytes), new PendingWrite(caller, id));
-            });
+        .start(caller -> {
+          long id = nextId.getAndIncrement();
+          system.write(Values.encode(id, valueBytes), new PendingWrite(caller, id));
+        });
   }
 
   /**

@@ -102,14 +102,13 @@ public final class JGroupsRaftGroup implements ReplicatedSystem {
   public void write(byte[] value, Completion completion) {
     try {
       CompletionStage<byte[]> done = leader.setAsync(value, 0, value.length, null);
-      done.whenComplete(
-          (nothing, failure) -> {
-            if (failure == null) {
-              completion.succeeded();
-            } else {
-              unknown(completion, failure);
-            }
-          });
+      done.whenComplete((nothing, failure) -> {
+        if (failure == null) {
+          completion.succeeded();
+        } else {
+          unknown(completion, failure);
+        }
+      });
     } catch (Exception failed) {
       unknown(completion, failed);
     }

@@ -39,15 +39,14 @@ final class AskTurns {
             Figure.OTHERS_PERCENT);
     Table table = new Table().text("request").column("ratio of rates", "%.2f").column("range");
     figures.forEach(figure -> table.column(figure.title()));
-    runs.forEach(
-        (kind, turns) -> {
-          Sample ratios = Sample.ofRatios(turns, first, Figure.RATE);
-          List<Object> row =
-              new ArrayList<>(
-                  List.of(kind.title(), ratios.median(), ratios.range("%.2f to %.2f", 0, 100)));
-          figures.forEach(figure -> row.add(figure.show(Sample.of(turns, figure).median())));
-          table.row(row.toArray());
-        });
+    runs.forEach((kind, turns) -> {
+      Sample ratios = Sample.ofRatios(turns, first, Figure.RATE);
+      List<Object> row =
+          new ArrayList<>(
+              List.of(kind.title(), ratios.median(), ratios.range("%.2f to %.2f", 0, 100)));
+      figures.forEach(figure -> row.add(figure.show(Sample.of(turns, figure).median())));
+      table.row(row.toArray());
+    });
     System.out.println(table);
   }
 

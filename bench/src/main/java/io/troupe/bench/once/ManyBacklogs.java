@@ -121,9 +121,8 @@ final class ManyBacklogs {
       transfers.add(
           wallets
               .request(Kind.TRANSFER, number % wallets.callers())
-              .handle(
-                  (credited, failure) ->
-                      failure == null ? System.nanoTime() - due : Wallets.TIMEOUT.toNanos())
+              .handle((credited, failure) ->
+                  failure == null ? System.nanoTime() - due : Wallets.TIMEOUT.toNanos())
               .toCompletableFuture());
     } while (!isOver.getAsBoolean());
     double seconds = (System.nanoTime() - began) / 1e9;

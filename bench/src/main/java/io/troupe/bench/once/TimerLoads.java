@@ -90,11 +90,10 @@ final class TimerLoads {
     long beganMillis = System.currentTimeMillis();
     long due = beganMillis + 3_500 + (long) (2 * millisToSet * timers);
     long setNanos =
-        Wallets.cpuNanosOf(
-            () -> {
-              schedule(prefix, 0, entities, timersEach, due);
-              millisToSet = (System.currentTimeMillis() - beganMillis) / (double) timers;
-            });
+        Wallets.cpuNanosOf(() -> {
+          schedule(prefix, 0, entities, timersEach, due);
+          millisToSet = (System.currentTimeMillis() - beganMillis) / (double) timers;
+        });
     long earlyMillis = due - System.currentTimeMillis();
     if (earlyMillis < 0 && batches > 1) {
       System.out.println("The next timers were due before all were set: their row says little.");
@@ -103,18 +102,17 @@ final class TimerLoads {
     Histogram others = new ConcurrentHistogram(3);
     long[] lastMillis = new long[1];
     long firedNanos =
-        Wallets.cpuNanosOf(
-            () -> {
-              ClosedLoop loop =
-                  new ClosedLoop(OTHER_CALLERS)
-                      .ask((caller, n) -> askOther(n * OTHER_CALLERS + caller, others));
-              Waiting.until(
-                  timers + " timers have taken effect",
-                  Duration.ofMinutes(15),
-                  () -> Optional.of(wallets.rings()).filter(now -> now >= rings));
-              lastMillis[0] = System.currentTimeMillis();
-              loop.stop();
-            });
+        Wallets.cpuNanosOf(() -> {
+          ClosedLoop loop =
+              new ClosedLoop(OTHER_CALLERS)
+                  .ask((caller, n) -> askOther(n * OTHER_CALLERS + caller, others));
+          Waiting.until(
+              timers + " timers have taken effect",
+              Duration.ofMinutes(15),
+              () -> Optional.of(wallets.rings()).filter(now -> now >= rings));
+          lastMillis[0] = System.currentTimeMillis();
+          loop.stop();
+        });
     Wallets.requireEvents(entities + timers, wallets.count(Wallet.ONCE, prefix, entities));
     return new Fired(
         timers,

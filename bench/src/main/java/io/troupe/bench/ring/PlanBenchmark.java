@@ -48,10 +48,9 @@ public class PlanBenchmark {
     planner = new ShardPlanner(KeySpace.of(Integer.parseInt(shardsAndNodes[0])), 3);
     withOneMore =
         IntStream.rangeClosed(0, nodes)
-            .mapToObj(
-                i ->
-                    RingMember.of(new NodeId("node-%04d".formatted(i)))
-                        .in(new Rack("rack-" + i % racks)))
+            .mapToObj(i ->
+                RingMember.of(new NodeId("node-%04d".formatted(i)))
+                    .in(new Rack("rack-" + i % racks)))
             .toList();
     members = withOneMore.subList(0, nodes);
     withoutATenth = new ArrayList<>(members);

@@ -17,10 +17,8 @@ final class Rendezvous implements Router {
     this.nodes = nodes;
     this.seeds =
         nodes.stream()
-            .mapToLong(
-                node ->
-                    TokenHash.MURMUR3_X64_128.tokenOf(
-                        node.value().getBytes(StandardCharsets.UTF_8)))
+            .mapToLong(node ->
+                TokenHash.MURMUR3_X64_128.tokenOf(node.value().getBytes(StandardCharsets.UTF_8)))
             .toArray();
   }
 

@@ -16,11 +16,10 @@ class LoadDriverTest {
   @Test
   void every_acknowledged_write_of_a_sound_system_is_read_back() throws Exception {
     try (InMemorySystem system =
-        new InMemorySystem(
-            (value, completion, nodes) -> {
-              InMemorySystem.applyOnAll(value, nodes);
-              completion.succeeded();
-            })) {
+        new InMemorySystem((value, completion, nodes) -> {
+          InMemorySystem.applyOnAll(value, nodes);
+          completion.succeeded();
+        })) {
       LoadDriver driver = new LoadDriver(system);
 
       Measured measured = driver.run(16, 8, 0, SECONDS);
@@ -35,12 +34,11 @@ class LoadDriverTest {
   void an_acknowledged_write_that_one_node_never_applied_is_reported_with_its_id()
       throws Exception {
     try (InMemorySystem system =
-        new InMemorySystem(
-            (value, completion, nodes) -> {
-              boolean loses = Values.idOf(ByteBuffer.wrap(value)) == 7;
-              InMemorySystem.applyOnAll(value, loses ? nodes.subList(0, 2) : nodes);
-              completion.succeeded();
-            })) {
+        new InMemorySystem((value, completion, nodes) -> {
+          boolean loses = Values.idOf(ByteBuffer.wrap(value)) == 7;
+          InMemorySystem.applyOnAll(value, loses ? nodes.subList(0, 2) : nodes);
+          completion.succeeded();
+        })) {
       LoadDriver driver = new LoadDriver(system);
 
       driver.run(128, 16, 0, SECONDS);
@@ -55,15 +53,14 @@ class LoadDriverTest {
   void a_write_that_was_refused_but_applied_is_reported() throws Exception {
     AtomicInteger writes = new AtomicInteger();
     try (InMemorySystem system =
-        new InMemorySystem(
-            (value, completion, nodes) -> {
-              InMemorySystem.applyOnAll(value, nodes);
-              if (writes.incrementAndGet() == 3) {
-                completion.failed("busy");
-              } else {
-                completion.succeeded();
-              }
-            })) {
+        new InMemorySystem((value, completion, nodes) -> {
+          InMemorySystem.applyOnAll(value, nodes);
+          if (writes.incrementAndGet() == 3) {
+            completion.failed("busy");
+          } else {
+            completion.succeeded();
+          }
+        })) {
       LoadDriver driver = new LoadDriver(system);
 
       driver.run(16, 4, 0, SECONDS);
@@ -79,18 +76,17 @@ class LoadDriverTest {
   void an_unknown_write_may_be_there_or_not() throws Exception {
     AtomicInteger writes = new AtomicInteger();
     try (InMemorySystem system =
-        new InMemorySystem(
-            (value, completion, nodes) -> {
-              int write = writes.incrementAndGet();
-              if (write != 3) {
-                InMemorySystem.applyOnAll(value, nodes);
-              }
-              if (write == 3 || write == 4) {
-                completion.unknown("leader lost");
-              } else {
-                completion.succeeded();
-              }
-            })) {
+        new InMemorySystem((value, completion, nodes) -> {
+          int write = writes.incrementAndGet();
+          if (write != 3) {
+            InMemorySystem.applyOnAll(value, nodes);
+          }
+          if (write == 3 || write == 4) {
+            completion.unknown("leader lost");
+          } else {
+            completion.succeeded();
+          }
+        })) {
       LoadDriver driver = new LoadDriver(system);
 
       driver.run(16, 4, 0, SECONDS);
@@ -103,12 +99,11 @@ class LoadDriverTest {
   @Test
   void a_completion_called_twice_is_noticed_and_counts_once() throws Exception {
     try (InMemorySystem system =
-        new InMemorySystem(
-            (value, completion, nodes) -> {
-              InMemorySystem.applyOnAll(value, nodes);
-              completion.succeeded();
-              completion.succeeded();
-            })) {
+        new InMemorySystem((value, completion, nodes) -> {
+          InMemorySystem.applyOnAll(value, nodes);
+          completion.succeeded();
+          completion.succeeded();
+        })) {
       LoadDriver driver = new LoadDriver(system);
 
       driver.run(16, 1, 0, SECONDS);

@@ -146,9 +146,8 @@ class ArchitectureTest {
     ARROW
         .matcher(picture)
         .results()
-        .forEach(
-            arrow ->
-                arrows.computeIfAbsent(arrow.group(1), any -> new HashSet<>()).add(arrow.group(2)));
+        .forEach(arrow ->
+            arrows.computeIfAbsent(arrow.group(1), any -> new HashSet<>()).add(arrow.group(2)));
     return arrows;
   }
 

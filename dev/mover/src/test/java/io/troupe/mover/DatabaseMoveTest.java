@@ -78,10 +78,9 @@ class DatabaseMoveTest {
     JdbcReadJournal old =
         PersistenceQuery.get(troupe.system())
             .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier());
-    assertAdaptedEventsSurvive(
-        () ->
-            assertEquals(
-                Map.of(), await(EventCopy.run(troupe.system(), old, event -> Set.of())).refused()));
+    assertAdaptedEventsSurvive(() ->
+        assertEquals(
+            Map.of(), await(EventCopy.run(troupe.system(), old, event -> Set.of())).refused()));
   }
 
   @Test

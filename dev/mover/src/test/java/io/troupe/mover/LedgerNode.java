@@ -70,15 +70,13 @@ record LedgerNode(ActorTestKit kit, String readJournal) implements AutoCloseable
   }
 
   private static Behavior<Command> parentOfClassic(String id) {
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Command> child = Adapter.toTyped(Adapter.actorOf(context, Ledgers.classic(id)));
-          return Behaviors.receiveMessage(
-              command -> {
-                child.tell(command);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      ActorRef<Command> child = Adapter.toTyped(Adapter.actorOf(context, Ledgers.classic(id)));
+      return Behaviors.receiveMessage(command -> {
+        child.tell(command);
+        return Behaviors.same();
+      });
+    });
   }
 
   @SuppressWarnings({"unchecked", "deprecation"})

@@ -147,11 +147,10 @@ public final class Ledgers {
   }
 
   static Behavior<Command> typed(String id, Action action) {
-    return Behaviors.setup(
-        context ->
-            Kind.of(id).isState()
-                ? new Durable(id, context)
-                : new Typed(id, action == Action.ADD_EUROS, context));
+    return Behaviors.setup(context ->
+        Kind.of(id).isState()
+            ? new Durable(id, context)
+            : new Typed(id, action == Action.ADD_EUROS, context));
   }
 
   static Props classic(String id) {

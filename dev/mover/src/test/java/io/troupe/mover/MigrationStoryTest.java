@@ -71,11 +71,10 @@ class MigrationStoryTest {
     ClusterSingleton.get(next.system())
         .init(
             SingletonActor.of(
-                Behaviors.setup(
-                    context -> {
-                      singletonStarts.incrementAndGet();
-                      return Behaviors.empty();
-                    }),
+                Behaviors.setup(context -> {
+                  singletonStarts.incrementAndGet();
+                  return Behaviors.empty();
+                }),
                 "mailer"));
   }
 

@@ -29,24 +29,21 @@ class ReplacedPluginsTest {
             "replaces = jdbc, on-pekko = [Cart]", "need the real plugins",
             "replaces = jdbc, enabled = off", "it needs the switch",
             "replaces = [jdbc, pekko.persistence.journal.inmem]", "are of one kind")
-        .forEach(
-            (keys, error) ->
-                assertThatThrownBy(
-                        () ->
-                            ShopNode.switched(url, data, "troupe.sharding.switch { " + keys + " }"))
-                    .hasStackTraceContaining("troupe.sharding.switch.replaces")
-                    .hasStackTraceContaining(error));
+        .forEach((keys, error) ->
+            assertThatThrownBy(
+                    () -> ShopNode.switched(url, data, "troupe.sharding.switch { " + keys + " }"))
+                .hasStackTraceContaining("troupe.sharding.switch.replaces")
+                .hasStackTraceContaining(error));
   }
 
   @Test
   void a_cast_to_the_class_of_a_replaced_read_journal_names_the_interface_to_use() {
     try (ShopNode node = ShopNode.switched(url, data, ShopNode.KEY)) {
       PersistenceQuery queries = PersistenceQuery.get(node.system());
-      assertThatThrownBy(
-              () ->
-                  queries
-                      .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier())
-                      .currentPersistenceIds())
+      assertThatThrownBy(() ->
+              queries
+                  .getReadJournalFor(JdbcReadJournal.class, JdbcReadJournal.Identifier())
+                  .currentPersistenceIds())
           .hasMessageContaining("UseAnInterfaceSuchAsEventsByTagQuery");
     }
   }

@@ -114,10 +114,9 @@ final class SeededMove {
       side.keySet().removeIf(key -> !kinds.contains(Kind.of(key)));
       // A retention deletes events in the background, and may do so after the copy.
       side.keySet()
-          .removeIf(
-              key ->
-                  key.matches("RETAINED.* event .*")
-                      && !(database.containsKey(key) && troupe.containsKey(key)));
+          .removeIf(key ->
+              key.matches("RETAINED.* event .*")
+                  && !(database.containsKey(key) && troupe.containsKey(key)));
     }
     assertEquals(database, troupe, when);
   }
@@ -213,12 +212,11 @@ final class SeededMove {
     assertSameBytes(OTHER_KINDS, when);
     histories
         .amounts()
-        .forEach(
-            (id, amounts) -> {
-              Ledger ledger = stores.database().recover(id);
-              assertEquals(amounts, ledger.amounts(), id + " on the database, " + when);
-              assertEquals(ledger, stores.troupe().recover(id), id + " on Troupe, " + when);
-            });
+        .forEach((id, amounts) -> {
+          Ledger ledger = stores.database().recover(id);
+          assertEquals(amounts, ledger.amounts(), id + " on the database, " + when);
+          assertEquals(ledger, stores.troupe().recover(id), id + " on Troupe, " + when);
+        });
     Set<String> tagged =
         histories.amounts().entrySet().stream()
             .filter(it -> Kind.of(it.getKey()) == Kind.TAGGED_STATE && !it.getValue().isEmpty())

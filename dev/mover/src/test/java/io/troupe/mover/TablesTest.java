@@ -260,14 +260,13 @@ class TablesTest {
       assertEquals(3, stores.copyIn(named).events());
       assertEquals("2 21 11 ", stores.troupe().recover("CLASSIC|berta").amounts());
       Map.of("most", List.of(1L, 3L), "even", List.of(1L))
-          .forEach(
-              (tag, numbers) ->
-                  assertEquals(
-                      numbers,
-                      stores.troupe().currentEvents(tag, Offset.noOffset()).stream()
-                          .filter(it -> !it.persistenceId().equals(ANNA))
-                          .map(it -> it.sequenceNr())
-                          .toList()));
+          .forEach((tag, numbers) ->
+              assertEquals(
+                  numbers,
+                  stores.troupe().currentEvents(tag, Offset.noOffset()).stream()
+                      .filter(it -> !it.persistenceId().equals(ANNA))
+                      .map(it -> it.sequenceNr())
+                      .toList()));
     }
   }
 

@@ -59,9 +59,8 @@ public record FaultPlan(
   /** Returns whether all clocks go on, nearly at the same speed. */
   public boolean keepsClocks() {
     return faults.stream()
-        .noneMatch(
-            timed ->
-                timed.fault instanceof ClockFault.Jump || timed.fault instanceof ClockFault.Freeze);
+        .noneMatch(timed ->
+            timed.fault instanceof ClockFault.Jump || timed.fault instanceof ClockFault.Freeze);
   }
 
   /** Returns how many times a node comes back without what its disk held. */

@@ -107,10 +107,9 @@ public sealed interface NodeFault extends Fault {
       NodeId first = world.nodes().get(node);
       NodeId contact = world.nodes().get(last);
       SimulatedNetwork.Block others =
-          new SimulatedNetwork.Block(
-              (from, to) ->
-                  (from.equals(first) && !to.equals(contact))
-                      || (to.equals(first) && !from.equals(contact)));
+          new SimulatedNetwork.Block((from, to) ->
+              (from.equals(first) && !to.equals(contact))
+                  || (to.equals(first) && !from.equals(contact)));
       world.network().cut(others);
       world.time().after(lastsNanos + forNanos, () -> world.network().mend(others));
       new NetworkFault.SlowLink(last, node, delayNanos, lastsNanos).strike(world);

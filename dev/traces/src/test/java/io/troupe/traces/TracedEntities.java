@@ -94,16 +94,15 @@ final class TracedEntities {
 
   /** On a stalled node it passivates and does not stop, so that its next commands wait there. */
   static Behavior<Request> lingering(EntityContext<Request> entity) {
-    return Behaviors.receive(
-        (context, request) -> {
-          if (request.equals(STOP)) {
-            return TracedNode.isStalled ? Behaviors.same() : Behaviors.stopped();
-          } else if (TracedNode.isStalled) {
-            entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
-          }
-          seen("handler", request.number());
-          request.replyTo().tell(request.number());
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, request) -> {
+      if (request.equals(STOP)) {
+        return TracedNode.isStalled ? Behaviors.same() : Behaviors.stopped();
+      } else if (TracedNode.isStalled) {
+        entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+      }
+      seen("handler", request.number());
+      request.replyTo().tell(request.number());
+      return Behaviors.same();
+    });
   }
 }

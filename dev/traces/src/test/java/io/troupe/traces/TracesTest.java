@@ -127,12 +127,11 @@ class TracesTest {
     expectTraces("repeated payments", payments, "handler", "reply");
     expectTraces("repeated transfers", transfers, "handler", "reply");
     await("offer", transfers);
-    checks.add(
-        () ->
-            assertEquals(
-                List.of("none"),
-                seen("offer", transfers).map(Seen::trace).distinct().toList(),
-                "stored sends"));
+    checks.add(() ->
+        assertEquals(
+            List.of("none"),
+            seen("offer", transfers).map(Seen::trace).distinct().toList(),
+            "stored sends"));
     Requests counts = await("cents=", send(CALLER, "count", WALLETS, WALLETS));
     assertEquals(
         before.cents() + payments.cents(),
@@ -152,14 +151,13 @@ class TracesTest {
       throws InterruptedException {
     for (String step : steps) {
       await(step, requests);
-      checks.add(
-          () -> {
-            List<Seen> wrong =
-                seen(step, requests)
-                    .filter(it -> !it.trace().equals(TracedNode.traceOf(it.number())))
-                    .toList();
-            assertEquals(0, wrong.size(), () -> name + ": wrong traces, as in " + wrong.get(0));
-          });
+      checks.add(() -> {
+        List<Seen> wrong =
+            seen(step, requests)
+                .filter(it -> !it.trace().equals(TracedNode.traceOf(it.number())))
+                .toList();
+        assertEquals(0, wrong.size(), () -> name + ": wrong traces, as in " + wrong.get(0));
+      });
     }
   }
 
@@ -169,10 +167,8 @@ class TracesTest {
 
   private Stream<Seen> seen(String step, Requests requests) {
     return log.stream()
-        .filter(
-            it ->
-                it.number() >= requests.first()
-                    && it.number() < requests.first() + requests.count())
+        .filter(it ->
+            it.number() >= requests.first() && it.number() < requests.first() + requests.count())
         .filter(it -> it.step().startsWith(step));
   }
 

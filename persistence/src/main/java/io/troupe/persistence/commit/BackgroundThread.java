@@ -12,12 +12,11 @@ public final class BackgroundThread implements AutoCloseable {
 
   public BackgroundThread(String name) {
     thread =
-        Executors.newSingleThreadExecutor(
-            task -> {
-              Thread created = new Thread(task, name);
-              created.setDaemon(true);
-              return created;
-            });
+        Executors.newSingleThreadExecutor(task -> {
+          Thread created = new Thread(task, name);
+          created.setDaemon(true);
+          return created;
+        });
   }
 
   /**

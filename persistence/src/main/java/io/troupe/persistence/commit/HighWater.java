@@ -108,10 +108,8 @@ final class HighWater implements AutoCloseable {
       throw JournalDamage.of(file, "is missing, so it is unknown which writes were acknowledged");
     }
     return find(file)
-        .orElseThrow(
-            () ->
-                JournalDamage.of(
-                    file, "is damaged, so it is unknown which writes were acknowledged"));
+        .orElseThrow(() ->
+            JournalDamage.of(file, "is damaged, so it is unknown which writes were acknowledged"));
   }
 
   private static Optional<Newest> find(Path file) throws IOException {

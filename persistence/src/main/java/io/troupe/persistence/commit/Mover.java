@@ -317,14 +317,13 @@ final class Mover {
    * that wait to be written over. Blocks.
    */
   void deleteFilesBefore(long first) throws IOException {
-    thread.await(
-        () -> {
-          try {
-            moveAndDelete(first);
-          } catch (Throwable e) {
-            failure = e;
-          }
-        });
+    thread.await(() -> {
+      try {
+        moveAndDelete(first);
+      } catch (Throwable e) {
+        failure = e;
+      }
+    });
     requireSound();
     if (closing) {
       throw new IOException("the journal is being closed");

@@ -56,11 +56,10 @@ public final class Cursor {
   public void seek(byte[] key) {
     peeked = null;
     passed = null;
-    database.reading(
-        () -> {
-          newestFirst.forEach(source -> source.seek(key));
-          return true;
-        });
+    database.reading(() -> {
+      newestFirst.forEach(source -> source.seek(key));
+      return true;
+    });
   }
 
   /** Does what {@link #seek} does, but saves the search if that would lead to the next entry. */

@@ -118,11 +118,10 @@ public final class Database implements AutoCloseable {
    * @throws JournalException.Unavailable as soon as the database is being closed
    */
   public void scan(byte[] from, Visitor visitor) {
-    iterate(
-        cursor -> {
-          scan(cursor, from, visitor);
-          return true;
-        });
+    iterate(cursor -> {
+      scan(cursor, from, visitor);
+      return true;
+    });
   }
 
   private void scan(Cursor cursor, byte[] from, Visitor visitor) {
@@ -149,11 +148,10 @@ public final class Database implements AutoCloseable {
    */
   public void scanFlagsOfRun(byte[] from, FlagsVisitor visitor) {
     if (!using(open -> scanFlagsIfRecent(from, visitor))) {
-      iterate(
-          cursor -> {
-            scanFlags(cursor, from, visitor);
-            return true;
-          });
+      iterate(cursor -> {
+        scanFlags(cursor, from, visitor);
+        return true;
+      });
     }
   }
 
@@ -180,16 +178,15 @@ public final class Database implements AutoCloseable {
 
   /** Runs the body with a cursor, which the body must not keep. */
   public <T> T iterate(Function<Cursor, T> body) {
-    return using(
-        open -> {
-          // LevelDB may get recent entries at any time. So it is looked at after them.
-          try (RecentEntries.View now = recent.view();
-              Leveldb.Entries stored = reading(open::entries)) {
-            List<Cursor.Source> sources = now.sources();
-            sources.add(new Cursor.Stored(stored));
-            return body.apply(new Cursor(sources, this));
-          }
-        });
+    return using(open -> {
+      // LevelDB may get recent entries at any time. So it is looked at after them.
+      try (RecentEntries.View now = recent.view();
+          Leveldb.Entries stored = reading(open::entries)) {
+        List<Cursor.Source> sources = now.sources();
+        sources.add(new Cursor.Stored(stored));
+        return body.apply(new Cursor(sources, this));
+      }
+    });
   }
 
   /**
@@ -199,14 +196,13 @@ public final class Database implements AutoCloseable {
     if (frozen.isEmpty()) {
       awaitDueReopening();
     }
-    return using(
-        open -> {
-          // LevelDB deletes several write buffers' worth of tables at once in any case.
-          long much = manifest.levels().compactedBytes() + open.writeBufferBytes();
-          Frozen now = new Frozen(reading(open::entries), much);
-          frozen.add(now);
-          return now;
-        });
+    return using(open -> {
+      // LevelDB deletes several write buffers' worth of tables at once in any case.
+      long much = manifest.levels().compactedBytes() + open.writeBufferBytes();
+      Frozen now = new Frozen(reading(open::entries), much);
+      frozen.add(now);
+      return now;
+    });
   }
 
   private void awaitDueReopening() {
@@ -243,14 +239,13 @@ public final class Database implements AutoCloseable {
 
     /** Passes the entries from a key on to the visitor, until it has enough. */
     void scan(byte[] from, Visitor visitor) {
-      using(
-          open -> {
-            if (!frozen.contains(this)) {
-              throw new IllegalStateException("this snapshot of the database is closed");
-            }
-            Database.this.scan(entries, from, visitor);
-            return true;
-          });
+      using(open -> {
+        if (!frozen.contains(this)) {
+          throw new IllegalStateException("this snapshot of the database is closed");
+        }
+        Database.this.scan(entries, from, visitor);
+        return true;
+      });
     }
 
     @Override
@@ -283,22 +278,21 @@ public final class Database implements AutoCloseable {
     } catch (IOException full) {
       throw new JournalException.Unavailable(path + " cannot be written: " + full.getMessage());
     }
-    using(
-        open -> {
-          writing.readLock().lock();
-          try {
-            open.write(batch -> fill(batch, changes));
-          } catch (RuntimeException e) {
-            String culprit = EngineErrors.isOfDisk(e) ? "" : culprit();
-            if (culprit.isEmpty()) {
-              throw e;
-            }
-            throw JournalDamage.in(path, "cannot be written (" + e.getMessage() + ")" + culprit);
-          } finally {
-            writing.readLock().unlock();
-          }
-          return true;
-        });
+    using(open -> {
+      writing.readLock().lock();
+      try {
+        open.write(batch -> fill(batch, changes));
+      } catch (RuntimeException e) {
+        String culprit = EngineErrors.isOfDisk(e) ? "" : culprit();
+        if (culprit.isEmpty()) {
+          throw e;
+        }
+        throw JournalDamage.in(path, "cannot be written (" + e.getMessage() + ")" + culprit);
+      } finally {
+        writing.readLock().unlock();
+      }
+      return true;
+    });
     pace.written(changes.stream().mapToLong(Puts::bytes).sum());
   }
 
@@ -331,12 +325,11 @@ public final class Database implements AutoCloseable {
 
   /** Has LevelDB make a table of what is only in its own log yet. */
   public void makeTable() {
-    using(
-        open -> {
-          // It does so before it merges tables in a range of keys, of which there are none here.
-          open.compact(BEHIND_ALL_KEYS, BEHIND_ALL_KEYS);
-          return true;
-        });
+    using(open -> {
+      // It does so before it merges tables in a range of keys, of which there are none here.
+      open.compact(BEHIND_ALL_KEYS, BEHIND_ALL_KEYS);
+      return true;
+    });
   }
 
   /**
@@ -349,11 +342,10 @@ public final class Database implements AutoCloseable {
   void compact(byte[] from, byte[] to) {
     countCompactions(1);
     try {
-      using(
-          open -> {
-            open.compact(from, to);
-            return true;
-          });
+      using(open -> {
+        open.compact(from, to);
+        return true;
+      });
     } finally {
       countCompactions(-1);
     }

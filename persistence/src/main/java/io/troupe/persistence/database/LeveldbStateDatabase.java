@@ -42,11 +42,10 @@ final class LeveldbStateDatabase implements StateDatabase {
   @Override
   public void write(Changes changes) {
     Puts puts = new Puts();
-    changes.forEach(
-        (key, value) ->
-            value.ifPresentOrElse(
-                bytes -> puts.put(key, CheckedValue.seal(key, CheckedValue.head(0, 0), bytes)),
-                () -> puts.delete(key)));
+    changes.forEach((key, value) ->
+        value.ifPresentOrElse(
+            bytes -> puts.put(key, CheckedValue.seal(key, CheckedValue.head(0, 0), bytes)),
+            () -> puts.delete(key)));
     try {
       database.write(List.of(puts));
     } catch (JournalException e) {

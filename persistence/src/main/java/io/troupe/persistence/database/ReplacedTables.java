@@ -57,12 +57,11 @@ final class ReplacedTables {
     try {
       Map<Long, Path> files = Manifest.tablesIn(directory);
       Set<Long> live = manifest.tables().keySet();
-      files.forEach(
-          (number, file) -> {
-            if (!live.contains(number) && !open.containsKey(number) && open.size() < most) {
-              open(number, file);
-            }
-          });
+      files.forEach((number, file) -> {
+        if (!live.contains(number) && !open.containsKey(number) && open.size() < most) {
+          open(number, file);
+        }
+      });
     } catch (IOException | RuntimeException failed) {
       LOG.debug("The tables in {} could not be listed", directory, failed);
     }
@@ -82,13 +81,12 @@ final class ReplacedTables {
   private void closeWhenDeleted() {
     while (goesOn()) {
       closeLiveTables();
-      open.forEach(
-          (number, table) -> {
-            if (!Files.exists(table.file())) {
-              close(number);
-              LockSupport.parkNanos(PAUSE_NANOS);
-            }
-          });
+      open.forEach((number, table) -> {
+        if (!Files.exists(table.file())) {
+          close(number);
+          LockSupport.parkNanos(PAUSE_NANOS);
+        }
+      });
       LockSupport.parkNanos(LOOK_NANOS);
     }
   }

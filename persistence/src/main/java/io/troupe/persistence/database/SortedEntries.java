@@ -19,17 +19,15 @@ public interface SortedEntries {
   default SortedEntries within(byte[] from, byte[] to) {
     return consumer -> {
       byte[][] last = {{}};
-      forEach(
-          (key, value) -> {
-            if (Arrays.compareUnsigned(key, last[0]) <= 0) {
-              throw new IllegalArgumentException("the keys of a replacement must ascend");
-            } else if (Arrays.compareUnsigned(key, from) < 0
-                || Arrays.compareUnsigned(key, to) >= 0) {
-              throw new IllegalArgumentException("a key is outside the range that is replaced");
-            }
-            last[0] = key;
-            consumer.accept(key, value);
-          });
+      forEach((key, value) -> {
+        if (Arrays.compareUnsigned(key, last[0]) <= 0) {
+          throw new IllegalArgumentException("the keys of a replacement must ascend");
+        } else if (Arrays.compareUnsigned(key, from) < 0 || Arrays.compareUnsigned(key, to) >= 0) {
+          throw new IllegalArgumentException("a key is outside the range that is replaced");
+        }
+        last[0] = key;
+        consumer.accept(key, value);
+      });
     };
   }
 }

@@ -52,12 +52,11 @@ final class StateFiles {
    */
   boolean read(byte[] prefix, BiConsumer<byte[], byte[]> consumer) throws IOException {
     PriorityQueue<TableEntries> heads = new PriorityQueue<>(TableEntries.ORDER);
-    tables.forEach(
-        (number, table) -> {
-          if (mayHave(table, prefix)) {
-            heads.add(new TableEntries(fileOf(number), table, prefix));
-          }
-        });
+    tables.forEach((number, table) -> {
+      if (mayHave(table, prefix)) {
+        heads.add(new TableEntries(fileOf(number), table, prefix));
+      }
+    });
     byte[] previous = {};
     boolean areIndexesIntact = true;
     while (!heads.isEmpty()) {

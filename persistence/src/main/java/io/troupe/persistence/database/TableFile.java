@@ -178,11 +178,10 @@ final class TableFile {
     try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
       boolean isWhole =
           new TableFile(channel, channel.size())
-              .areBlocks(
-                  block -> {
-                    any[0] |= isCompressed(block);
-                    return true;
-                  });
+              .areBlocks(block -> {
+                any[0] |= isCompressed(block);
+                return true;
+              });
       return isWhole && any[0];
     } catch (BufferUnderflowException | IllegalArgumentException | IndexOutOfBoundsException e) {
       return false;

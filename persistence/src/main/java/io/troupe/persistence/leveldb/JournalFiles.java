@@ -65,15 +65,14 @@ public final class JournalFiles implements AutoCloseable {
 
   public List<IdStatistics> statistics(Progress progress) throws IOException {
     return files.statistics(progress::at).stream()
-        .map(
-            id ->
-                new IdStatistics(
-                    id.persistenceId(),
-                    id.events(),
-                    id.bytes(),
-                    id.lowestNr(),
-                    id.highestNr(),
-                    id.deletedTo()))
+        .map(id ->
+            new IdStatistics(
+                id.persistenceId(),
+                id.events(),
+                id.bytes(),
+                id.lowestNr(),
+                id.highestNr(),
+                id.deletedTo()))
         .toList();
   }
 
@@ -121,10 +120,8 @@ public final class JournalFiles implements AutoCloseable {
     Migration.Migrated done = Migration.run(from, directory, progress::at);
     List<MigratedTag> tags =
         done.tags().stream()
-            .map(
-                tag ->
-                    new MigratedTag(
-                        tag.name(), tag.events(), tag.lastOffsetBefore(), tag.lastOffset()))
+            .map(tag ->
+                new MigratedTag(tag.name(), tag.events(), tag.lastOffsetBefore(), tag.lastOffset()))
             .toList();
     return new Migrated(
         done.persistenceIds(),

@@ -294,17 +294,16 @@ public final class LeveldbJournal extends AsyncWriteJournal {
   @Override
   public Future<Void> doAsyncReplayMessages(
       String persistenceId, long from, long to, long max, Consumer<PersistentRepr> replay) {
-    return attempt(
-        () ->
-            lease
-                .value()
-                .replay(
-                    persistenceId,
-                    from,
-                    to,
-                    max,
-                    record -> replay.accept(codec.fromRecord(persistenceId, record)),
-                    reads));
+    return attempt(() ->
+        lease
+            .value()
+            .replay(
+                persistenceId,
+                from,
+                to,
+                max,
+                record -> replay.accept(codec.fromRecord(persistenceId, record)),
+                reads));
   }
 
   @Override

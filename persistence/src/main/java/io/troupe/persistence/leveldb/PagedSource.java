@@ -52,24 +52,21 @@ final class PagedSource<E> {
    * @param end returns the place of the last item; it may wait for the disk
    */
   Source<E, NotUsed> current(long after, LongSupplier end) {
-    return lazily(
-        () ->
-            Source.completionStage(FutureConverters.asJava(Futures.future(end::getAsLong, reads)))
-                .flatMapConcat(to -> from(after, to, () -> NO_MORE)));
+    return lazily(() ->
+        Source.completionStage(FutureConverters.asJava(Futures.future(end::getAsLong, reads)))
+            .flatMapConcat(to -> from(after, to, () -> NO_MORE)));
   }
 
   /** Streams what is there, then what comes, up to a place. */
   Source<E, NotUsed> live(Signals.Topic topic, long after, long to) {
-    return lazily(
-        () -> {
-          Signals.Watch watch = journal.get().signals().watch(topic);
-          return from(after, to, () -> watch.next().thenApply(signal -> true))
-              .watchTermination(
-                  (notUsed, done) -> {
-                    done.whenCompleteAsync((ended, failure) -> watch.close(), Runnable::run);
-                    return notUsed;
-                  });
-        });
+    return lazily(() -> {
+      Signals.Watch watch = journal.get().signals().watch(topic);
+      return from(after, to, () -> watch.next().thenApply(signal -> true))
+          .watchTermination((notUsed, done) -> {
+            done.whenCompleteAsync((ended, failure) -> watch.close(), Runnable::run);
+            return notUsed;
+          });
+    });
   }
 
   private static <E> Source<E, NotUsed> lazily(

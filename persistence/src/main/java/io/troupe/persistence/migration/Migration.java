@@ -138,17 +138,16 @@ public final class Migration {
   /** Reads the names, which come first in a journal of the plugin. */
   private void readNames(Database source) throws DataDirectoryException {
     boolean isStock =
-        source.iterate(
-            cursor -> {
-              cursor.seek(new byte[] {0});
-              boolean isEmpty = !cursor.hasNext();
-              while (cursor.hasNext() && isName(cursor.peek().getKey())) {
-                Map.Entry<byte[], byte[]> entry = cursor.next();
-                names.put(
-                    StockKey.decode(entry.getKey()).mapping(), new String(entry.getValue(), UTF_8));
-              }
-              return isEmpty || names.containsKey(StockKey.FIRST_ID);
-            });
+        source.iterate(cursor -> {
+          cursor.seek(new byte[] {0});
+          boolean isEmpty = !cursor.hasNext();
+          while (cursor.hasNext() && isName(cursor.peek().getKey())) {
+            Map.Entry<byte[], byte[]> entry = cursor.next();
+            names.put(
+                StockKey.decode(entry.getKey()).mapping(), new String(entry.getValue(), UTF_8));
+          }
+          return isEmpty || names.containsKey(StockKey.FIRST_ID);
+        });
     if (!isStock) {
       throw WrongDirectory.notStock(from);
     }
@@ -159,13 +158,12 @@ public final class Migration {
   }
 
   private Migrated carry(Cursor entries, NewJournal journal, long bytes) {
-    names.forEach(
-        (id, name) -> {
-          if (name.startsWith(StockKey.TAG_PREFIX)) {
-            tell(bytes);
-            readTag(id, name, entries);
-          }
-        });
+    names.forEach((id, name) -> {
+      if (name.startsWith(StockKey.TAG_PREFIX)) {
+        tell(bytes);
+        readTag(id, name, entries);
+      }
+    });
     long lastOffset = tags.drawOffsets();
     long missing = 0;
     entries.seek(StockKey.counter(StockKey.FIRST_ID).encode());

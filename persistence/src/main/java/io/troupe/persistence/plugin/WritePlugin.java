@@ -35,12 +35,11 @@ public final class WritePlugin {
         id ->
             !id.isEmpty()
                 && Stream.of(sameData)
-                    .allMatch(
-                        key ->
-                            system.hasPath(id + "." + key)
-                                && system
-                                    .getString(id + "." + key)
-                                    .equals(system.getString(fallback + "." + key)));
+                    .allMatch(key ->
+                        system.hasPath(id + "." + key)
+                            && system
+                                .getString(id + "." + key)
+                                .equals(system.getString(fallback + "." + key)));
     if (!isSet(query)) {
       String standard = system.getString("pekko.persistence.journal.plugin");
       return writes.test(standard) ? standard : fallback;

@@ -98,25 +98,22 @@ public final class DurableSnapshotStore extends SnapshotStore {
 
   @Override
   public Future<Void> doSaveAsync(SnapshotMetadata metadata, Object snapshot) {
-    return run(
-        () -> {
-          Path file =
-              files.fileFor(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp());
-          codec.write(file, metadata, snapshot);
-          return null;
-        });
+    return run(() -> {
+      Path file =
+          files.fileFor(metadata.persistenceId(), metadata.sequenceNr(), metadata.timestamp());
+      codec.write(file, metadata, snapshot);
+      return null;
+    });
   }
 
   @Override
   public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
-    return run(
-        () ->
-            delete(
-                metadata.persistenceId(),
-                entry ->
-                    entry.sequenceNr() == metadata.sequenceNr()
-                        && (metadata.timestamp() == 0
-                            || entry.timestamp() == metadata.timestamp())));
+    return run(() ->
+        delete(
+            metadata.persistenceId(),
+            entry ->
+                entry.sequenceNr() == metadata.sequenceNr()
+                    && (metadata.timestamp() == 0 || entry.timestamp() == metadata.timestamp())));
   }
 
   @Override

@@ -77,20 +77,19 @@ final class DeletedEventsPurge {
   }
 
   private void resume() {
-    unlessStopped(
-        () ->
-            database.scan(
-                Keys.firstDeleted(),
-                (key, value) -> {
-                  if (closed || !Keys.isDeleted(key)) {
-                    return false;
-                  }
-                  long deletedTo = CheckedValue.number(key, value, 0);
-                  if (purgedTo(Keys.streamOf(key)) < deletedTo) {
-                    submit(Keys.streamOf(key), deletedTo);
-                  }
-                  return true;
-                }));
+    unlessStopped(() ->
+        database.scan(
+            Keys.firstDeleted(),
+            (key, value) -> {
+              if (closed || !Keys.isDeleted(key)) {
+                return false;
+              }
+              long deletedTo = CheckedValue.number(key, value, 0);
+              if (purgedTo(Keys.streamOf(key)) < deletedTo) {
+                submit(Keys.streamOf(key), deletedTo);
+              }
+              return true;
+            }));
   }
 
   /** Purges all streams that wait now. */
@@ -100,11 +99,10 @@ final class DeletedEventsPurge {
       round = new LinkedHashMap<>(waiting);
       waiting.clear();
     }
-    unlessStopped(
-        () -> {
-          awaitCommits(); // what is deleted, and how far the last round came, may not be readable
-          round.forEach((stream, deletedTo) -> unlessStopped(() -> purge(stream, deletedTo)));
-        });
+    unlessStopped(() -> {
+      awaitCommits(); // what is deleted, and how far the last round came, may not be readable
+      round.forEach((stream, deletedTo) -> unlessStopped(() -> purge(stream, deletedTo)));
+    });
   }
 
   /** Commits are durable in their order, so the last one says that all are. */

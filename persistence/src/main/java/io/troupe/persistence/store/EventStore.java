@@ -196,13 +196,12 @@ public final class EventStore implements Leases.Shared {
 
   /** Completes when no file holds an event that was deleted before this call. */
   public CompletionStage<Void> scrub() {
-    return Scrub.inBackground(
-        () -> {
-          purge.await();
-          directory.scrub(
-              Keys.events(),
-              puts -> FutureConverters.asJava(commits.append(puts)).toCompletableFuture().join());
-        });
+    return Scrub.inBackground(() -> {
+      purge.await();
+      directory.scrub(
+          Keys.events(),
+          puts -> FutureConverters.asJava(commits.append(puts)).toCompletableFuture().join());
+    });
   }
 
   @Override

@@ -77,12 +77,11 @@ final class StreamTable {
 
   /** Returns the first stored number behind {@code after}, or {@code after} if there is none. */
   private long nextStored(long stream, long after) {
-    return database.iterate(
-        cursor -> {
-          cursor.seek(Keys.event(stream, after + 1));
-          return cursor.hasNext() && Keys.isEventOf(stream, cursor.peek().getKey())
-              ? Keys.sequenceNrOf(cursor.peek().getKey())
-              : after;
-        });
+    return database.iterate(cursor -> {
+      cursor.seek(Keys.event(stream, after + 1));
+      return cursor.hasNext() && Keys.isEventOf(stream, cursor.peek().getKey())
+          ? Keys.sequenceNrOf(cursor.peek().getKey())
+          : after;
+    });
   }
 }

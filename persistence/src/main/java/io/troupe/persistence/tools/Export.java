@@ -55,34 +55,31 @@ final class Export implements JournalReader.Visitor {
 
   @Override
   public void stream(String persistenceId, long deletedTo, long highestNr) {
-    write(
-        () -> {
-          out.writeByte(STREAM);
-          writeSized(persistenceId.getBytes(UTF_8));
-          out.writeLong(deletedTo);
-          out.writeLong(highestNr);
-        });
+    write(() -> {
+      out.writeByte(STREAM);
+      writeSized(persistenceId.getBytes(UTF_8));
+      out.writeLong(deletedTo);
+      out.writeLong(highestNr);
+    });
     streams++;
   }
 
   @Override
   public void event(EventRecord event) {
-    write(
-        () -> {
-          out.writeByte(EVENT);
-          out.writeLong(event.sequenceNr());
-          writeSized(event.toBytes());
-        });
+    write(() -> {
+      out.writeByte(EVENT);
+      out.writeLong(event.sequenceNr());
+      writeSized(event.toBytes());
+    });
     events++;
   }
 
   private void state(String persistenceId, StateRecord state) {
-    write(
-        () -> {
-          out.writeByte(STATE);
-          writeSized(persistenceId.getBytes(UTF_8));
-          writeSized(state.toBytes(persistenceId));
-        });
+    write(() -> {
+      out.writeByte(STATE);
+      writeSized(persistenceId.getBytes(UTF_8));
+      writeSized(state.toBytes(persistenceId));
+    });
     states++;
   }
 

@@ -87,11 +87,10 @@ public final class JournalFiles implements AutoCloseable {
    */
   public StateStatistics stateStatistics() {
     long[] counts = new long[3];
-    journal.readStates(
-        (persistenceId, record) -> {
-          counts[record.state().isNone() ? 1 : 0]++;
-          counts[2] += record.state().bytes().length;
-        });
+    journal.readStates((persistenceId, record) -> {
+      counts[record.state().isNone() ? 1 : 0]++;
+      counts[2] += record.state().bytes().length;
+    });
     return new StateStatistics(counts[0], counts[1], counts[2]);
   }
 

@@ -118,11 +118,9 @@ final class Format3Reader {
     }
     return marks.stream()
         .max(Comparator.comparingLong(Mark::last).thenComparingLong(Mark::first))
-        .orElseThrow(
-            () ->
-                JournalDamage.of(
-                    file,
-                    "is missing or damaged, so it is unknown which writes were acknowledged"));
+        .orElseThrow(() ->
+            JournalDamage.of(
+                file, "is missing or damaged, so it is unknown which writes were acknowledged"));
   }
 
   /** Returns the files of the log by their first entries, if they hold all that they must. */

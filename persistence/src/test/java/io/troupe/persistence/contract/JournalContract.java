@@ -45,12 +45,11 @@ public abstract class JournalContract extends OnJournal {
     assertThat(replayed.payloads()).containsExactly("a-1", "a-2", "a-3", "a-4", "a-5");
     assertThat(replayed.highest()).isEqualTo(5);
     assertThat(replayed.events())
-        .allSatisfy(
-            event -> {
-              assertThat(event.persistenceId()).isEqualTo(id);
-              assertThat(event.writerUuid()).isEqualTo(WRITER);
-              assertThat(event.timestamp()).isPositive();
-            });
+        .allSatisfy(event -> {
+          assertThat(event.persistenceId()).isEqualTo(id);
+          assertThat(event.writerUuid()).isEqualTo(WRITER);
+          assertThat(event.timestamp()).isPositive();
+        });
   }
 
   @Test
@@ -168,11 +167,10 @@ public abstract class JournalContract extends OnJournal {
     restart();
     assertThat(journal.replay(id).events())
         .singleElement()
-        .satisfies(
-            replayed -> {
-              assertThat(replayed.manifest()).isEqualTo("a manifest");
-              assertThat(OptionConverters.toJava(replayed.metadata())).contains("some metadata");
-            });
+        .satisfies(replayed -> {
+          assertThat(replayed.manifest()).isEqualTo("a manifest");
+          assertThat(OptionConverters.toJava(replayed.metadata())).contains("some metadata");
+        });
   }
 
   @Test

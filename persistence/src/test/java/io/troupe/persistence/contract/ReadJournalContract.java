@@ -97,12 +97,11 @@ public abstract class ReadJournalContract extends OnJournal {
 
     assertThat(sequenceNrs(events)).isEqualTo(numbers(1, 300));
     assertThat(events)
-        .allSatisfy(
-            event -> {
-              assertThat(event.persistenceId()).isEqualTo(id);
-              assertThat(event.event()).isEqualTo("a-" + event.sequenceNr());
-              assertThat(event.timestamp()).isPositive();
-            });
+        .allSatisfy(event -> {
+          assertThat(event.persistenceId()).isEqualTo(id);
+          assertThat(event.event()).isEqualTo("a-" + event.sequenceNr());
+          assertThat(event.timestamp()).isPositive();
+        });
   }
 
   /** Returns whether a live query completes if the events up to its last number are deleted. */
@@ -190,12 +189,11 @@ public abstract class ReadJournalContract extends OnJournal {
     Live<EventEnvelope> events =
         live(query(EventsByPersistenceIdQuery.class).eventsByPersistenceId(id, 0, ALL));
     Thread writer =
-        new Thread(
-            () -> {
-              for (int i = 1; i <= count; i += 4) {
-                journal.write(id, WRITER, i, i + 3);
-              }
-            });
+        new Thread(() -> {
+          for (int i = 1; i <= count; i += 4) {
+            journal.write(id, WRITER, i, i + 3);
+          }
+        });
     writer.start();
 
     assertThat(sequenceNrs(events.take(count))).isEqualTo(numbers(1, count));
@@ -266,10 +264,9 @@ public abstract class ReadJournalContract extends OnJournal {
     for (int i = 0; i < ids; i++) {
       String name = id + "-" + i;
       writers.add(
-          new Thread(
-              () ->
-                  LongStream.rangeClosed(1, each)
-                      .forEach(n -> journal.writeTagged(name, n, id + "-red"))));
+          new Thread(() ->
+              LongStream.rangeClosed(1, each)
+                  .forEach(n -> journal.writeTagged(name, n, id + "-red"))));
     }
     writers.forEach(Thread::start);
 

@@ -201,10 +201,9 @@ public abstract class SnapshotStoreContract {
 
     assertThat(loaded(loadAnswer(id, LATEST)))
         .singleElement()
-        .satisfies(
-            snapshot ->
-                assertThat(OptionConverters.toJava(snapshot.metadata().metadata()))
-                    .contains("some metadata"));
+        .satisfies(snapshot ->
+            assertThat(OptionConverters.toJava(snapshot.metadata().metadata()))
+                .contains("some metadata"));
   }
 
   @Test

@@ -83,10 +83,9 @@ class CompactionTest {
       byte[] from = key(number);
       byte[] to = key(number + 1);
       assertThat(all)
-          .anyMatch(
-              range ->
-                  Arrays.compareUnsigned(range.from, from) <= 0
-                      && Arrays.compareUnsigned(to, range.to) <= 0);
+          .anyMatch(range ->
+              Arrays.compareUnsigned(range.from, from) <= 0
+                  && Arrays.compareUnsigned(to, range.to) <= 0);
     }
   }
 }

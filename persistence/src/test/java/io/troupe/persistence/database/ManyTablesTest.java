@@ -58,12 +58,11 @@ class ManyTablesTest {
     long[] many = periodicBytes(6_300);
 
     List<String> names = List.of("a read", "a mark", "a size", "a look for missing files");
-    assertSoftly(
-        softly -> {
-          for (int i = 0; i < few.length; i++) {
-            softly.assertThat(many[i]).as(names.get(i)).isLessThan(few[i] * 5 / 4);
-          }
-        });
+    assertSoftly(softly -> {
+      for (int i = 0; i < few.length; i++) {
+        softly.assertThat(many[i]).as(names.get(i)).isLessThan(few[i] * 5 / 4);
+      }
+    });
   }
 
   private long[] periodicBytes(int tables) throws IOException {

@@ -134,20 +134,19 @@ class RecentEntriesTest {
     append(new Puts().put(key(1), new byte[] {1}).put(key(2), new byte[] {1}));
 
     List<Byte> seen =
-        database.iterate(
-            cursor -> {
-              try {
-                append(new Puts().put(key(1), new byte[] {2}).delete(key(2)));
-                append(new Puts().put(key(3), new byte[] {2}));
-              } catch (IOException e) {
-                throw new AssertionError(e);
-              }
-              cursor.seek(key(0));
-              byte first = cursor.next().getValue()[0];
-              byte second = cursor.next().getValue()[0];
-              assertThat(cursor.hasNext()).isFalse();
-              return List.of(first, second);
-            });
+        database.iterate(cursor -> {
+          try {
+            append(new Puts().put(key(1), new byte[] {2}).delete(key(2)));
+            append(new Puts().put(key(3), new byte[] {2}));
+          } catch (IOException e) {
+            throw new AssertionError(e);
+          }
+          cursor.seek(key(0));
+          byte first = cursor.next().getValue()[0];
+          byte second = cursor.next().getValue()[0];
+          assertThat(cursor.hasNext()).isFalse();
+          return List.of(first, second);
+        });
 
     assertThat(seen).containsExactly((byte) 1, (byte) 1);
     assertThat(scanned()).hasSize(2);

@@ -208,12 +208,11 @@ public abstract class StateDatabaseContract {
     flipBit(liveTable());
 
     assertThatExceptionOfType(JournalException.Damaged.class)
-        .isThrownBy(
-            () -> {
-              try (StateDatabase database = open(engine)) {
-                numbers(database);
-              }
-            });
+        .isThrownBy(() -> {
+          try (StateDatabase database = open(engine)) {
+            numbers(database);
+          }
+        });
   }
 
   /** Leaves a closed database whose first entries are in a table. Too few for a compaction. */
@@ -270,17 +269,15 @@ public abstract class StateDatabaseContract {
 
     try (StateDatabase database = open(engine)) {
       assertThatExceptionOfType(JournalException.Damaged.class)
-          .isThrownBy(
-              () -> {
-                for (int round = 0; round < 10_000; round++) {
-                  writeUpTo(database, 1, 1);
-                  database.compact(APPLIED, key(Long.MAX_VALUE));
-                  LockSupport.parkNanos(1_000_000);
-                }
-              })
-          .satisfies(
-              damage ->
-                  assertThat(damage.getMessage().toLowerCase(Locale.ROOT)).contains("checksum"));
+          .isThrownBy(() -> {
+            for (int round = 0; round < 10_000; round++) {
+              writeUpTo(database, 1, 1);
+              database.compact(APPLIED, key(Long.MAX_VALUE));
+              LockSupport.parkNanos(1_000_000);
+            }
+          })
+          .satisfies(damage ->
+              assertThat(damage.getMessage().toLowerCase(Locale.ROOT)).contains("checksum"));
     }
   }
 

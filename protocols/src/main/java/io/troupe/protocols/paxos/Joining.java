@@ -223,12 +223,11 @@ public final class Joining {
     boolean haveAllAnswered = heard.keySet().containsAll(quorums.members());
     Set<NodeId> agreeing = new HashSet<>();
     agreeing.add(self);
-    heard.forEach(
-        (node, theirs) -> {
-          if (theirs.isMember() ? theirs.logOf(self) == standing.log() : haveAllAnswered) {
-            agreeing.add(node);
-          }
-        });
+    heard.forEach((node, theirs) -> {
+      if (theirs.isMember() ? theirs.logOf(self) == standing.log() : haveAllAnswered) {
+        agreeing.add(node);
+      }
+    });
     boolean isMajority = QuorumSystem.majority(quorums.members()).isPhase2Quorum(agreeing);
     votes = standing.isMember() && quorums.isPhase2Quorum(agreeing) && (hasPromised || isMajority);
   }

@@ -139,12 +139,11 @@ public final class Learner {
 
     private Set<NodeId> votersFor(Ballot ballot) {
       Set<NodeId> voters = new HashSet<>();
-      votes.forEach(
-          (voter, vote) -> {
-            if (vote.ballot().equals(ballot)) {
-              voters.add(voter);
-            }
-          });
+      votes.forEach((voter, vote) -> {
+        if (vote.ballot().equals(ballot)) {
+          voters.add(voter);
+        }
+      });
       return voters;
     }
   }

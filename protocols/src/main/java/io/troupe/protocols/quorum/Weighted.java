@@ -28,13 +28,12 @@ public final class Weighted implements QuorumSystem {
   public Weighted(Map<NodeId, Integer> weights) {
     this.weights = new TreeMap<>(weights);
     this.members = List.copyOf(this.weights.keySet());
-    this.weights.forEach(
-        (node, weight) -> {
-          if (weight < 0 || weight > MAX_WEIGHT) {
-            throw new IllegalArgumentException(
-                "weight " + weight + " of " + node + " is not within 0 and " + MAX_WEIGHT);
-          }
-        });
+    this.weights.forEach((node, weight) -> {
+      if (weight < 0 || weight > MAX_WEIGHT) {
+        throw new IllegalArgumentException(
+            "weight " + weight + " of " + node + " is not within 0 and " + MAX_WEIGHT);
+      }
+    });
     this.total = weightOf(members);
     if (total == 0) {
       throw new IllegalArgumentException("at least one weight must be above 0: " + weights);

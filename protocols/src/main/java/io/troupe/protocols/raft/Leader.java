@@ -240,10 +240,9 @@ final class Leader implements RaftRole {
   void changeMembers(RaftInput.ChangeMembers change, long nowNanos) {
     Optional<Refusal> refusal =
         refusal(nowNanos)
-            .or(
-                () ->
-                    reconfiguration.refusal(
-                        change, transfer.isClaimedByEarlierMembers(nowNanos), nowNanos));
+            .or(() ->
+                reconfiguration.refusal(
+                    change, transfer.isClaimedByEarlierMembers(nowNanos), nowNanos));
     if (refusal.isPresent()) {
       context.outbox.emit(new Output.ProposalRefused(change.id(), refusal.get()));
       if (change.renewed().isPresent() && refusal.get() instanceof Refusal.LeaderIsNew) {
@@ -470,16 +469,15 @@ final class Leader implements RaftRole {
     @Override
     public RaftRole onAppendAccepted(AppendAccepted reply) {
       hear(reply.term(), reply.round())
-          .ifPresent(
-              peer -> {
-                replication.onAccepted(peer, reply, nowNanos);
-                noteRest(nowNanos);
-                advanceCommit(nowNanos);
-                if (context.lacksState) {
-                  transfer.begin(Optional.of(from), nowNanos);
-                }
-                transfer.proceed(nowNanos);
-              });
+          .ifPresent(peer -> {
+            replication.onAccepted(peer, reply, nowNanos);
+            noteRest(nowNanos);
+            advanceCommit(nowNanos);
+            if (context.lacksState) {
+              transfer.begin(Optional.of(from), nowNanos);
+            }
+            transfer.proceed(nowNanos);
+          });
       return Leader.this;
     }
 
@@ -489,12 +487,11 @@ final class Leader implements RaftRole {
         wake(nowNanos); // it may be looking for its leader, and know neither term nor round
       }
       hear(reply.term(), reply.round())
-          .ifPresent(
-              peer -> {
-                wake(nowNanos);
-                replication.onRejected(peer, reply, nowNanos);
-                reads.advance(context.hasCommittedInTerm(), nowNanos);
-              });
+          .ifPresent(peer -> {
+            wake(nowNanos);
+            replication.onRejected(peer, reply, nowNanos);
+            reads.advance(context.hasCommittedInTerm(), nowNanos);
+          });
       return Leader.this;
     }
 

@@ -130,11 +130,10 @@ final class Replication {
     return context
         .membership
         .quorums()
-        .reachedByQuorum(
-            id ->
-                id.equals(context.self)
-                    ? Long.MAX_VALUE
-                    : context.promises.receivedUntil(id, peer(id).support()));
+        .reachedByQuorum(id ->
+            id.equals(context.self)
+                ? Long.MAX_VALUE
+                : context.promises.receivedUntil(id, peer(id).support()));
   }
 
   /**
@@ -146,11 +145,10 @@ final class Replication {
     return context
             .membership
             .quorums()
-            .reachedByQuorum(
-                id ->
-                    id.equals(context.self) || peer(id).followsUnder(support.getOrDefault(id, 0L))
-                        ? 1
-                        : 0)
+            .reachedByQuorum(id ->
+                id.equals(context.self) || peer(id).followsUnder(support.getOrDefault(id, 0L))
+                    ? 1
+                    : 0)
         > 0;
   }
 
@@ -171,11 +169,10 @@ final class Replication {
         context
             .membership
             .quorums()
-            .reachedByQuorum(
-                id ->
-                    id.equals(context.self)
-                        ? nowNanos
-                        : countedNanos(peer(id), nowNanos) + context.stallNanos(id));
+            .reachedByQuorum(id ->
+                id.equals(context.self)
+                    ? nowNanos
+                    : countedNanos(peer(id), nowNanos) + context.stallNanos(id));
     return nowNanos - heardNanos >= context.settings.electionTimeoutNanos();
   }
 

@@ -37,12 +37,11 @@ public final class BoundedLoads {
         .sorted(
             Comparator.<Integer, Long>comparing(key -> tokens[key], Long::compareUnsigned)
                 .thenComparing(keys::get, Arrays::compareUnsigned))
-        .forEach(
-            key -> {
-              int member = firstWithRoom(ring, ring.placeOf(tokens[key]), room);
-              room[member]--;
-              owners[key] = ring.members().get(member).node();
-            });
+        .forEach(key -> {
+          int member = firstWithRoom(ring, ring.placeOf(tokens[key]), room);
+          room[member]--;
+          owners[key] = ring.members().get(member).node();
+        });
     return List.of(owners);
   }
 

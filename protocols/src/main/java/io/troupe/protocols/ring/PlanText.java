@@ -36,11 +36,10 @@ final class PlanText {
     Map<NodeId, int[]> counts = new TreeMap<>();
     plan.before().ifPresent(table -> count(table, counts, 0));
     count(plan.table(), counts, 2);
-    counts.forEach(
-        (node, count) ->
-            line(
-                "  %s: %d -> %d replicas, leads %d -> %d"
-                    .formatted(node, count[0], count[2], count[1], count[3])));
+    counts.forEach((node, count) ->
+        line(
+            "  %s: %d -> %d replicas, leads %d -> %d"
+                .formatted(node, count[0], count[2], count[1], count[3])));
   }
 
   /** Counts the replicas of each node in {@code counts[at]}, and its leaders in the next place. */

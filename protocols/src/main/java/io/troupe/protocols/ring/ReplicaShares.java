@@ -65,14 +65,11 @@ record ReplicaShares(List<RingMember> members, Level byWeight, List<Level> level
   /** Returns the members that may take a number of replicas that weight alone would not give. */
   List<UnevenShare> uneven() {
     return IntStream.range(0, levels.size())
-        .filter(
-            member ->
-                low(member) < byWeight.low(weight(member))
-                    || high(member) > byWeight.high(weight(member)))
-        .mapToObj(
-            member ->
-                new UnevenShare(
-                    members.get(member).node(), byWeight.low(weight(member)), low(member)))
+        .filter(member ->
+            low(member) < byWeight.low(weight(member))
+                || high(member) > byWeight.high(weight(member)))
+        .mapToObj(member ->
+            new UnevenShare(members.get(member).node(), byWeight.low(weight(member)), low(member)))
         .toList();
   }
 

@@ -22,11 +22,10 @@ final class Duel {
   private final Map<NodeId, Proposer> proposers = new HashMap<>();
   private final Map<NodeId, Acceptor> acceptors = new HashMap<>();
   private final PriorityQueue<Due> agenda =
-      new PriorityQueue<>(
-          (one, other) ->
-              one.at != other.at
-                  ? Long.compare(one.at, other.at)
-                  : Long.compare(one.order, other.order));
+      new PriorityQueue<>((one, other) ->
+          one.at != other.at
+              ? Long.compare(one.at, other.at)
+              : Long.compare(one.order, other.order));
   private long nowNanos;
   private long planned;
 

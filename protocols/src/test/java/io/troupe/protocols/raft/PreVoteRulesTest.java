@@ -235,12 +235,8 @@ class PreVoteRulesTest {
       assertThat(
               LongStream.rangeClosed(1, 100)
                   .mapToObj(group -> ReplicaFixture.ABC.begun(group, Map.of()).encode())
-                  .map(
-                      members ->
-                          lost(
-                              A,
-                              survivor,
-                              new LogEvent.FrameAppended(Frame.members(1, 1, members)))))
+                  .map(members ->
+                      lost(A, survivor, new LogEvent.FrameAppended(Frame.members(1, 1, members)))))
           .filteredOn(replica -> replica.wakeAtNanos() == 0)
           .hasSize(50);
     }

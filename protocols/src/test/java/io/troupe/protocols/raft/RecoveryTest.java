@@ -123,16 +123,15 @@ class RecoveryTest {
   void a_journal_without_its_beginning_does_not_start() {
     PersistentState state = recover(entry(8, 2));
 
-    assertThatThrownBy(
-            () ->
-                new RaftReplica(
-                    RaftSettings.defaults(),
-                    A,
-                    Members.of(List.of(A)),
-                    true,
-                    state,
-                    () -> 0L,
-                    Promises.NONE))
+    assertThatThrownBy(() ->
+            new RaftReplica(
+                RaftSettings.defaults(),
+                A,
+                Members.of(List.of(A)),
+                true,
+                state,
+                () -> 0L,
+                Promises.NONE))
         .isInstanceOf(IllegalStateException.class)
         .hasMessage("the journal begins after index 7 without a snapshot for it");
   }

@@ -231,11 +231,10 @@ class TrapsTest {
 
     assertThat(leader.only(Output.Send.class, late)).isEmpty();
     assertThat(leader.only(Output.Send.class, next))
-        .anyMatch(
-            sent ->
-                sent.to().equals(B)
-                    && sent.message() instanceof AppendEntries request
-                    && request.prev().equals(at(4, 2)));
+        .anyMatch(sent ->
+            sent.to().equals(B)
+                && sent.message() instanceof AppendEntries request
+                && request.prev().equals(at(4, 2)));
   }
 
   @Test

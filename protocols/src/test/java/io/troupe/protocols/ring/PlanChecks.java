@@ -100,11 +100,10 @@ final class PlanChecks {
     Spread leaders = Spread.ofLeaders(members, plan.table());
     replicas
         .counts()
-        .forEach(
-            (node, held) ->
-                assertThat(leaders.countOf(node))
-                    .as("%s, leaders on %s", context, node)
-                    .isBetween(held / placed(), (held + placed() - 1) / placed()));
+        .forEach((node, held) ->
+            assertThat(leaders.countOf(node))
+                .as("%s, leaders on %s", context, node)
+                .isBetween(held / placed(), (held + placed() - 1) / placed()));
     if (!has(UnevenShare.class)) {
       isWithinOneOfShare(leaders, planner.keys().shards());
     }

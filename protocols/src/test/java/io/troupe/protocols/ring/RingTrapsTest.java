@@ -78,10 +78,9 @@ class RingTrapsTest {
         .containsExactly(227, 853, 380, 782, 22, 648, 138, 55);
     assertThat(TokenHash.values()).containsExactly(TokenHash.MURMUR3_X64_128);
     assertThatIllegalArgumentException()
-        .isThrownBy(
-            () ->
-                new ShardPlanner(KeySpace.of(263), 3)
-                    .next(Members.equal(3), PLANNER.first(Members.equal(3)).table()))
+        .isThrownBy(() ->
+            new ShardPlanner(KeySpace.of(263), 3)
+                .next(Members.equal(3), PLANNER.first(Members.equal(3)).table()))
         .withMessageContaining("cannot change");
   }
 

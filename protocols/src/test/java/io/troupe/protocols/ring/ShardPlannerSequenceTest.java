@@ -139,11 +139,10 @@ class ShardPlannerSequenceTest {
         ReplicaShares.of(before.replicas().size(), placed, members, numbered, perRack);
     int[][] membersOf =
         racks.stream()
-            .map(
-                rack ->
-                    IntStream.range(0, nodes.size())
-                        .filter(i -> members.get(i).rack().equals(rack))
-                        .toArray())
+            .map(rack ->
+                IntStream.range(0, nodes.size())
+                    .filter(i -> members.get(i).rack().equals(rack))
+                    .toArray())
             .toArray(int[][]::new);
     return FlowOracle.leastCost(
         new FlowNetwork(

@@ -135,12 +135,10 @@ public sealed class ReplicatedReadJournal
     return Results.unwrapped(
         events
             .load(persistenceId, sequenceNr)
-            .thenApply(
-                found ->
-                    inSlice(
-                        type,
-                        found.orElseThrow(
-                            () -> new NoSuchElementException(Printable.of(missing))))));
+            .thenApply(found ->
+                inSlice(
+                    type,
+                    found.orElseThrow(() -> new NoSuchElementException(Printable.of(missing))))));
   }
 
   /**

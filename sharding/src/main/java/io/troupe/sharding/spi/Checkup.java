@@ -66,11 +66,10 @@ public final class Checkup {
   public static SortedMap<String, Finding.Severity> codes() {
     SortedMap<String, Finding.Severity> codes = new TreeMap<>();
     Stream.of(FindingCode.values())
-        .filter(
-            it ->
-                FindingCode.onlyOfDoctor().contains(it)
-                    || WIDER.contains(it)
-                    || ADVICE.contains(it.code()))
+        .filter(it ->
+            FindingCode.onlyOfDoctor().contains(it)
+                || WIDER.contains(it)
+                || ADVICE.contains(it.code()))
         .forEach(it -> codes.put(it.code(), it.severity()));
     return codes;
   }
@@ -90,11 +89,10 @@ public final class Checkup {
     }
     management
         .gap()
-        .map(
-            gap ->
-                FindingCode.MANAGEMENT_UNPROTECTED.of(
-                    "the management port " + gap,
-                    "set `troupe.management.token-file` and `troupe.management.tls.key-store`"))
+        .map(gap ->
+            FindingCode.MANAGEMENT_UNPROTECTED.of(
+                "the management port " + gap,
+                "set `troupe.management.token-file` and `troupe.management.tls.key-store`"))
         .ifPresent(results.findings()::add);
     return new Answer(
         new Examination(

@@ -164,30 +164,25 @@ public final class EntityReader {
             Query.newBuilder()
                 .setMendStatus(ReadMendStatus.newBuilder().setPersistenceId(id))
                 .build())
-        .thenApply(
-            page ->
-                first(page, MendStatus.parser())
-                    .filter(it -> it.getLast().getMend() != 0 || it.getMendedAt() > 0)
-                    .map(
-                        it ->
-                            new Mended(
-                                Optional.of(it.getLast().getRequest())
-                                    .filter(text -> !text.isEmpty()),
-                                it.getMendedAt())));
+        .thenApply(page ->
+            first(page, MendStatus.parser())
+                .filter(it -> it.getLast().getMend() != 0 || it.getMendedAt() > 0)
+                .map(it ->
+                    new Mended(
+                        Optional.of(it.getLast().getRequest()).filter(text -> !text.isEmpty()),
+                        it.getMendedAt())));
   }
 
   /** Returns the mends on which the entity's state rests, the oldest first. */
   public CompletionStage<List<MendInForce>> mends() {
     return EntityHistory.mendsOf(shard, id)
-        .thenApply(
-            all ->
-                all.stream()
-                    .map(
-                        it ->
-                            new MendInForce(
-                                it.getAt(),
-                                it.hasTo() ? OptionalLong.of(it.getTo()) : OptionalLong.empty()))
-                    .toList());
+        .thenApply(all ->
+            all.stream()
+                .map(it ->
+                    new MendInForce(
+                        it.getAt(),
+                        it.hasTo() ? OptionalLong.of(it.getTo()) : OptionalLong.empty()))
+                .toList());
   }
 
   /** Returns up to {@code limit} events, as they are stored, from a sequence number on. */
@@ -196,17 +191,15 @@ public final class EntityReader {
         ReadEvents.newBuilder().setPersistenceId(id).setFrom(from).setTo(Long.MAX_VALUE);
     return shard
         .read(Query.newBuilder().setEvents(which).build())
-        .thenApply(
-            page -> {
-              List<Stored> events =
-                  page.getItemsList().stream().limit(limit).map(this::event).toList();
-              boolean isLast = page.getIsEnd() && events.size() == page.getItemsCount();
-              return new StoredPage(
-                  events,
-                  isLast || events.isEmpty()
-                      ? OptionalLong.empty()
-                      : OptionalLong.of(events.get(events.size() - 1).number() + 1));
-            });
+        .thenApply(page -> {
+          List<Stored> events = page.getItemsList().stream().limit(limit).map(this::event).toList();
+          boolean isLast = page.getIsEnd() && events.size() == page.getItemsCount();
+          return new StoredPage(
+              events,
+              isLast || events.isEmpty()
+                  ? OptionalLong.empty()
+                  : OptionalLong.of(events.get(events.size() - 1).number() + 1));
+        });
   }
 
   /** Returns up to {@code limit} snapshots, from a sequence number downwards. */
@@ -218,9 +211,8 @@ public final class EntityReader {
   public CompletionStage<Optional<Stored>> state() {
     return shard
         .read(Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(id)).build())
-        .thenApply(
-            page ->
-                first(page, StateRecord.parser()).filter(StateRecord::hasState).map(this::state));
+        .thenApply(page ->
+            first(page, StateRecord.parser()).filter(StateRecord::hasState).map(this::state));
   }
 
   /**
@@ -238,17 +230,16 @@ public final class EntityReader {
     }
     return shard
         .readRows(Query.newBuilder().setDeliveries(which))
-        .thenApply(
-            reply -> {
-              Deliveries page = reply.getDeliveries();
-              List<Delivery> shown = page.getDeliveriesList().stream().limit(limit).toList();
-              boolean isLast = page.getIsEnd() && shown.size() == page.getDeliveriesCount();
-              return new DeliveryPage(
-                  shown.stream().map(it -> StoredDelivery.of(it, codec)).toList(),
-                  isLast || shown.isEmpty()
-                      ? Optional.empty()
-                      : Optional.of(placeAfter(shown.get(shown.size() - 1))));
-            });
+        .thenApply(reply -> {
+          Deliveries page = reply.getDeliveries();
+          List<Delivery> shown = page.getDeliveriesList().stream().limit(limit).toList();
+          boolean isLast = page.getIsEnd() && shown.size() == page.getDeliveriesCount();
+          return new DeliveryPage(
+              shown.stream().map(it -> StoredDelivery.of(it, codec)).toList(),
+              isLast || shown.isEmpty()
+                  ? Optional.empty()
+                  : Optional.of(placeAfter(shown.get(shown.size() - 1))));
+        });
   }
 
   private static String placeAfter(Delivery last) {
@@ -275,20 +266,19 @@ public final class EntityReader {
         ReadSnapshot.newBuilder().setPersistenceId(id).setCriteria(criteria);
     return shard
         .read(Query.newBuilder().setSnapshot(which).build())
-        .thenCompose(
-            page -> {
-              Optional<Stored> next = first(page, Snapshot.parser()).map(this::snapshot);
-              boolean isFull =
-                  found.size() == limit
-                      || found.stream().mapToLong(Stored::bytes).sum() > MAX_PAGE_BYTES;
-              if (next.isPresent() && isFull) {
-                return pageOf(found, OptionalLong.of(next.get().number()));
-              }
-              next.ifPresent(found::add);
-              return next.isEmpty() || next.get().number() == 0
-                  ? pageOf(found, OptionalLong.empty())
-                  : snapshots(next.get().number() - 1, limit, found);
-            });
+        .thenCompose(page -> {
+          Optional<Stored> next = first(page, Snapshot.parser()).map(this::snapshot);
+          boolean isFull =
+              found.size() == limit
+                  || found.stream().mapToLong(Stored::bytes).sum() > MAX_PAGE_BYTES;
+          if (next.isPresent() && isFull) {
+            return pageOf(found, OptionalLong.of(next.get().number()));
+          }
+          next.ifPresent(found::add);
+          return next.isEmpty() || next.get().number() == 0
+              ? pageOf(found, OptionalLong.empty())
+              : snapshots(next.get().number() - 1, limit, found);
+        });
   }
 
   private static CompletionStage<StoredPage> pageOf(List<Stored> items, OptionalLong next) {

@@ -65,10 +65,8 @@ public final class IdListFile {
     }
     return ESCAPE
         .matcher(cell.substring(ESCAPED.length()))
-        .replaceAll(
-            it ->
-                Matcher.quoteReplacement(
-                    String.valueOf((char) HexFormat.fromHexDigits(it.group(1)))));
+        .replaceAll(it ->
+            Matcher.quoteReplacement(String.valueOf((char) HexFormat.fromHexDigits(it.group(1)))));
   }
 
   private static String escaped(String id) {

@@ -77,13 +77,12 @@ public final class ProjectionClaim {
   /** Stores an offset. Fails with {@link #lost} if the claim has ended. */
   public CompletionStage<Done> save(Object offset) {
     return whileOwner(it -> StoredOffsets.movedTo(it, offset).build())
-        .thenApply(
-            read -> {
-              if (read.position().getOwner() != owner) {
-                throw lost();
-              }
-              return Done.getInstance();
-            });
+        .thenApply(read -> {
+          if (read.position().getOwner() != owner) {
+            throw lost();
+          }
+          return Done.getInstance();
+        });
   }
 
   /** Returns the failure of a worker whose claim has ended. */
@@ -102,17 +101,15 @@ public final class ProjectionClaim {
    */
   public CompletionStage<?> release(Optional<Object> handled, Optional<Throwable> failure) {
     CompletionStage<?> released =
-        whileOwner(
-            position -> {
-              Position.Builder next =
-                  handled
-                      .filter(
-                          it -> !(it instanceof Sequence at) || at.value() > position.getSequence())
-                      .map(it -> StoredOffsets.movedTo(position, it))
-                      .orElseGet(position::toBuilder);
-              failure.ifPresent(it -> next.setFailure(classOf(it)));
-              return next.clearOwner().build();
-            });
+        whileOwner(position -> {
+          Position.Builder next =
+              handled
+                  .filter(it -> !(it instanceof Sequence at) || at.value() > position.getSequence())
+                  .map(it -> StoredOffsets.movedTo(position, it))
+                  .orElseGet(position::toBuilder);
+          failure.ifPresent(it -> next.setFailure(classOf(it)));
+          return next.clearOwner().build();
+        });
     return positions.steps().atMost(MAX_RELEASE_TIME, released);
   }
 
@@ -140,12 +137,11 @@ public final class ProjectionClaim {
     }
     return before
         .thenCompose(done -> step.apply(known))
-        .whenComplete(
-            (read, failure) -> {
-              if (failure == null) {
-                known = read;
-              }
-              ended.complete(Done.getInstance());
-            });
+        .whenComplete((read, failure) -> {
+          if (failure == null) {
+            known = read;
+          }
+          ended.complete(Done.getInstance());
+        });
   }
 }

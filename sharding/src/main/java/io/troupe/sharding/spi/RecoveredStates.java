@@ -66,16 +66,14 @@ public final class RecoveredStates {
         StoreNode.get(system)
             .shards()
             .open()
-            .thenCompose(
-                shards ->
-                    EntityHistory.recover(system, shards.of(id), id, LIMIT.plusSeconds(1), which))
-            .handle(
-                (it, failure) -> {
-                  open.release();
-                  return failure == null
-                      ? new State(it.state(), it.number(), Optional.empty())
-                      : State.missing(Job.reasonOf(failure));
-                })
+            .thenCompose(shards ->
+                EntityHistory.recover(system, shards.of(id), id, LIMIT.plusSeconds(1), which))
+            .handle((it, failure) -> {
+              open.release();
+              return failure == null
+                  ? new State(it.state(), it.number(), Optional.empty())
+                  : State.missing(Job.reasonOf(failure));
+            })
             .toCompletableFuture();
     State late =
         State.missing(

@@ -50,12 +50,11 @@ public record Requester(String who, String from, Optional<String> job) {
 
   private static String callingMethod() {
     return StackWalker.getInstance()
-        .walk(
-            frames ->
-                frames
-                    .dropWhile(frame -> !ADMIN_API.contains(frame.getClassName()))
-                    .dropWhile(frame -> ADMIN_API.contains(frame.getClassName()))
-                    .findFirst())
+        .walk(frames ->
+            frames
+                .dropWhile(frame -> !ADMIN_API.contains(frame.getClassName()))
+                .dropWhile(frame -> ADMIN_API.contains(frame.getClassName()))
+                .findFirst())
         .map(frame -> frame.getClassName() + "." + frame.getMethodName())
         .orElse("unknown");
   }

@@ -88,12 +88,11 @@ public final class StoreMetrics implements Extension {
     AtomicLong lastTerm = new AtomicLong();
     shard
         .group()
-        .watchLeader(
-            now -> {
-              if (now.isOf(run.self()) && lastTerm.getAndSet(now.term()) != now.term()) {
-                measurements.elected();
-              }
-            });
+        .watchLeader(now -> {
+          if (now.isOf(run.self()) && lastTerm.getAndSet(now.term()) != now.term()) {
+            measurements.elected();
+          }
+        });
   }
 
   /** Tells a listener what happens from now on. */
@@ -198,10 +197,8 @@ public final class StoreMetrics implements Extension {
     }
     return Stages.all(
             shards().stream()
-                .filter(
-                    shard ->
-                        shard.supports(Feature.ROWS)
-                            && shard.leader().equals(Optional.of(run.self())))
+                .filter(shard ->
+                    shard.supports(Feature.ROWS) && shard.leader().equals(Optional.of(run.self())))
                 .map(ViewReads::keptBy))
         .thenApply(kept -> StoredViews.summaries(kept, declared));
   }
@@ -212,11 +209,10 @@ public final class StoreMetrics implements Extension {
       shard
           .group()
           .lag()
-          .whenComplete(
-              (lag, failure) -> {
-                lagByShard.put(number, lag == null ? Map.of() : lag);
-                askedForLag.remove(number);
-              });
+          .whenComplete((lag, failure) -> {
+            lagByShard.put(number, lag == null ? Map.of() : lag);
+            askedForLag.remove(number);
+          });
     }
     return lagByShard.getOrDefault(number, Map.of());
   }

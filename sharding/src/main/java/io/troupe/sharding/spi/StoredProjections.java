@@ -164,11 +164,10 @@ public final class StoredProjections {
   public CompletionStage<List<ProjectionSlot>> slots(String name) {
     return layouts
         .readSettled(name)
-        .thenCompose(
-            layout ->
-                positions
-                    .list(Optional.of(name), shard -> shard.supports(Feature.PROJECTIONS))
-                    .thenApply(stored -> slots(name, layout, stored)));
+        .thenCompose(layout ->
+            positions
+                .list(Optional.of(name), shard -> shard.supports(Feature.PROJECTIONS))
+                .thenApply(stored -> slots(name, layout, stored)));
   }
 
   private List<ProjectionSlot> slots(String name, Layout layout, List<Positions.Read> stored) {
@@ -210,18 +209,17 @@ public final class StoredProjections {
     long countsUntilNanos = steps.nowNanos() + MAX_TIME_FOR_COUNTS.toNanos();
     Iterator<Positions.Read> left = all.iterator();
     return steps
-        .repeat(
-            () -> {
-              if (!left.hasNext()) {
-                return CompletableFuture.completedStage(false);
-              }
-              Positions.Read read = left.next();
-              return backlog(
-                      read.position(),
-                      Duration.ofNanos(deadlineNanos - steps.nowNanos()),
-                      () -> steps.nowNanos() - countsUntilNanos < 0)
-                  .thenApply(backlog -> found.add(status(read, backlog)));
-            })
+        .repeat(() -> {
+          if (!left.hasNext()) {
+            return CompletableFuture.completedStage(false);
+          }
+          Positions.Read read = left.next();
+          return backlog(
+                  read.position(),
+                  Duration.ofNanos(deadlineNanos - steps.nowNanos()),
+                  () -> steps.nowNanos() - countsUntilNanos < 0)
+              .thenApply(backlog -> found.add(status(read, backlog)));
+        })
         .thenApply(end -> List.copyOf(found));
   }
 
@@ -265,10 +263,8 @@ public final class StoredProjections {
         backlog
             .flatMap(Backlog::first)
             .filter(it -> state == State.FAILING)
-            .map(
-                it ->
-                    new ProjectionStatus.Next(
-                        it.getPersistenceId(), it.getNumber(), it.getOffset())));
+            .map(it ->
+                new ProjectionStatus.Next(it.getPersistenceId(), it.getNumber(), it.getOffset())));
   }
 
   private static State stateOf(Position position, boolean hasCaughtUp) {

@@ -141,11 +141,10 @@ public final class StoredViews {
   public CompletionStage<List<Summary>> list() {
     return reads
         .kept()
-        .thenCompose(
-            kept ->
-                Stages.all(
-                    ViewState.typesByView(kept).entrySet().stream()
-                        .map(view -> summary(kept, view.getKey(), view.getValue()))));
+        .thenCompose(kept ->
+            Stages.all(
+                ViewState.typesByView(kept).entrySet().stream()
+                    .map(view -> summary(kept, view.getKey(), view.getValue()))));
   }
 
   private CompletionStage<Summary> summary(
@@ -209,11 +208,10 @@ public final class StoredViews {
             limit,
             after.map(Cursors.ofView(view)::decode));
     return named(view)
-        .thenCompose(
-            found ->
-                found.isEmpty()
-                    ? CompletableFuture.completedStage(Optional.<RowPage>empty())
-                    : rows(found.get(), range, request).thenApply(Optional::of));
+        .thenCompose(found ->
+            found.isEmpty()
+                ? CompletableFuture.completedStage(Optional.<RowPage>empty())
+                : rows(found.get(), range, request).thenApply(Optional::of));
   }
 
   private CompletionStage<Optional<Summary>> named(String view) {
@@ -227,11 +225,10 @@ public final class StoredViews {
         .thenApply(
             all -> new ViewKeys.Range(all.get(0).from(), all.get(1).until()).within(all.get(2)))
         .thenCompose(typed -> reads.rows(view.name(), view.types(), request.within(typed)))
-        .thenApply(
-            page ->
-                new RowPage(
-                    page.rows().stream().map(this::row).toList(),
-                    page.next().map(Cursors.ofView(view.name())::encode)));
+        .thenApply(page ->
+            new RowPage(
+                page.rows().stream().map(this::row).toList(),
+                page.next().map(Cursors.ofView(view.name())::encode)));
   }
 
   /**
@@ -249,11 +246,10 @@ public final class StoredViews {
    */
   public CompletionStage<?> checkKinds(String view, ViewKey prefix) {
     return named(view)
-        .thenCompose(
-            found ->
-                Stages.all(
-                    found.stream()
-                        .map(it -> keysOf(it).checkKinds(prefix.parts()).thenApply(fits -> true))));
+        .thenCompose(found ->
+            Stages.all(
+                found.stream()
+                    .map(it -> keysOf(it).checkKinds(prefix.parts()).thenApply(fits -> true))));
   }
 
   private KeySearch keysOf(Summary view) {

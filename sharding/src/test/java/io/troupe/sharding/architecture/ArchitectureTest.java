@@ -154,9 +154,8 @@ class ArchitectureTest {
             SHARDING.stream()
                 .filter(type -> type.getPackageName().contains(".internal."))
                 .filter(type -> !type.getPackageName().contains(".proto."))
-                .filter(
-                    type ->
-                        type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
+                .filter(type ->
+                    type.isTopLevelClass() && type.getModifiers().contains(JavaModifier.PUBLIC))
                 .map(JavaClass::getName)
                 .filter(name -> !sources.contains(name)))
         .isEmpty();
@@ -171,9 +170,8 @@ class ArchitectureTest {
                 .filter(type -> !type.getPackageName().endsWith(".internal.pekko"))
                 // It cannot be loaded without Cluster Bootstrap.
                 .filter(type -> !type.getSimpleName().equals("TroupeJoinDecider"))
-                .flatMap(
-                    type ->
-                        internals.usedBy(type).stream().map(it -> type.getName() + " uses " + it))
+                .flatMap(type ->
+                    internals.usedBy(type).stream().map(it -> type.getName() + " uses " + it))
                 .sorted())
         .isEmpty();
   }

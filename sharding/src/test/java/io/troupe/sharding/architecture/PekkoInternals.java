@@ -39,9 +39,8 @@ final class PekkoInternals {
     List<JavaMember> members =
         Stream.concat(
                 accesses.stream()
-                    .flatMap(
-                        it ->
-                            find(it.getTargetOwner(), it.getName(), parametersOf(it.getTarget()))),
+                    .flatMap(it ->
+                        find(it.getTargetOwner(), it.getName(), parametersOf(it.getTarget()))),
                 user.getMethods().stream()
                     .flatMap(it -> find(user, it.getName(), parametersOf(it))))
             .toList();
@@ -58,11 +57,10 @@ final class PekkoInternals {
         user.getDirectDependenciesFromSelf().stream()
             .map(use -> use.getTargetClass().getBaseComponentType())
             .filter(type -> type.getName().startsWith(PEKKO))
-            .filter(
-                type ->
-                    (type.getPackageName() + ".").contains(".internal.")
-                        || (!companions.contains(type.getName())
-                            && (isMarked(whole(type.reflect())) || isPrivate(type, ""))))
+            .filter(type ->
+                (type.getPackageName() + ".").contains(".internal.")
+                    || (!companions.contains(type.getName())
+                        && (isMarked(whole(type.reflect())) || isPrivate(type, ""))))
             .map(JavaClass::getName);
     return Stream.concat(
             types, members.stream().filter(this::isInternal).map(JavaMember::getFullName))

@@ -32,12 +32,11 @@ record Source<T>(List<T> examples, Optional<Function<? super RandomGenerator, ? 
 
   List<T> take(int count, RandomGenerator random) {
     List<T> taken = new ArrayList<>(count);
-    draw.ifPresent(
-        next -> {
-          for (int i = 0; i < count; i++) {
-            taken.add(next.apply(random));
-          }
-        });
+    draw.ifPresent(next -> {
+      for (int i = 0; i < count; i++) {
+        taken.add(next.apply(random));
+      }
+    });
     return taken;
   }
 }

@@ -67,15 +67,12 @@ public final class Deployment implements AutoCloseable {
       Optional.ofNullable(loaded.put(node, classes)).ifPresent(ReleaseClassLoader::close);
       started.put(node, runWith(classes, () -> release.start(classes, system)));
     }
-    started.forEach(
-        (node, start) -> {
-          Optional<Object> application = Waiting.get(start);
-          Waiting.until(
-              node + " is ready",
-              () -> StoreReadiness.objections(cluster.system(node)),
-              List::isEmpty);
-          application.ifPresent(it -> balancer.add(node, it));
-        });
+    started.forEach((node, start) -> {
+      Optional<Object> application = Waiting.get(start);
+      Waiting.until(
+          node + " is ready", () -> StoreReadiness.objections(cluster.system(node)), List::isEmpty);
+      application.ifPresent(it -> balancer.add(node, it));
+    });
   }
 
   private boolean isReady(String node) {

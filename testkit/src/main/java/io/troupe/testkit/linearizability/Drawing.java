@@ -64,16 +64,14 @@ final class Drawing<I, O> {
     StringBuilder names = new StringBuilder("<g class=\"names\">");
     timeline
         .lanes()
-        .forEach(
-            (process, lane) -> {
-              int top = Timeline.TOP + lane * Timeline.LANE_HEIGHT;
-              names.append(
-                  """
-                  <rect y="%s" width="%s" height="%s"/><text x="12" y="%s">process %s</text>
-                  """
-                      .formatted(
-                          top - 6, Timeline.LEFT - 10, Timeline.LANE_HEIGHT, top + 20, process));
-            });
+        .forEach((process, lane) -> {
+          int top = Timeline.TOP + lane * Timeline.LANE_HEIGHT;
+          names.append(
+              """
+              <rect y="%s" width="%s" height="%s"/><text x="12" y="%s">process %s</text>
+              """
+                  .formatted(top - 6, Timeline.LEFT - 10, Timeline.LANE_HEIGHT, top + 20, process));
+        });
     return names.append("</g>\n").toString();
   }
 

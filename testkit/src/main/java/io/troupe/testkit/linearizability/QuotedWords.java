@@ -50,8 +50,7 @@ final class QuotedWords {
   private static String unescape(String quoted) {
     return Pattern.compile("\\\\(.)")
         .matcher(quoted)
-        .replaceAll(
-            escaped ->
-                Matcher.quoteReplacement(escaped.group(1).equals("n") ? "\n" : escaped.group(1)));
+        .replaceAll(escaped ->
+            Matcher.quoteReplacement(escaped.group(1).equals("n") ? "\n" : escaped.group(1)));
   }
 }

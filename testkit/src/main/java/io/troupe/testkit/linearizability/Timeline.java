@@ -119,14 +119,13 @@ final class Timeline<I, O> {
       from.computeIfAbsent(now, unseen -> new ArrayList<>()).add(operation);
     }
     Map<Operation<I, O>, Double> points = new LinkedHashMap<>();
-    from.forEach(
-        (time, together) -> {
-          Map.Entry<Long, Integer> next = xs.higherEntry(time);
-          double gap = (next == null ? x(time) + STEP : next.getValue()) - x(time);
-          for (int i = 0; i < together.size(); i++) {
-            points.put(together.get(i), x(time) + gap * (i + 1) / (together.size() + 1));
-          }
-        });
+    from.forEach((time, together) -> {
+      Map.Entry<Long, Integer> next = xs.higherEntry(time);
+      double gap = (next == null ? x(time) + STEP : next.getValue()) - x(time);
+      for (int i = 0; i < together.size(); i++) {
+        points.put(together.get(i), x(time) + gap * (i + 1) / (together.size() + 1));
+      }
+    });
     return points;
   }
 }

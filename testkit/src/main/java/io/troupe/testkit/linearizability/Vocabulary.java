@@ -75,13 +75,12 @@ final class Vocabulary<T> {
 
   private static String usage(Class<?> record) {
     return Arrays.stream(record.getRecordComponents())
-        .map(
-            component ->
-                component.getType() == Optional.class
-                    ? " [" + component.getName() + "]"
-                    : component.getType() == List.class
-                        ? " " + component.getName() + "..."
-                        : " " + component.getName())
+        .map(component ->
+            component.getType() == Optional.class
+                ? " [" + component.getName() + "]"
+                : component.getType() == List.class
+                    ? " " + component.getName() + "..."
+                    : " " + component.getName())
         .collect(Collectors.joining("", verb(record), ""));
   }
 
@@ -104,13 +103,12 @@ final class Vocabulary<T> {
     }
     Object[] values =
         IntStream.range(0, types.length)
-            .mapToObj(
-                i ->
-                    i < least
-                        ? value(types[i], words.get(i))
-                        : list
-                            ? List.copyOf(words.subList(i, words.size()))
-                            : words.stream().skip(i).findFirst())
+            .mapToObj(i ->
+                i < least
+                    ? value(types[i], words.get(i))
+                    : list
+                        ? List.copyOf(words.subList(i, words.size()))
+                        : words.stream().skip(i).findFirst())
             .toArray();
     return construct(record, types, values);
   }

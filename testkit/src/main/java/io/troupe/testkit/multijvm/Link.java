@@ -62,11 +62,10 @@ public final class Link {
 
   /** Resets the connections that {@code from} has opened to {@code to}, and new ones at once. */
   public void refuse() {
-    loop.call(
-        () -> {
-          traffic.become(Traffic.Passage.REFUSED);
-          loop.reset(traffic);
-        });
+    loop.call(() -> {
+      traffic.become(Traffic.Passage.REFUSED);
+      loop.reset(traffic);
+    });
   }
 
   /** Resets the connections that {@code from} has opened to {@code to}, once; new ones are fine. */
@@ -80,14 +79,13 @@ public final class Link {
    * may wait for the other side to close its connections.
    */
   public void dropIfCut() {
-    loop.call(
-        () -> {
-          if (traffic.flows()) {
-            loop.over(traffic).forEach(Connection::releaseIfSilent);
-          } else {
-            loop.reset(traffic);
-          }
-        });
+    loop.call(() -> {
+      if (traffic.flows()) {
+        loop.over(traffic).forEach(Connection::releaseIfSilent);
+      } else {
+        loop.reset(traffic);
+      }
+    });
   }
 
   /**

@@ -245,11 +245,10 @@ public final class ProxiedNetwork implements AutoCloseable {
   public synchronized Endpoint move(String node) {
     Endpoint old = endpoint(node);
     List<Gate> oldGates = gates.getOrDefault(node, List.of());
-    loop.call(
-        () -> {
-          oldGates.forEach(Gate::abandon);
-          loop.forget(linksOf(node));
-        });
+    loop.call(() -> {
+      oldGates.forEach(Gate::abandon);
+      loop.forget(linksOf(node));
+    });
     List<String> nodes = List.copyOf(endpoints.keySet());
     try {
       return publish(nodes, nodes.indexOf(node), old.boundPort(), old.boundDirectPort());

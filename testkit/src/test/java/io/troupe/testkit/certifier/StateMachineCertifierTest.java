@@ -85,12 +85,11 @@ class StateMachineCertifierTest {
   @Test
   void without_commands_nothing_is_certified() {
     assertThatIllegalStateException()
-        .isThrownBy(
-            () ->
-                StateMachineCertifier.of(
-                        ReplicatedGroup.of(
-                            "tally", Tally::new, Codec.utf8(), Codec.utf8(), Codec.utf8()))
-                    .certify())
+        .isThrownBy(() ->
+            StateMachineCertifier.of(
+                    ReplicatedGroup.of(
+                        "tally", Tally::new, Codec.utf8(), Codec.utf8(), Codec.utf8()))
+                .certify())
         .withMessage("there are no commands: call commands(...) before certify()");
   }
 

@@ -47,13 +47,12 @@ class CheckerSpeedTest {
 
   private void print(String what) {
     System.out.println(what);
-    millis.forEach(
-        (verdict, times) -> {
-          times.sort(null);
-          System.out.printf(
-              "  %s %d times, median %.1f ms, most %.1f ms%n",
-              verdict, times.size(), times.get(times.size() / 2), times.get(times.size() - 1));
-        });
+    millis.forEach((verdict, times) -> {
+      times.sort(null);
+      System.out.printf(
+          "  %s %d times, median %.1f ms, most %.1f ms%n",
+          verdict, times.size(), times.get(times.size() / 2), times.get(times.size() - 1));
+    });
   }
 
   @ParameterizedTest

@@ -30,13 +30,12 @@ class HistoryExampleTest {
     ExecutorService clients = Executors.newFixedThreadPool(4);
     for (int i = 0; i < 4; i++) {
       int client = i;
-      clients.execute(
-          () -> {
-            for (int n = 0; n < 100; n++) {
-              long id = recorder.invoke(client, new Counter.AddAndGet(n));
-              recorder.returned(id, new Counter.Value(counter.addAndGet(n)));
-            }
-          });
+      clients.execute(() -> {
+        for (int n = 0; n < 100; n++) {
+          long id = recorder.invoke(client, new Counter.AddAndGet(n));
+          recorder.returned(id, new Counter.Value(counter.addAndGet(n)));
+        }
+      });
     }
     clients.shutdown();
     assertThat(clients.awaitTermination(1, TimeUnit.MINUTES)).isTrue();

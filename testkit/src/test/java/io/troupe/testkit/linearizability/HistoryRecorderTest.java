@@ -63,12 +63,11 @@ class HistoryRecorderTest {
     for (int client = 0; client < 4; client++) {
       long process = client;
       ends.add(
-          clients.submit(
-              () -> {
-                for (int i = 0; i < 1_000; i++) {
-                  recorder.returned(recorder.invoke(process, "in " + i), "out " + i);
-                }
-              }));
+          clients.submit(() -> {
+            for (int i = 0; i < 1_000; i++) {
+              recorder.returned(recorder.invoke(process, "in " + i), "out " + i);
+            }
+          }));
     }
     for (Future<?> end : ends) {
       end.get();

@@ -30,22 +30,21 @@ final class Proofs {
     assertThat(ordered)
         .as(about)
         .containsAll(history.operations().stream().filter(op -> !op.isUnknown()).toList());
-    orders.forEach(
-        (key, order) -> {
-          S state = model.initial();
-          long latestInvocation = Long.MIN_VALUE;
-          for (Operation<I, O> operation : order) {
-            assertThat(model.partition(operation.input())).as(about).isEqualTo(key);
-            Step<S, O> step = model.apply(state, operation.input());
-            operation
-                .outcome()
-                .output()
-                .ifPresent(o -> assertThat(step.output()).as(about).isEqualTo(o));
-            assertThat(operation.returned()).as(about).isGreaterThanOrEqualTo(latestInvocation);
-            latestInvocation = Math.max(latestInvocation, operation.invoked());
-            state = step.state();
-          }
-        });
+    orders.forEach((key, order) -> {
+      S state = model.initial();
+      long latestInvocation = Long.MIN_VALUE;
+      for (Operation<I, O> operation : order) {
+        assertThat(model.partition(operation.input())).as(about).isEqualTo(key);
+        Step<S, O> step = model.apply(state, operation.input());
+        operation
+            .outcome()
+            .output()
+            .ifPresent(o -> assertThat(step.output()).as(about).isEqualTo(o));
+        assertThat(operation.returned()).as(about).isGreaterThanOrEqualTo(latestInvocation);
+        latestInvocation = Math.max(latestInvocation, operation.invoked());
+        state = step.state();
+      }
+    });
   }
 
   /**
@@ -55,16 +54,15 @@ final class Proofs {
   static <S, I, O> void isNotRefuted(Model<S, I, O> model, History<I, O> history, String about) {
     history
         .by(model::partition)
-        .forEach(
-            (key, part) -> {
-              int levels = Prefix.returns(part.operations()).size();
-              for (int level = 0; level < levels; level++) {
-                Prefix<I, O> prefix = Prefix.upTo(level, part.operations());
-                assertThat(new Core<>(model, prefix, new Allowance(TIME)).isFound())
-                    .as(about)
-                    .isFalse();
-              }
-            });
+        .forEach((key, part) -> {
+          int levels = Prefix.returns(part.operations()).size();
+          for (int level = 0; level < levels; level++) {
+            Prefix<I, O> prefix = Prefix.upTo(level, part.operations());
+            assertThat(new Core<>(model, prefix, new Allowance(TIME)).isFound())
+                .as(about)
+                .isFalse();
+          }
+        });
   }
 
   /**

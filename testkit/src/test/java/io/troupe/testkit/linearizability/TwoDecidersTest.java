@@ -50,10 +50,8 @@ class TwoDecidersTest {
         Optional<O> lie =
             op.isUnknown() || random.nextInt(4) > 0 ? Optional.empty() : lies.apply(random);
         operations.add(
-            lie.map(
-                    o ->
-                        Operation.returned(
-                            op.process(), op.input(), o, op.invoked(), op.returned()))
+            lie.map(o ->
+                    Operation.returned(op.process(), op.input(), o, op.invoked(), op.returned()))
                 .orElse(op));
       }
       return new History<>(operations);

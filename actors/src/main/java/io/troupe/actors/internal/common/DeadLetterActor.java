@@ -37,18 +37,16 @@ public final class DeadLetterActor {
    * @param path of the actors that belong to Troupe
    */
   public static Behavior<AllDeadLetters> create(String path) {
-    return Behaviors.setup(
-        context -> {
-          // The typed event stream is an actor on the default dispatcher, which may be blocked.
-          EventStream events = Adapter.toClassic(context.getSystem()).getEventStream();
-          events.subscribe(Adapter.toClassic(context.getSelf()), DeadLetter.class);
-          events.subscribe(Adapter.toClassic(context.getSelf()), UnhandledMessage.class);
-          return Behaviors.receiveMessage(
-              letter -> {
-                onLetter(letter, path);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      // The typed event stream is an actor on the default dispatcher, which may be blocked.
+      EventStream events = Adapter.toClassic(context.getSystem()).getEventStream();
+      events.subscribe(Adapter.toClassic(context.getSelf()), DeadLetter.class);
+      events.subscribe(Adapter.toClassic(context.getSelf()), UnhandledMessage.class);
+      return Behaviors.receiveMessage(letter -> {
+        onLetter(letter, path);
+        return Behaviors.same();
+      });
+    });
   }
 
   private static void onLetter(AllDeadLetters letter, String path) {

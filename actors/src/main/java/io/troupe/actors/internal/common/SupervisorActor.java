@@ -112,9 +112,8 @@ public final class SupervisorActor extends AbstractBehavior<SupervisorCommand> {
   }
 
   public static Behavior<SupervisorCommand> create(NodeId self, LongSupplier nanoTime) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new SupervisorActor(context, timers, self, nanoTime)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new SupervisorActor(context, timers, self, nanoTime)));
   }
 
   @Override

@@ -86,11 +86,10 @@ public final class WatchedPool {
   }
 
   private Thread newThread(Runnable work) {
-    return threads.newThread(
-        () -> {
-          addCurrentThread(pool);
-          work.run();
-        });
+    return threads.newThread(() -> {
+      addCurrentThread(pool);
+      work.run();
+    });
   }
 
   private static synchronized void addCurrentThread(CyclePool pool) {

@@ -82,15 +82,13 @@ record DataDirSetting(Path path, Optional<String> doubt) {
     ConfigObject root = system.root(); // its entrySet would hash the whole configuration
     return root.keySet().stream()
         .filter(key -> key.equalsIgnoreCase("troupe") && !key.equals("troupe"))
-        .filter(
-            key ->
-                root.get(key) instanceof ConfigObject section
-                    && section.keySet().stream().anyMatch(system.getObject("troupe")::containsKey))
+        .filter(key ->
+            root.get(key) instanceof ConfigObject section
+                && section.keySet().stream().anyMatch(system.getObject("troupe")::containsKey))
         .findFirst()
-        .map(
-            key ->
-                "the section %s (%s) has no effect; write troupe, in lower case"
-                    .formatted(key, system.getValue(key).origin().description()));
+        .map(key ->
+            "the section %s (%s) has no effect; write troupe, in lower case"
+                .formatted(key, system.getValue(key).origin().description()));
   }
 
   private static String reason(String text, InvalidPathException wrong) {

@@ -105,11 +105,10 @@ final class HandOverQueue {
     CompletableFuture<Boolean> isInTime = handedOver.thenApply(done -> true);
     RealTime.schedulerOf(system)
         .scheduleOnce(Duration.ofMillis(waitMillis), () -> isInTime.complete(false), executor);
-    return isInTime.thenApply(
-        inTime -> {
-          waitMillis = inTime ? waitMillis : waitMillis * 3 / 4;
-          return new Begun(handedOver);
-        });
+    return isInTime.thenApply(inTime -> {
+      waitMillis = inTime ? waitMillis : waitMillis * 3 / 4;
+      return new Begun(handedOver);
+    });
   }
 
   private record Begun(CompletableFuture<Done> done) {}

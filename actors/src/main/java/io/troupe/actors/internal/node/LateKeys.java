@@ -45,12 +45,11 @@ final class LateKeys {
   /** Refuses a wrong value, and names its key. */
   static void check(Config system, ClassLoader loader) {
     LateKeys rules = new LateKeys(system, loader);
-    DEFAULTS.forEach(
-        (key, standard) -> {
-          if (system.hasPath(key) && !system.getValue(key).equals(standard)) {
-            rules.check(key);
-          }
-        });
+    DEFAULTS.forEach((key, standard) -> {
+      if (system.hasPath(key) && !system.getValue(key).equals(standard)) {
+        rules.check(key);
+      }
+    });
   }
 
   private void check(String key) {

@@ -77,11 +77,10 @@ final class LocalGroups {
     GroupHandle<?, ?, ?> group = known(id);
     GroupActors.Factory next = replica(node, group.description(), settings);
     return end(node, group)
-        .thenApply(
-            ended -> {
-              withReplica.put(id, group);
-              return begin(node, group, next);
-            });
+        .thenApply(ended -> {
+          withReplica.put(id, group);
+          return begin(node, group, next);
+        });
   }
 
   /** Calls a group from now on, and keeps what its replica has stored here. */
@@ -100,13 +99,12 @@ final class LocalGroups {
     return group
         .retire(settings.voters())
         .thenCompose(retired -> end(node, group))
-        .thenCompose(
-            ended -> {
-              begin(node, group, next);
-              return node.isGuest()
-                  ? CompletableFuture.completedStage(ended)
-                  : delete(node, group.description());
-            });
+        .thenCompose(ended -> {
+          begin(node, group, next);
+          return node.isGuest()
+              ? CompletableFuture.completedStage(ended)
+              : delete(node, group.description());
+        });
   }
 
   /** Returns whether a replica was started here, now or before a restart, and not deleted. */
@@ -118,11 +116,10 @@ final class LocalGroups {
   synchronized CompletionStage<Done> close(RunningNode node, GroupId id) {
     GroupHandle<?, ?, ?> group = known(id);
     return end(node, group)
-        .thenApply(
-            done -> {
-              closed(group);
-              return done;
-            });
+        .thenApply(done -> {
+          closed(group);
+          return done;
+        });
   }
 
   private synchronized void closed(GroupHandle<?, ?, ?> group) {
@@ -181,18 +178,16 @@ final class LocalGroups {
   private CompletionStage<Done> end(RunningNode node, GroupHandle<?, ?, ?> group) {
     return group
         .handOver(Optional.empty())
-        .thenCompose(
-            handedOver -> {
-              CompletableFuture<Done> done = new CompletableFuture<>();
-              node.actor().tell(new NodeCommand.End(Addressee.group(group.id()), done));
-              return done;
-            })
-        .thenApply(
-            done -> {
-              withReplica.remove(group.id());
-              group.replaced();
-              return done;
-            });
+        .thenCompose(handedOver -> {
+          CompletableFuture<Done> done = new CompletableFuture<>();
+          node.actor().tell(new NodeCommand.End(Addressee.group(group.id()), done));
+          return done;
+        })
+        .thenApply(done -> {
+          withReplica.remove(group.id());
+          group.replaced();
+          return done;
+        });
   }
 
   private static CompletionStage<Done> delete(RunningNode node, ReplicatedGroup<?, ?, ?> group) {

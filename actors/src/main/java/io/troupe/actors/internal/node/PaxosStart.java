@@ -86,14 +86,13 @@ final class PaxosStart {
     SynodMembers synod = new SynodMembers(start.quorums, start.quorums.members());
     PaxosSettings bounds = settings.paxos();
     SynodHandle<V> handle = new SynodHandle<>(spec, start.callers, surroundings);
-    start.roles(
-        context -> {
-          SynodSetup setup =
-              new SynodSetup(context, synod, bounds.synod(), bounds.requestTimeoutNanos());
-          start.persistent(PROPOSER, journal -> ProposerActor.props(setup, journal));
-          start.persistent(ACCEPTOR, journal -> AcceptorActor.props(setup, journal));
-          start.typed(LEARNER, LearnerActor.create(setup, handle::learned));
-        });
+    start.roles(context -> {
+      SynodSetup setup =
+          new SynodSetup(context, synod, bounds.synod(), bounds.requestTimeoutNanos());
+      start.persistent(PROPOSER, journal -> ProposerActor.props(setup, journal));
+      start.persistent(ACCEPTOR, journal -> AcceptorActor.props(setup, journal));
+      start.typed(LEARNER, LearnerActor.create(setup, handle::learned));
+    });
     return handle;
   }
 
@@ -101,14 +100,13 @@ final class PaxosStart {
     Start<RegisterOutcome<S>> start =
         new Start<>(Addressee.register(spec.id()), new RegisterHandle.Outcomes<>());
     PaxosSettings bounds = settings.paxos();
-    start.roles(
-        context -> {
-          RegisterSetup setup = new RegisterSetup(context, start.quorums, bounds.register());
-          start.persistent(PROPOSER, journal -> RegisterProposerActor.props(setup, journal));
-          start.persistent(
-              ACCEPTOR,
-              journal -> RegisterAcceptorActor.props(setup, journal, bounds.compactAfterEvents()));
-        });
+    start.roles(context -> {
+      RegisterSetup setup = new RegisterSetup(context, start.quorums, bounds.register());
+      start.persistent(PROPOSER, journal -> RegisterProposerActor.props(setup, journal));
+      start.persistent(
+          ACCEPTOR,
+          journal -> RegisterAcceptorActor.props(setup, journal, bounds.compactAfterEvents()));
+    });
     return new RegisterHandle<>(spec, start.callers);
   }
 

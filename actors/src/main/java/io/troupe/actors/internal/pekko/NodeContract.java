@@ -39,10 +39,9 @@ public final class NodeContract {
   /** Refuses a version of Pekko that is not supported. */
   public static void checkVersion() {
     PekkoVersion.refusal()
-        .ifPresent(
-            why -> {
-              throw new TroupeConfigurationException(why);
-            });
+        .ifPresent(why -> {
+          throw new TroupeConfigurationException(why);
+        });
   }
 
   /** Also refuses a version whose internals do not fit. Call it before any other use of them. */

@@ -46,14 +46,13 @@ final class ActorMessages {
         system.settings().config().getBoolean("pekko.remote.artery.untrusted-mode");
     List<String> trusted =
         system.settings().config().getStringList("pekko.remote.artery.trusted-selection-paths");
-    return Behaviors.receiveMessage(
-        arrived -> {
-          if (OF_TROUPE.matcher(arrived.path()).matches()
-              && (!isUntrusted || trusted.contains(arrived.path()))) {
-            deliver(system, arrived);
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(arrived -> {
+      if (OF_TROUPE.matcher(arrived.path()).matches()
+          && (!isUntrusted || trusted.contains(arrived.path()))) {
+        deliver(system, arrived);
+      }
+      return Behaviors.same();
+    });
   }
 
   private static void deliver(ActorSystem system, ActorMessage arrived) {

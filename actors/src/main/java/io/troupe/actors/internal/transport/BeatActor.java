@@ -50,20 +50,19 @@ final class BeatActor {
   /** All peers get their beats together, as often as the most demanding one needs them. */
   private Behavior<Beat> every(Duration interval) {
     timers.startTimerWithFixedDelay(new Beat(), interval);
-    return Behaviors.receiveMessage(
-        beat -> {
-          long now = setup.surroundings().nanoTime();
-          peers.forEach(peer -> peer.beat(peers.size(), now));
-          setup.witness().storeIfDue();
-          if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
-            gateway.tell(new GatewayCommand.CheckSupport());
-          }
-          Duration needed =
-              peers.stream()
-                  .map(peer -> peer.timing().beat())
-                  .min(Comparator.naturalOrder())
-                  .orElse(interval);
-          return needed.equals(interval) ? Behaviors.same() : every(needed);
-        });
+    return Behaviors.receiveMessage(beat -> {
+      long now = setup.surroundings().nanoTime();
+      peers.forEach(peer -> peer.beat(peers.size(), now));
+      setup.witness().storeIfDue();
+      if (peers.stream().anyMatch(peer -> peer.mayHaveChanged(now))) {
+        gateway.tell(new GatewayCommand.CheckSupport());
+      }
+      Duration needed =
+          peers.stream()
+              .map(peer -> peer.timing().beat())
+              .min(Comparator.naturalOrder())
+              .orElse(interval);
+      return needed.equals(interval) ? Behaviors.same() : every(needed);
+    });
   }
 }

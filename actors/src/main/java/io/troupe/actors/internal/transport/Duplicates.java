@@ -77,11 +77,10 @@ public final class Duplicates {
   public synchronized List<Duplicate> others() {
     forgetSilent();
     return byAddress.entrySet().stream()
-        .flatMap(
-            it ->
-                Optional.ofNullable(it.getValue().holderAddress)
-                    .map(holder -> new Duplicate(it.getValue().node, it.getKey(), holder))
-                    .stream())
+        .flatMap(it ->
+            Optional.ofNullable(it.getValue().holderAddress)
+                .map(holder -> new Duplicate(it.getValue().node, it.getKey(), holder))
+                .stream())
         .toList();
   }
 

@@ -59,13 +59,12 @@ final class EarlierPeers {
       unmet.remove(peer.address());
       peer.direct().ifPresent(port -> known.put(peer.address(), port));
     }
-    unmet.forEach(
-        (address, port) -> {
-          if (hasSameAddress || isSought.test(address)) {
-            greeter.greetDirectly(address, port, true);
-            known.put(address, port);
-          }
-        });
+    unmet.forEach((address, port) -> {
+      if (hasSameAddress || isSought.test(address)) {
+        greeter.greetDirectly(address, port, true);
+        known.put(address, port);
+      }
+    });
     known.put(setup.address(), OWN);
     if (!known.equals(stored)) {
       stored = known;

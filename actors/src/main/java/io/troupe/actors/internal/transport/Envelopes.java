@@ -116,12 +116,11 @@ final class Envelopes {
   private Optional<Peer> sender(Envelope envelope) {
     return peers
         .get(envelope.from())
-        .filter(
-            peer ->
-                peer.incarnation() == envelope.fromIncarnation()
-                    && envelope.to().equals(setup.self())
-                    && peer.understands(setup.level().level())
-                    && setup.level().follow(envelope.level()));
+        .filter(peer ->
+            peer.incarnation() == envelope.fromIncarnation()
+                && envelope.to().equals(setup.self())
+                && peer.understands(setup.level().level())
+                && setup.level().follow(envelope.level()));
   }
 
   private void onBeat(Peer peer, Envelope envelope) {

@@ -84,11 +84,10 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
   @Override
   public Receive<Object> createReceive() {
     return newReceiveBuilder()
-        .onAnyMessage(
-            message -> {
-              turns.onMessage(message);
-              return this;
-            })
+        .onAnyMessage(message -> {
+          turns.onMessage(message);
+          return this;
+        })
         .onSignal(
             PostStop.class,
             stop -> {

@@ -216,10 +216,9 @@ final class Handshake {
       unanswered.remove(hello.address());
     }
     if (!hello.refuses() || hello.wantsReply()) {
-      refusal.ifPresent(
-          why ->
-              greeter.refuse(
-                  hello, why, /* wantsReply= */ !hello.refuses() && !hello.says().isEmpty()));
+      refusal.ifPresent(why ->
+          greeter.refuse(
+              hello, why, /* wantsReply= */ !hello.refuses() && !hello.says().isEmpty()));
     }
     return true;
   }

@@ -79,13 +79,12 @@ final class Liveness {
     peers
         .get(node)
         .filter(peer -> peer.incarnation() == incarnation)
-        .ifPresent(
-            peer -> {
-              LOG.info("node {}: the connection to node {} was reset", setup.self(), node);
-              peer.onReset();
-              greeter.greetAgain(peer);
-              onLost(peer);
-            });
+        .ifPresent(peer -> {
+          LOG.info("node {}: the connection to node {} was reset", setup.self(), node);
+          peer.onReset();
+          greeter.greetAgain(peer);
+          onLost(peer);
+        });
   }
 
   /** A guest may never come back. If it does, it introduces itself again. */

@@ -137,10 +137,9 @@ final class PeerWatchActor extends AbstractActorWithTimers {
     onEnded(
         failed
             .cause()
-            .exists(
-                cause ->
-                    cause instanceof ConnectException
-                        && !String.valueOf(cause.getMessage()).startsWith("Connect timeout")));
+            .exists(cause ->
+                cause instanceof ConnectException
+                    && !String.valueOf(cause.getMessage()).startsWith("Connect timeout")));
   }
 
   private void onClosed() {

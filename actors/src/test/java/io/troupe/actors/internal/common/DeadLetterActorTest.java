@@ -53,10 +53,9 @@ class DeadLetterActorTest {
         kit.spawn(Behaviors.receiveMessage(any -> Behaviors.unhandled()), "other");
     Question question = new Question(new CompletableFuture<>());
     kit.createTestProbe()
-        .awaitAssert(
-            () -> {
-              other.tell(question);
-              return assertThat(question.answer()).isDone();
-            });
+        .awaitAssert(() -> {
+          other.tell(question);
+          return assertThat(question.answer()).isDone();
+        });
   }
 }

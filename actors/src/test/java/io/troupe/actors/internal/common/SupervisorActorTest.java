@@ -45,13 +45,12 @@ class SupervisorActorTest {
     public ActorRef<?> start(ActorContext<?> parent, String actorName) {
       actor =
           parent.spawn(
-              Behaviors.receive(
-                  (context, isFinal) -> {
-                    Exception cause = new IllegalStateException("told to");
-                    supervisor.tell(
-                        new SupervisorCommand.Failed(context.getSelf(), "no", cause, isFinal));
-                    return Behaviors.stopped();
-                  }),
+              Behaviors.receive((context, isFinal) -> {
+                Exception cause = new IllegalStateException("told to");
+                supervisor.tell(
+                    new SupervisorCommand.Failed(context.getSelf(), "no", cause, isFinal));
+                return Behaviors.stopped();
+              }),
               actorName);
       events.ref().tell(id + " started");
       return actor;

@@ -90,11 +90,10 @@ class CyclePoolTest {
     CyclePool pool = pool(1, FOR_EVER, FOR_EVER);
     CyclePool other = pool(1, FOR_EVER, FOR_EVER);
 
-    pool.execute(
-        () -> {
-          other.execute(begun::release);
-          pool.execute(this::block);
-        });
+    pool.execute(() -> {
+      other.execute(begun::release);
+      pool.execute(this::block);
+    });
 
     awaitBegun(1);
     assertThat(threads).hasValue(1);
@@ -107,13 +106,12 @@ class CyclePoolTest {
       throws InterruptedException {
     CyclePool pool = pool(1, FOR_EVER, 0);
     CyclePool other = pool(1, FOR_EVER, FOR_EVER);
-    pool.execute(
-        () -> {
-          CyclePool.at(Step.SEND, begun::release);
-          other.execute(begun::release);
-          pool.execute(begun::release);
-          block();
-        });
+    pool.execute(() -> {
+      CyclePool.at(Step.SEND, begun::release);
+      other.execute(begun::release);
+      pool.execute(begun::release);
+      block();
+    });
     awaitBegun(1);
 
     pool.replaceBlocked();
@@ -150,11 +148,10 @@ class CyclePoolTest {
     CyclePool pool = pool(1, FOR_EVER, FOR_EVER);
     Error thrown = new StackOverflowError();
 
-    pool.execute(
-        () -> {
-          Thread.currentThread().interrupt();
-          throw thrown;
-        });
+    pool.execute(() -> {
+      Thread.currentThread().interrupt();
+      throw thrown;
+    });
 
     assertThat(pool.submit(Thread::interrupted).get(60, SECONDS)).isFalse();
     assertThat(uncaught).containsExactly(thrown);

@@ -50,12 +50,8 @@ class WrittenSettingsTest {
   void a_mistake_is_refused_in_one_short_line(String line, String words) {
     assertThatExceptionOfType(TroupeConfigurationException.class)
         .isThrownBy(() -> Troupe.check("test", config("troupe.node-id = a\n" + line)))
-        .satisfies(
-            refusal ->
-                assertThat(refusal.getMessage())
-                    .contains(words)
-                    .hasLineCount(1)
-                    .hasSizeLessThan(300));
+        .satisfies(refusal ->
+            assertThat(refusal.getMessage()).contains(words).hasLineCount(1).hasSizeLessThan(300));
   }
 
   @Test

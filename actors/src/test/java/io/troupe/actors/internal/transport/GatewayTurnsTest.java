@@ -37,11 +37,10 @@ class GatewayTurnsTest implements GatewayTurns.Work {
 
   private static void inCycle(CyclePool pool, Runnable task) {
     Semaphore ended = new Semaphore(0);
-    pool.execute(
-        () -> {
-          CyclePool.at(Step.WAKE, ended::release);
-          task.run();
-        });
+    pool.execute(() -> {
+      CyclePool.at(Step.WAKE, ended::release);
+      task.run();
+    });
     ended.acquireUninterruptibly();
   }
 

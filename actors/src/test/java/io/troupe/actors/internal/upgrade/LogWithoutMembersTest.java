@@ -42,111 +42,103 @@ class LogWithoutMembersTest {
   /** The number and the name are stored by later compactions, so they must never change. */
   @Test
   void all_replicas_derive_the_same_members_and_number_and_the_name_that_these_expect() {
-    forSeeds(
-        (group, random) -> {
-          for (NodeId node : VOTERS) {
-            Path own = directory.resolve(node.value()).resolve("first-members");
-            if (random.nextInt(20) == 0) {
-              own.toFile().delete();
-            }
-            RaftReplica replica = group.start(node, VOTERS);
+    forSeeds((group, random) -> {
+      for (NodeId node : VOTERS) {
+        Path own = directory.resolve(node.value()).resolve("first-members");
+        if (random.nextInt(20) == 0) {
+          own.toFile().delete();
+        }
+        RaftReplica replica = group.start(node, VOTERS);
 
-            assertThat(replica.members().encode().sharedArray())
-                .asString()
-                .isEqualTo("562951308877620 SETTLED a,b,c a,b,c a=1,b=1,c=1");
-            assertThat(replica.header().log()).isOne();
-          }
-        });
+        assertThat(replica.members().encode().sharedArray())
+            .asString()
+            .isEqualTo("562951308877620 SETTLED a,b,c a,b,c a=1,b=1,c=1");
+        assertThat(replica.header().log()).isOne();
+      }
+    });
   }
 
   @Test
   void any_majority_goes_on_with_all_that_was_committed_through_restarts_and_compactions() {
-    forSeeds(
-        (group, random) -> {
-          List<NodeId> order = new ArrayList<>(VOTERS);
-          Collections.shuffle(order, random);
-          group.start(order.get(0), VOTERS);
-          group.start(order.get(1), VOTERS);
-          group.commitOnAll();
-          for (int round = 0; round < 4; round++) {
-            NodeId node = order.get((2 + round) % 3);
-            RaftReplica replica = group.start(node, VOTERS);
-            group.commitOnAll();
-            if (random.nextBoolean()) {
-              long index = replica.commitIndex();
-              group.give(node, new RaftInput.SnapshotTaken(replica.log().before(index + 1)));
-              group.give(node, new RaftInput.ShortenLog(random.nextInt(200)));
-            }
-          }
+    forSeeds((group, random) -> {
+      List<NodeId> order = new ArrayList<>(VOTERS);
+      Collections.shuffle(order, random);
+      group.start(order.get(0), VOTERS);
+      group.start(order.get(1), VOTERS);
+      group.commitOnAll();
+      for (int round = 0; round < 4; round++) {
+        NodeId node = order.get((2 + round) % 3);
+        RaftReplica replica = group.start(node, VOTERS);
+        group.commitOnAll();
+        if (random.nextBoolean()) {
+          long index = replica.commitIndex();
+          group.give(node, new RaftInput.SnapshotTaken(replica.log().before(index + 1)));
+          group.give(node, new RaftInput.ShortenLog(random.nextInt(200)));
+        }
+      }
 
-          assertThat(group.running.values().stream().map(RaftReplica::members).distinct())
-              .hasSize(1);
-        });
+      assertThat(group.running.values().stream().map(RaftReplica::members).distinct()).hasSize(1);
+    });
   }
 
   @Test
   void a_lost_disk_elects_nobody_who_lacks_committed_entries_and_counts_once_it_is_renewed() {
-    forSeeds(
-        (group, random) -> {
-          NodeId lost = group.byLength.get(1);
-          group.loseDisk(lost);
-          group.start(lost, VOTERS);
-          group.start(group.byLength.get(2), VOTERS);
-          for (int step = 0; step < 1_000; step++) {
-            group.step();
-            assertThat(group.leader()).isEmpty();
-          }
+    forSeeds((group, random) -> {
+      NodeId lost = group.byLength.get(1);
+      group.loseDisk(lost);
+      group.start(lost, VOTERS);
+      group.start(group.byLength.get(2), VOTERS);
+      for (int step = 0; step < 1_000; step++) {
+        group.step();
+        assertThat(group.leader()).isEmpty();
+      }
 
-          group.start(group.byLength.get(0), VOTERS);
-          group.commitOnAll();
-          long newLog = group.start(lost, VOTERS).header().log();
-          assertThat(newLog).as("the name of a new log with old entries").isGreaterThan(1);
-          change(
-              group,
-              new RaftInput.ChangeMembers(1, List.of(), Optional.of(lost)),
-              members -> members.logOf(lost) == newLog);
-          group.running.remove(group.byLength.get(0));
-          group.commitOnAll();
-        });
+      group.start(group.byLength.get(0), VOTERS);
+      group.commitOnAll();
+      long newLog = group.start(lost, VOTERS).header().log();
+      assertThat(newLog).as("the name of a new log with old entries").isGreaterThan(1);
+      change(
+          group,
+          new RaftInput.ChangeMembers(1, List.of(), Optional.of(lost)),
+          members -> members.logOf(lost) == newLog);
+      group.running.remove(group.byLength.get(0));
+      group.commitOnAll();
+    });
   }
 
   @Test
   void a_new_member_learns_the_first_members_from_the_log_and_not_from_its_configuration() {
-    forSeeds(
-        (group, random) -> {
-          VOTERS.forEach(node -> group.start(node, VOTERS));
-          RaftReplica joined = group.start(NEW, VOTERS.subList(0, 1));
-          List<NodeId> all = List.of(VOTERS.get(0), VOTERS.get(1), VOTERS.get(2), NEW);
+    forSeeds((group, random) -> {
+      VOTERS.forEach(node -> group.start(node, VOTERS));
+      RaftReplica joined = group.start(NEW, VOTERS.subList(0, 1));
+      List<NodeId> all = List.of(VOTERS.get(0), VOTERS.get(1), VOTERS.get(2), NEW);
 
-          change(
-              group,
-              new RaftInput.ChangeMembers(1, all, Optional.empty()),
-              members -> members.voters().equals(all));
+      change(
+          group,
+          new RaftInput.ChangeMembers(1, all, Optional.empty()),
+          members -> members.voters().equals(all));
 
-          assertThat(
-                  joined.log().start().index() > 0
-                      || joined.log().frames().get(0).kind() == Frame.Kind.MEMBERS)
-              .isTrue();
-          assertThat(joined.members()).isEqualTo(group.start(VOTERS.get(0), VOTERS).members());
-        });
+      assertThat(
+              joined.log().start().index() > 0
+                  || joined.log().frames().get(0).kind() == Frame.Kind.MEMBERS)
+          .isTrue();
+      assertThat(joined.members()).isEqualTo(group.start(VOTERS.get(0), VOTERS).members());
+    });
   }
 
   private static void change(OldGroup group, RaftInput change, Predicate<Members> isDone) {
     Predicate<Members> isSettled = isDone.and(members -> members.stage() == Members.Stage.SETTLED);
-    group.runUntil(
-        () -> {
-          group
-              .leader()
-              .filter(
-                  leader -> {
-                    Members now =
-                        Optional.ofNullable(group.running.get(leader)).orElseThrow().members();
-                    return now.stage() == Members.Stage.SETTLED && !isDone.test(now);
-                  })
-              .ifPresent(leader -> group.give(leader, change));
-          return group.running.values().stream()
-              .allMatch(replica -> isSettled.test(replica.committedMembers()));
-        });
+    group.runUntil(() -> {
+      group
+          .leader()
+          .filter(leader -> {
+            Members now = Optional.ofNullable(group.running.get(leader)).orElseThrow().members();
+            return now.stage() == Members.Stage.SETTLED && !isDone.test(now);
+          })
+          .ifPresent(leader -> group.give(leader, change));
+      return group.running.values().stream()
+          .allMatch(replica -> isSettled.test(replica.committedMembers()));
+    });
   }
 
   @Test

@@ -162,13 +162,12 @@ final class OldGroup {
   /** Runs until all running replicas have committed a further write. */
   void commitOnAll() {
     long before = committed();
-    runUntil(
-        () -> {
-          if (committed() == before && random.nextInt(50) == 0) {
-            leader().ifPresent(leader -> give(leader, new RaftInput.Propose(nowNanos, 1, BYTE)));
-          }
-          return running.values().stream().allMatch(each -> each.commitIndex() > before);
-        });
+    runUntil(() -> {
+      if (committed() == before && random.nextInt(50) == 0) {
+        leader().ifPresent(leader -> give(leader, new RaftInput.Propose(nowNanos, 1, BYTE)));
+      }
+      return running.values().stream().allMatch(each -> each.commitIndex() > before);
+    });
   }
 
   void runUntil(BooleanSupplier isDone) {
@@ -186,12 +185,11 @@ final class OldGroup {
         give(next.to(), next.input());
       }
     }
-    running.forEach(
-        (node, replica) -> {
-          if (replica.wakeAtNanos() <= nowNanos) {
-            give(node, new RaftInput.Tick());
-          }
-        });
+    running.forEach((node, replica) -> {
+      if (replica.wakeAtNanos() <= nowNanos) {
+        give(node, new RaftInput.Tick());
+      }
+    });
   }
 
   void give(NodeId node, RaftInput input) {

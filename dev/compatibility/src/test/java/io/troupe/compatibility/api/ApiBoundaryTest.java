@@ -92,13 +92,10 @@ public class ApiBoundaryTest {
             typesOf("app")
                 .flatMap(type -> type.getDirectDependenciesFromSelf().stream())
                 .filter(use -> Api.isOurs(use.getTargetClass()))
-                .filter(
-                    use ->
-                        Api.isInternal(use.getTargetClass())
-                            || Api.isDeprecated(use.getTargetClass()))
-                .map(
-                    use ->
-                        use.getOriginClass().getName() + " uses " + use.getTargetClass().getName())
+                .filter(use ->
+                    Api.isInternal(use.getTargetClass()) || Api.isDeprecated(use.getTargetClass()))
+                .map(use ->
+                    use.getOriginClass().getName() + " uses " + use.getTargetClass().getName())
                 .distinct())
         .isEmpty();
     assertThat(

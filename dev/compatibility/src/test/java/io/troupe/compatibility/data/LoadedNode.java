@@ -90,9 +90,8 @@ final class LoadedNode {
   private void startClients() {
     List<CompletableFuture<Void>> clients =
         Notebooks.NAMES.stream()
-            .map(
-                name ->
-                    CompletableFuture.runAsync(() -> write(name), run -> new Thread(run).start()))
+            .map(name ->
+                CompletableFuture.runAsync(() -> write(name), run -> new Thread(run).start()))
             .toList();
     Runnable stop =
         () -> {

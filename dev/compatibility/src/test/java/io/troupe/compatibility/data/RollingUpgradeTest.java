@@ -306,17 +306,16 @@ class RollingUpgradeTest {
     Map<Integer, Integer> before =
         running.keySet().stream()
             .collect(Collectors.toMap(node -> node, node -> outcomesOf(node).size()));
-    before.forEach(
-        (node, count) ->
-            Waiting.until(
-                step + ": requests through node " + node + ", see " + directory,
-                TIMEOUT,
-                () -> {
-                  running.values().forEach(JvmProcess::requireAlive);
-                  Waiting.pause(Duration.ofMillis(200).toNanos());
-                  return Optional.of(outcomesOf(node).size())
-                      .filter(now -> now >= count + load.requests());
-                }));
+    before.forEach((node, count) ->
+        Waiting.until(
+            step + ": requests through node " + node + ", see " + directory,
+            TIMEOUT,
+            () -> {
+              running.values().forEach(JvmProcess::requireAlive);
+              Waiting.pause(Duration.ofMillis(200).toNanos());
+              return Optional.of(outcomesOf(node).size())
+                  .filter(now -> now >= count + load.requests());
+            }));
     System.out.printf(
         "%s: %s; %d requests, %d failed%n", engines, step, outcomes().size(), failures().size());
   }

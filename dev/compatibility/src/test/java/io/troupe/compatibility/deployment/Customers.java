@@ -59,14 +59,12 @@ final class Customers implements AutoCloseable {
         payments.get(isRepeat ? random.nextInt(payments.size()) : payments.size() - 1);
     asks.add(
         till.pay(payment.key(), payment.from(), payment.to(), payment.cents())
-            .thenAccept(
-                reply ->
-                    assertThat(firstReplies.computeIfAbsent(payment, it -> reply)).isEqualTo(reply))
-            .exceptionally(
-                failure -> {
-                  faults.add(Instant.now() + " " + payment + ": " + failure);
-                  return null;
-                }));
+            .thenAccept(reply ->
+                assertThat(firstReplies.computeIfAbsent(payment, it -> reply)).isEqualTo(reply))
+            .exceptionally(failure -> {
+              faults.add(Instant.now() + " " + payment + ": " + failure);
+              return null;
+            }));
   }
 
   private String anyWallet() {

@@ -38,13 +38,12 @@ final class ConfigurationKeys {
 
   private static void add(String path, ConfigObject block, Map<String, Set<String>> blocks) {
     Set<String> keys = new TreeSet<>();
-    block.forEach(
-        (key, value) -> {
-          keys.add(key.equals("class") ? "class = " + value.unwrapped() : key);
-          if (value instanceof ConfigObject inner && !inner.isEmpty()) {
-            add(path + "." + key, inner, blocks);
-          }
-        });
+    block.forEach((key, value) -> {
+      keys.add(key.equals("class") ? "class = " + value.unwrapped() : key);
+      if (value instanceof ConfigObject inner && !inner.isEmpty()) {
+        add(path + "." + key, inner, blocks);
+      }
+    });
     blocks.put(path, keys);
   }
 }

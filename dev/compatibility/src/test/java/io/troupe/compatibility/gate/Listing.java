@@ -34,11 +34,10 @@ record Listing(Map<String, Set<String>> subjects) {
 
   void write(Path file) throws IOException {
     List<String> lines = new ArrayList<>();
-    subjects.forEach(
-        (subject, facts) -> {
-          lines.add(subject);
-          new TreeSet<>(facts).forEach(fact -> lines.add(INDENT + fact));
-        });
+    subjects.forEach((subject, facts) -> {
+      lines.add(subject);
+      new TreeSet<>(facts).forEach(fact -> lines.add(INDENT + fact));
+    });
     Files.write(file, lines);
   }
 
@@ -49,17 +48,16 @@ record Listing(Map<String, Set<String>> subjects) {
    */
   List<String> lostIn(Function<String, Set<String>> today) {
     List<String> lost = new ArrayList<>();
-    subjects.forEach(
-        (subject, facts) -> {
-          Set<String> present = today.apply(subject);
-          if (present.isEmpty()) {
-            lost.add(subject + " is gone");
-          } else {
-            facts.stream()
-                .filter(fact -> !present.contains(fact))
-                .forEach(fact -> lost.add(subject + " lost " + fact));
-          }
-        });
+    subjects.forEach((subject, facts) -> {
+      Set<String> present = today.apply(subject);
+      if (present.isEmpty()) {
+        lost.add(subject + " is gone");
+      } else {
+        facts.stream()
+            .filter(fact -> !present.contains(fact))
+            .forEach(fact -> lost.add(subject + " lost " + fact));
+      }
+    });
     return lost;
   }
 }

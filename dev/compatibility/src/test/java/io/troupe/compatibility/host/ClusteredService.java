@@ -71,11 +71,10 @@ public final class ClusteredService implements Callable<Long> {
             Entity.of(
                 TYPE,
                 any ->
-                    Behaviors.receiveMessage(
-                        book -> {
-                          book.replyTo().tell("booked");
-                          return Behaviors.same();
-                        })));
+                    Behaviors.receiveMessage(book -> {
+                      book.replyTo().tell("booked");
+                      return Behaviors.same();
+                    })));
   }
 
   private static void book(ActorSystem<?> system) {

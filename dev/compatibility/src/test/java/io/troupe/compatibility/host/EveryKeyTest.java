@@ -111,14 +111,13 @@ class EveryKeyTest {
   /** Returns the keys that accept the value, or whose refusal does not name them. */
   private static List<String> faults(Stream<Map.Entry<String, ConfigValue>> keys, String value) {
     return keys.map(Map.Entry::getKey)
-        .flatMap(
-            key -> {
-              String answer = refusalOf(key + " = " + value).orElse("accepted");
-              // A key of a group is named as in "in troupe.sharding.raft: troupe.raft.leases".
-              boolean isNamed =
-                  answer.contains(key) || answer.replace(": troupe.raft.", ".").contains(key);
-              return isNamed ? Stream.empty() : Stream.of(key + ": " + answer);
-            })
+        .flatMap(key -> {
+          String answer = refusalOf(key + " = " + value).orElse("accepted");
+          // A key of a group is named as in "in troupe.sharding.raft: troupe.raft.leases".
+          boolean isNamed =
+              answer.contains(key) || answer.replace(": troupe.raft.", ".").contains(key);
+          return isNamed ? Stream.empty() : Stream.of(key + ": " + answer);
+        })
         .toList();
   }
 

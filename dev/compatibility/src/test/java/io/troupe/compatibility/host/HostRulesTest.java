@@ -37,12 +37,10 @@ class HostRulesTest {
           "integrations/rocksdb",
           "integrations/s3");
   private static final JavaClasses TROUPE =
-      TroupeClasses.inFiles(
-          file ->
-              !file.matches(".*(/test-classes/|/proto/|-tests\\.jar).*")
-                  && LIBRARIES.stream()
-                      .anyMatch(
-                          it -> file.contains("/io/troupe/" + Path.of(it).getFileName() + "/")));
+      TroupeClasses.inFiles(file ->
+          !file.matches(".*(/test-classes/|/proto/|-tests\\.jar).*")
+              && LIBRARIES.stream()
+                  .anyMatch(it -> file.contains("/io/troupe/" + Path.of(it).getFileName() + "/")));
 
   private static final String REFLECTION =
       "java.lang.(Class.get(Declared)?(Field|Method|Constructor)s?\\(|StackWalker\\.|invoke.MethodHandles\\$Lookup).*";
@@ -147,10 +145,8 @@ class HostRulesTest {
             inPackagesForPekko()
                 .filter(JavaClass::isTopLevelClass)
                 .map(JavaClass::getName)
-                .filter(
-                    name ->
-                        !name.matches(
-                            ".*(Contract|package-info|ClassFile|PekkoFeature|PekkoVersion)"))
+                .filter(name ->
+                    !name.matches(".*(Contract|package-info|ClassFile|PekkoFeature|PekkoVersion)"))
                 .filter(name -> !listed.contains(name)))
         .as("add these to a feature of their package's contract")
         .isEmpty();

@@ -195,10 +195,9 @@ final class RunOptions {
     return nodes().stream()
         .filter(node -> Arrays.asList(node.value(), node.value().substring(1)).contains(name))
         .findFirst()
-        .orElseThrow(
-            () ->
-                CommandFailure.usage(
-                    "%s: there is no node \"%s\"; nodes are 1 to %d%s"
-                        .formatted(argument, name, size, orElse)));
+        .orElseThrow(() ->
+            CommandFailure.usage(
+                "%s: there is no node \"%s\"; nodes are 1 to %d%s"
+                    .formatted(argument, name, size, orElse)));
   }
 }

@@ -129,11 +129,10 @@ public final class PaxosRecording {
     }
     synod
         .propose(client.value)
-        .thenAccept(
-            decision -> {
-              answered(client, decision);
-              stage.after(BETWEEN_VALUES, () -> proposeNext(i + 1));
-            });
+        .thenAccept(decision -> {
+          answered(client, decision);
+          stage.after(BETWEEN_VALUES, () -> proposeNext(i + 1));
+        });
   }
 
   /** Returns the first node, then the last, the second, and so on: both sides of a split ask. */

@@ -180,13 +180,12 @@ public final class RaftRecording {
         "Nodes at the end",
         List.of("node", "role", "term", "committed values"),
         settings.nodes().stream()
-            .map(
-                node ->
-                    List.of(
-                        node.value(),
-                        faults.crashOf(node).orElseGet(() -> role(recorder.replica(node))),
-                        Long.toString(recorder.replica(node).term()),
-                        String.join(" ", values(node))))
+            .map(node ->
+                List.of(
+                    node.value(),
+                    faults.crashOf(node).orElseGet(() -> role(recorder.replica(node))),
+                    Long.toString(recorder.replica(node).term()),
+                    String.join(" ", values(node))))
             .toList());
   }
 

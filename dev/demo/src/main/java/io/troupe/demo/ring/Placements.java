@@ -46,12 +46,11 @@ record Placements(
   List<Row> ringRows() {
     int n = question.replicas();
     return Circle.cut(ringBefore, ringAfter).stream()
-        .map(
-            piece ->
-                new Row(
-                    piece.share(),
-                    ringBefore.preferenceList(piece.end(), n),
-                    ringAfter.preferenceList(piece.end(), n)))
+        .map(piece ->
+            new Row(
+                piece.share(),
+                ringBefore.preferenceList(piece.end(), n),
+                ringAfter.preferenceList(piece.end(), n)))
         .toList();
   }
 

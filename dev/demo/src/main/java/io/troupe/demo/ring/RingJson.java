@@ -32,12 +32,11 @@ public final class RingJson {
     ObjectNode balance = json.putObject("fullestNodeToItsShare");
     report
         .balance()
-        .forEach(
-            (way, even) ->
-                balance
-                    .putObject(name(way))
-                    .put("firstForKeys", even.first())
-                    .put("replicas", even.copies()));
+        .forEach((way, even) ->
+            balance
+                .putObject(name(way))
+                .put("firstForKeys", even.first())
+                .put("replicas", even.copies()));
     ArrayNode keys = json.putArray("keys");
     report.keys().forEach(key -> key(keys.addObject(), key, question.hasChange()));
     if (question.hasChange()) {
@@ -75,11 +74,10 @@ public final class RingJson {
   }
 
   private static void places(ObjectNode json, Map<Way, List<NodeId>> lists) {
-    lists.forEach(
-        (way, list) -> {
-          ArrayNode names = json.putArray(name(way));
-          list.forEach(node -> names.add(node.value()));
-        });
+    lists.forEach((way, list) -> {
+      ArrayNode names = json.putArray(name(way));
+      list.forEach(node -> names.add(node.value()));
+    });
   }
 
   private static void change(ObjectNode json, RingReport report) {
@@ -89,12 +87,11 @@ public final class RingJson {
     ObjectNode moved = json.putObject("moved");
     report
         .moved()
-        .forEach(
-            (way, parts) ->
-                moved
-                    .putObject(name(way))
-                    .put("firstNodeOfKeys", parts.first())
-                    .put("replicasCopied", parts.copies()));
+        .forEach((way, parts) ->
+            moved
+                .putObject(name(way))
+                .put("firstNodeOfKeys", parts.first())
+                .put("replicasCopied", parts.copies()));
     moved
         .putObject("leastPossible")
         .put("firstNodeOfKeys", report.leastFirst())

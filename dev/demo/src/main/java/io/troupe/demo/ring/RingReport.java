@@ -78,12 +78,11 @@ public record RingReport(
     rows.put(Way.TABLE, placements.tableRows());
     Map<Way, Evenness> balance = new EnumMap<>(Way.class);
     Map<Way, Moved> moved = new EnumMap<>(Way.class);
-    rows.forEach(
-        (way, list) -> {
-          NodeShares shares = NodeShares.of(question.before(), list, Row::before);
-          balance.put(way, new Evenness(shares.fullestFirst(), shares.fullestCopies()));
-          moved.put(way, moved(list));
-        });
+    rows.forEach((way, list) -> {
+      NodeShares shares = NodeShares.of(question.before(), list, Row::before);
+      balance.put(way, new Evenness(shares.fullestFirst(), shares.fullestCopies()));
+      moved.put(way, moved(list));
+    });
     List<Row> ring = rows.getOrDefault(Way.RING, List.of());
     return new RingReport(
         question,
@@ -140,14 +139,13 @@ public record RingReport(
     Spread replicas = Spread.ofReplicas(members, table);
     Spread leaders = Spread.ofLeaders(members, table);
     return members.stream()
-        .map(
-            member ->
-                new NodeRow(
-                    member,
-                    NodeShares.due(members, member),
-                    ring.firstOf(member.node()),
-                    replicas.countOf(member.node()),
-                    leaders.countOf(member.node())))
+        .map(member ->
+            new NodeRow(
+                member,
+                NodeShares.due(members, member),
+                ring.firstOf(member.node()),
+                replicas.countOf(member.node()),
+                leaders.countOf(member.node())))
         .toList();
   }
 
@@ -175,13 +173,12 @@ public record RingReport(
   /** Returns what must be copied because nodes are due more than before. */
   private static double leastFirst(RingQuestion question) {
     return question.after().stream()
-        .mapToDouble(
-            member ->
-                NodeShares.due(question.after(), member)
-                    - question.before().stream()
-                        .filter(old -> old.node().equals(member.node()))
-                        .mapToDouble(old -> NodeShares.due(question.before(), old))
-                        .sum())
+        .mapToDouble(member ->
+            NodeShares.due(question.after(), member)
+                - question.before().stream()
+                    .filter(old -> old.node().equals(member.node()))
+                    .mapToDouble(old -> NodeShares.due(question.before(), old))
+                    .sum())
         .filter(more -> more > 0)
         .sum();
   }

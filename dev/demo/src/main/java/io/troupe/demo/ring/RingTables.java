@@ -45,16 +45,15 @@ final class RingTables {
         title,
         List.of("node", "rack", "weight", "due by weight", "of the ring", "replicas", "leads"),
         nodes.stream()
-            .map(
-                row ->
-                    List.of(
-                        new Cell(words(List.of(row.member().node())), false, ""),
-                        Cell.text(row.member().rack().value()),
-                        Cell.number("" + row.member().weight()),
-                        Cell.number(percent(row.due())),
-                        Cell.number(percent(row.ring())),
-                        Cell.number("%,d".formatted(row.replicas())),
-                        Cell.number("%,d".formatted(row.leads()))))
+            .map(row ->
+                List.of(
+                    new Cell(words(List.of(row.member().node())), false, ""),
+                    Cell.text(row.member().rack().value()),
+                    Cell.number("" + row.member().weight()),
+                    Cell.number(percent(row.due())),
+                    Cell.number(percent(row.ring())),
+                    Cell.number("%,d".formatted(row.replicas())),
+                    Cell.number("%,d".formatted(row.leads()))))
             .toList());
   }
 
@@ -63,12 +62,11 @@ final class RingTables {
         "Balance: the fullest node, in relation to its share",
         List.of("", "first for keys", "replicas"),
         report.balance().entrySet().stream()
-            .map(
-                way ->
-                    List.of(
-                        Cell.text(way.getKey().title()),
-                        factor(way.getValue().first()),
-                        factor(way.getValue().copies())))
+            .map(way ->
+                List.of(
+                    Cell.text(way.getKey().title()),
+                    factor(way.getValue().first()),
+                    factor(way.getValue().copies())))
             .toList());
   }
 

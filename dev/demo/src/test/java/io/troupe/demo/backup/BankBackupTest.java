@@ -168,17 +168,16 @@ class BankBackupTest {
   private void startCustomer(Bank bank, int customer) {
     Random random = new Random(seed + customer);
     Thread thread =
-        new Thread(
-            () -> {
-              for (int count = 0; isOpen; count++) {
-                int from = random.nextInt(ACCOUNTS.size());
-                int to = (from + random.nextInt(1, ACCOUNTS.size())) % ACCOUNTS.size();
-                String id = customer + "-" + count;
-                make(
-                    bank,
-                    new Transfer(id, ACCOUNTS.get(from), ACCOUNTS.get(to), random.nextInt(1, 10)));
-              }
-            });
+        new Thread(() -> {
+          for (int count = 0; isOpen; count++) {
+            int from = random.nextInt(ACCOUNTS.size());
+            int to = (from + random.nextInt(1, ACCOUNTS.size())) % ACCOUNTS.size();
+            String id = customer + "-" + count;
+            make(
+                bank,
+                new Transfer(id, ACCOUNTS.get(from), ACCOUNTS.get(to), random.nextInt(1, 10)));
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }
@@ -212,12 +211,10 @@ class BankBackupTest {
           .isEqualTo(ACCOUNTS.size() * OPENING);
       assertThat(taken.before())
           .as("the transfers in " + id)
-          .allMatch(
-              it ->
-                  events.getOrDefault(new AccountEvent.PaidOut(it.id, it.to, it.amount, 0), 0L) == 1
-                      && events.getOrDefault(
-                              new AccountEvent.Credited(it.from, it.id, it.amount), 0L)
-                          == 1);
+          .allMatch(it ->
+              events.getOrDefault(new AccountEvent.PaidOut(it.id, it.to, it.amount, 0), 0L) == 1
+                  && events.getOrDefault(new AccountEvent.Credited(it.from, it.id, it.amount), 0L)
+                      == 1);
       System.out.println(id + " has all " + taken.before().size() + " transfers");
     } finally {
       system.terminate();

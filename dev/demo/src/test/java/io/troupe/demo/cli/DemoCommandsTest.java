@@ -35,11 +35,10 @@ class DemoCommandsTest {
     new TroupeCommand()
         .commandLine()
         .getSubcommands()
-        .forEach(
-            (name, command) ->
-                assertThat(console.out().lines().filter(line -> line.startsWith("  " + name + " ")))
-                    .as(name)
-                    .hasSize(command.getCommandSpec().usageMessage().hidden() ? 0 : 1));
+        .forEach((name, command) ->
+            assertThat(console.out().lines().filter(line -> line.startsWith("  " + name + " ")))
+                .as(name)
+                .hasSize(command.getCommandSpec().usageMessage().hidden() ? 0 : 1));
   }
 
   @Test

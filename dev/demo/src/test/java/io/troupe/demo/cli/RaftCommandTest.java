@@ -74,10 +74,9 @@ class RaftCommandTest {
     assertThat(leaders(lines)).last().isNotEqualTo(crashed);
     JsonNode ending = lines.get(lines.size() - 1);
     assertThat(ending.at("/tables/1/rows"))
-        .allMatch(
-            row ->
-                row.path("committed values").asText().equals("x y")
-                    || row.path("node").asText().equals(crashed));
+        .allMatch(row ->
+            row.path("committed values").asText().equals("x y")
+                || row.path("node").asText().equals(crashed));
   }
 
   /** Nobody hears anybody: the value is in one log only, and whoever leads next knows nothing. */
@@ -132,12 +131,10 @@ class RaftCommandTest {
 
     assertThat(
             one.stream()
-                .map(
-                    line ->
-                        line.get("what").asText()
-                            + ": "
-                            + String.join(
-                                " ", line.propertyStream().map(Map.Entry::getKey).toList()))
+                .map(line ->
+                    line.get("what").asText()
+                        + ": "
+                        + String.join(" ", line.propertyStream().map(Map.Entry::getKey).toList()))
                 .distinct())
         .containsExactlyInAnyOrder(
             "story: what title command premise cast",

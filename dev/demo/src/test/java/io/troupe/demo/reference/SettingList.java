@@ -80,10 +80,9 @@ final class SettingList {
   String withDefaults(String page) {
     return KEY_AND_DEFAULT
         .matcher(page)
-        .replaceAll(
-            it ->
-                Matcher.quoteReplacement(
-                    row(code(it.group(1)), shown(config.getValue(it.group(1)))).strip()));
+        .replaceAll(it ->
+            Matcher.quoteReplacement(
+                row(code(it.group(1)), shown(config.getValue(it.group(1)))).strip()));
   }
 
   private void addSection(String path, ConfigObject section) {

@@ -138,10 +138,9 @@ final class Clients implements AutoCloseable {
     if (answered.version() != 0) {
       versions
           .note(valueIn(request, answered.reply()), answered.version())
-          .ifPresent(
-              wrong -> {
-                throw new TrialFailure(wrong);
-              });
+          .ifPresent(wrong -> {
+            throw new TrialFailure(wrong);
+          });
     }
   }
 

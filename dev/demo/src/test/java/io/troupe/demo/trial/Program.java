@@ -40,10 +40,9 @@ final class Program implements AutoCloseable {
         .map(directory -> Path.of(directory, name))
         .filter(Files::isExecutable)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new AssertionError(
-                    name + " is not on the PATH: apt install chromium chromium-driver prometheus"));
+        .orElseThrow(() ->
+            new AssertionError(
+                name + " is not on the PATH: apt install chromium chromium-driver prometheus"));
   }
 
   /** Runs a program to its end, which must be good, and returns what it has printed. */

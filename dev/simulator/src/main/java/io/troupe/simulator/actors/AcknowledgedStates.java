@@ -77,25 +77,23 @@ final class AcknowledgedStates {
             .orElseThrow();
     return StateWriter.storeAt(process)
         .upsertObject(id, 1, VALUE, "")
-        .thenRun(
-            () -> {
-              if (!process.isOver()) {
-                acknowledged.add(id);
-              }
-            });
+        .thenRun(() -> {
+          if (!process.isOver()) {
+            acknowledged.add(id);
+          }
+        });
   }
 
   private CompletionStage<?> read(NodeProcess process, String id) {
     return StateWriter.storeAt(process)
         .getObject(id)
-        .thenAccept(
-            found -> {
-              if (found.value().equals(Optional.of(VALUE))) {
-                proven.add(id);
-              } else if (!process.isOver() && acknowledged.contains(id)) {
-                world.fail("I32", process.node() + " misses " + id + " of shard " + shard);
-              }
-            });
+        .thenAccept(found -> {
+          if (found.value().equals(Optional.of(VALUE))) {
+            proven.add(id);
+          } else if (!process.isOver() && acknowledged.contains(id)) {
+            world.fail("I32", process.node() + " misses " + id + " of shard " + shard);
+          }
+        });
   }
 
   /** A recovery may give up what one of these nodes lacks. */

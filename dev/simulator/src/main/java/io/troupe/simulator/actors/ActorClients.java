@@ -100,15 +100,14 @@ final class ActorClients {
       Consumer<Outcome<String>> answered) {
     waiting.put(what, life);
     long askedNanos = world.time().nowNanos();
-    request.thenAccept(
-        outcome -> {
-          waiting.remove(what);
-          if (!life.isOver()) {
-            longestWaitNanos = Math.max(longestWaitNanos, world.time().nowNanos() - askedNanos);
-            world.trace().record("client", what, outcome);
-            answered.accept(outcome);
-          }
-        });
+    request.thenAccept(outcome -> {
+      waiting.remove(what);
+      if (!life.isOver()) {
+        longestWaitNanos = Math.max(longestWaitNanos, world.time().nowNanos() - askedNanos);
+        world.trace().record("client", what, outcome);
+        answered.accept(outcome);
+      }
+    });
   }
 
   /** Returns how long the longest request took so far, whatever its outcome. */

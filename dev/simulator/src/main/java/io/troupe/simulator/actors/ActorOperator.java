@@ -57,18 +57,17 @@ final class ActorOperator {
   private void renewNext() {
     lost.stream()
         .findFirst()
-        .ifPresent(
-            next ->
-                ask(
-                    "renew " + next.id(),
-                    group -> group.renewMember(next.id()),
-                    refusal -> {
-                      if (refusal.isEmpty() || refusal.get().contains(NO_VOTER)) {
-                        world.coverage().count(Sometimes.WIPED_NODE_REPLACED);
-                        lost.remove(next);
-                      }
-                    },
-                    this::renewNext));
+        .ifPresent(next ->
+            ask(
+                "renew " + next.id(),
+                group -> group.renewMember(next.id()),
+                refusal -> {
+                  if (refusal.isEmpty() || refusal.get().contains(NO_VOTER)) {
+                    world.coverage().count(Sometimes.WIPED_NODE_REPLACED);
+                    lost.remove(next);
+                  }
+                },
+                this::renewNext));
   }
 
   /**
@@ -138,14 +137,13 @@ final class ActorOperator {
         };
     change
         .apply(life.part())
-        .whenComplete(
-            (members, refusal) -> {
-              world.trace().record("operator", what, members == null ? refusal : members);
-              if (!isOver[0]) {
-                answered.accept(Optional.ofNullable(refusal).map(Throwable::getMessage));
-              }
-              end.run();
-            });
+        .whenComplete((members, refusal) -> {
+          world.trace().record("operator", what, members == null ? refusal : members);
+          if (!isOver[0]) {
+            answered.accept(Optional.ofNullable(refusal).map(Throwable::getMessage));
+          }
+          end.run();
+        });
     world.after(TIMEOUT_NANOS, end);
   }
 }

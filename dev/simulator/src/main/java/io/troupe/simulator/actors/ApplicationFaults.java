@@ -122,12 +122,11 @@ final class ApplicationFaults implements Workload {
 
   private Behavior<String> slowToStop() {
     Duration time = Duration.ofMillis(STOP_MILLIS.get(random.nextInt(STOP_MILLIS.size())));
-    return Behaviors.receive(
-        (context, message) -> {
-          if (message.equals("stop")) {
-            context.scheduleOnce(time, context.getSelf(), "finished");
-          }
-          return message.equals("finished") ? Behaviors.stopped() : Behaviors.same();
-        });
+    return Behaviors.receive((context, message) -> {
+      if (message.equals("stop")) {
+        context.scheduleOnce(time, context.getSelf(), "finished");
+      }
+      return message.equals("finished") ? Behaviors.stopped() : Behaviors.same();
+    });
   }
 }

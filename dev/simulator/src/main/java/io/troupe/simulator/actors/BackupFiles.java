@@ -31,11 +31,10 @@ final class BackupFiles {
   BackupFiles(StoreSimulation world) {
     this.world = world;
     keyFile()
-        .ifPresent(
-            file -> {
-              unchecked(() -> Backups.createKeyFile(file));
-              world.configureAll("troupe.sharding.backup.key-file = \"" + file + "\"");
-            });
+        .ifPresent(file -> {
+          unchecked(() -> Backups.createKeyFile(file));
+          world.configureAll("troupe.sharding.backup.key-file = \"" + file + "\"");
+        });
   }
 
   private Optional<Path> keyFile() {
@@ -101,12 +100,11 @@ final class BackupFiles {
   }
 
   static BackupContent contentOf(URI target, Optional<Path> keys, Backup backup) {
-    return unchecked(
-        () -> {
-          try (BackupTarget opened = Targets.open(target, keys)) {
-            return BackupContent.of(new Catalog(opened), backup.id());
-          }
-        });
+    return unchecked(() -> {
+      try (BackupTarget opened = Targets.open(target, keys)) {
+        return BackupContent.of(new Catalog(opened), backup.id());
+      }
+    });
   }
 
   /** Returns the problems of a target. */

@@ -58,15 +58,14 @@ final class BackupOperator implements Workload {
       world.after(0, new ScheduleWatcher(world, targets.get(0))::watch);
     }
     IntStream.range(0, WRITERS)
-        .forEach(
-            number ->
-                writers.add(
-                    new OrderedWriter(
-                        world,
-                        "w" + number + "-",
-                        history,
-                        world.stream("ordered writer " + number),
-                        () -> onAcknowledged(number))));
+        .forEach(number ->
+            writers.add(
+                new OrderedWriter(
+                    world,
+                    "w" + number + "-",
+                    history,
+                    world.stream("ordered writer " + number),
+                    () -> onAcknowledged(number))));
   }
 
   @Override
@@ -96,17 +95,16 @@ final class BackupOperator implements Workload {
     long asked = history.now();
     at.admin()
         .backup(target, isFull, progress -> hurryIf(progress.total() == 0))
-        .thenAccept(
-            result -> {
-              if (result instanceof AdminResult.Done<Backup> done) {
-                began.put(target + done.value().id(), asked);
-              } else if (result instanceof AdminResult.Refused) {
-                world.count(BackupCase.BACKUP_REFUSED);
-              } else {
-                world.count(BackupCase.BACKUP_ENDED_WITH_ITS_NODE);
-              }
-              world.trace().record(at.node().value(), "backup", result);
-            });
+        .thenAccept(result -> {
+          if (result instanceof AdminResult.Done<Backup> done) {
+            began.put(target + done.value().id(), asked);
+          } else if (result instanceof AdminResult.Refused) {
+            world.count(BackupCase.BACKUP_REFUSED);
+          } else {
+            world.count(BackupCase.BACKUP_ENDED_WITH_ITS_NODE);
+          }
+          world.trace().record(at.node().value(), "backup", result);
+        });
   }
 
   private void hurryIf(boolean isHolding) {

@@ -66,18 +66,15 @@ final class BackupRows {
   Set<String> differences(BackupRows store, Predicate<SavedReceipt> hasExpired) {
     Set<String> different = new TreeSet<>();
     Stream.concat(receipts.keySet().stream(), store.receipts.keySet().stream())
-        .filter(
-            key ->
-                store.receipts.containsKey(key)
-                    ? !store.receipts.get(key).equals(receipts.get(key))
-                    : !hasExpired.test(receipts.get(key)))
+        .filter(key ->
+            store.receipts.containsKey(key)
+                ? !store.receipts.get(key).equals(receipts.get(key))
+                : !hasExpired.test(receipts.get(key)))
         .forEach(key -> different.add("a receipt of " + key.getPersistenceId()));
     Stream.concat(deliveries.keySet().stream(), store.deliveries.keySet().stream())
         .filter(id -> !Objects.equals(deliveries.get(id), store.deliveries.get(id)))
-        .forEach(
-            id ->
-                different.add(
-                    (id.hasTimer() ? "a timer of " : "a send of ") + id.getPersistenceId()));
+        .forEach(id ->
+            different.add((id.hasTimer() ? "a timer of " : "a send of ") + id.getPersistenceId()));
     return different;
   }
 }

@@ -123,11 +123,9 @@ final class BadRelease implements Workload {
     write(7);
     Supplier<List<StoredDelivery>> stuck =
         () ->
-            ask(
-                    at ->
-                        StuckDeliveries.readAll(
-                                at.system(), DeliveryFilter.ALL, Optional.empty(), 100)
-                            .orElseThrow())
+            ask(at ->
+                    StuckDeliveries.readAll(at.system(), DeliveryFilter.ALL, Optional.empty(), 100)
+                        .orElseThrow())
                 .items()
                 .stream()
                 .filter(it -> it.persistenceId().equals(PERSISTENCE_ID) && it.failures() > 0)
@@ -210,11 +208,10 @@ final class BadRelease implements Workload {
   private void write(int events) {
     for (int i = 0; i < events; i++) {
       long amount = ++newest;
-      ask(
-          at ->
-              at.sharding()
-                  .entityRefOnce(TYPE, ID, "key " + amount)
-                  .<String>ask(to -> Tally.add(amount, to), TIMEOUT));
+      ask(at ->
+          at.sharding()
+              .entityRefOnce(TYPE, ID, "key " + amount)
+              .<String>ask(to -> Tally.add(amount, to), TIMEOUT));
       counted.add(amount);
     }
     world.pass(Duration.ofSeconds(1)); // a snapshot may follow

@@ -48,13 +48,12 @@ public final class DiskJournal extends AsyncWriteJournal {
     return FutureConverters.asScala(
         disk.of(persistenceId)
             .read()
-            .thenAccept(
-                events ->
-                    events.stream()
-                        .filter(event -> event.sequenceNr() >= from && event.sequenceNr() <= to)
-                        .limit(max)
-                        .map(event -> EventOnDisk.load(event, context().system()))
-                        .forEach(replay)));
+            .thenAccept(events ->
+                events.stream()
+                    .filter(event -> event.sequenceNr() >= from && event.sequenceNr() <= to)
+                    .limit(max)
+                    .map(event -> EventOnDisk.load(event, context().system()))
+                    .forEach(replay)));
   }
 
   @Override

@@ -61,16 +61,15 @@ final class DiskLog {
   CompletionStage<List<PersistentRepr>> read() {
     journal.reopenIfFailed();
     CompletableFuture<List<PersistentRepr>> read = new CompletableFuture<>();
-    journal.whenSettled(
-        () -> {
-          String refusal = journal.refusesToBeRead();
-          if (refusal.isEmpty()) {
-            read.complete(List.copyOf(journal.events()));
-          } else {
-            hasRefusedToBeRead = true;
-            read.completeExceptionally(new IOException(refusal));
-          }
-        });
+    journal.whenSettled(() -> {
+      String refusal = journal.refusesToBeRead();
+      if (refusal.isEmpty()) {
+        read.complete(List.copyOf(journal.events()));
+      } else {
+        hasRefusedToBeRead = true;
+        read.completeExceptionally(new IOException(refusal));
+      }
+    });
     return read;
   }
 

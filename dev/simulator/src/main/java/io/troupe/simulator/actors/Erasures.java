@@ -61,16 +61,15 @@ final class Erasures {
   private void step(Shard shard, Erasure erasure) {
     stopActor(shard, erasure.id)
         .thenCompose(stopped -> shard.write(shard.erasureOf(erasure.id).build()))
-        .thenAccept(
-            reply -> {
-              if (reply.getDone().getHasMoreRows()) {
-                world.count(StoreCase.ERASED_IN_STEPS);
-                step(shard, erasure);
-              } else if (reply.hasDone()) {
-                world.count(whenDone);
-                erasure.doneNanos = world.time().nowNanos();
-              }
-            });
+        .thenAccept(reply -> {
+          if (reply.getDone().getHasMoreRows()) {
+            world.count(StoreCase.ERASED_IN_STEPS);
+            step(shard, erasure);
+          } else if (reply.hasDone()) {
+            world.count(whenDone);
+            erasure.doneNanos = world.time().nowNanos();
+          }
+        });
   }
 
   /** Notes that a restore has taken back the steps after this virtual time. */

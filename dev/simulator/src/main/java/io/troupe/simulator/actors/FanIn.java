@@ -151,10 +151,9 @@ final class FanIn implements Workload {
   private void store(Map<String, String> commands) {
     commands.forEach(this::insist);
     world.runAll();
-    timeUntil(
-        () ->
-            commands.entrySet().stream()
-                .allMatch(it -> tallies.eventsOf(it.getKey()).contains(it.getValue())));
+    timeUntil(() ->
+        commands.entrySet().stream()
+            .allMatch(it -> tallies.eventsOf(it.getKey()).contains(it.getValue())));
   }
 
   private void insist(String id, String command) {

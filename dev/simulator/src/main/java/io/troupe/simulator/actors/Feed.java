@@ -125,11 +125,10 @@ final class Feed {
   List<String> missed(Reading since) {
     return world.model().ids().stream()
         .filter(id -> covers(id) && seen.getOrDefault(id, 0L) < since.floor(id))
-        .filter(
-            id ->
-                isOfStates()
-                    ? world.model().of(id).highestAttempted() == since.floor(id)
-                    : world.model().of(id).mayBeDeletedTo() < since.floor(id))
+        .filter(id ->
+            isOfStates()
+                ? world.model().of(id).highestAttempted() == since.floor(id)
+                : world.model().of(id).mayBeDeletedTo() < since.floor(id))
         .toList();
   }
 }

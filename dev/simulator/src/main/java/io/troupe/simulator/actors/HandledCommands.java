@@ -55,12 +55,11 @@ final class HandledCommands {
 
   /** Counts the lines that are stored although their account, in a live process, never heard so. */
   void compareWith(Map<String, Book> books) {
-    books.forEach(
-        (account, book) ->
-            book.lines().stream()
-                .map(line -> writing.get(new Name(account, line)))
-                .filter(host -> host != null && !host.isOver())
-                .forEach(host -> counter.accept(TransferCase.COMMIT_SEEN_AS_FAILURE)));
+    books.forEach((account, book) ->
+        book.lines().stream()
+            .map(line -> writing.get(new Name(account, line)))
+            .filter(host -> host != null && !host.isOver())
+            .forEach(host -> counter.accept(TransferCase.COMMIT_SEEN_AS_FAILURE)));
     writing.clear();
   }
 }

@@ -55,11 +55,10 @@ final class LateRequests {
         .write(Command.newBuilder().setDeleteEvents(nothing).build())
         .thenCompose(
             it -> isWrong.test(it) ? shard.group().confirmLeader(term) : new CompletableFuture<>())
-        .thenAccept(
-            answer -> {
-              if (answer.leads()) {
-                fail.run();
-              }
-            });
+        .thenAccept(answer -> {
+          if (answer.leads()) {
+            fail.run();
+          }
+        });
   }
 }

@@ -31,13 +31,12 @@ final class LeadersAtRest {
       int[] handOvers = {-1}; // a watcher first hears of the present leader
       shard
           .group()
-          .watchLeader(
-              now -> {
-                changedNanos[0] = world.time().nowNanos();
-                if (!isOver[0] && now.leader().isPresent() && ++handOvers[0] > MAX_HAND_OVERS) {
-                  world.fail("L13", "shard " + shard.number() + " is handed over again and again");
-                }
-              });
+          .watchLeader(now -> {
+            changedNanos[0] = world.time().nowNanos();
+            if (!isOver[0] && now.leader().isPresent() && ++handOvers[0] > MAX_HAND_OVERS) {
+              world.fail("L13", "shard " + shard.number() + " is handed over again and again");
+            }
+          });
     }
     while (world.time().nowNanos() - changedNanos[0] < QUIET.toNanos()
         || (haveSameTypes && !shards.stream().allMatch(LeadersAtRest::isLedAsPreferred))) {

@@ -116,14 +116,13 @@ final class LeaseClients implements Workload {
     return owner
         .lease()
         .acquire(why -> onLost(owner))
-        .whenComplete(
-            (isHeld, failure) -> {
-              if (failure != null) {
-                world.count(TransferCase.LEASE_NOT_ACQUIRED_IN_TIME);
-              } else if (isHeld && !owner.process().isOver()) {
-                owner.token().ifPresent(token -> onAcquired(owner, token, earlier));
-              }
-            });
+        .whenComplete((isHeld, failure) -> {
+          if (failure != null) {
+            world.count(TransferCase.LEASE_NOT_ACQUIRED_IN_TIME);
+          } else if (isHeld && !owner.process().isOver()) {
+            owner.token().ifPresent(token -> onAcquired(owner, token, earlier));
+          }
+        });
   }
 
   /** Without load, the clocks may leap over a quiet time. */
@@ -160,9 +159,8 @@ final class LeaseClients implements Workload {
     if (keepsClocks && holders.size() > 1) {
       world.fail("I50", "the lease is held by " + holders);
     } else if (keepsClocks) {
-      holders.forEach(
-          it ->
-              world.evidence().store().leases().requireHeld(NAME, it.name(), it.process().node()));
+      holders.forEach(it ->
+          world.evidence().store().leases().requireHeld(NAME, it.name(), it.process().node()));
     }
   }
 
@@ -174,12 +172,11 @@ final class LeaseClients implements Workload {
     return process
         .admin()
         .erase("troupe-lease", NAME, progress -> {})
-        .thenAccept(
-            result -> {
-              if (result instanceof AdminResult.Done) {
-                world.fail("I50", "the lease was erased, so it is free whoever holds it");
-              }
-              world.count(TransferCase.LEASE_NOT_ERASED);
-            });
+        .thenAccept(result -> {
+          if (result instanceof AdminResult.Done) {
+            world.fail("I50", "the lease was erased, so it is free whoever holds it");
+          }
+          world.count(TransferCase.LEASE_NOT_ERASED);
+        });
   }
 }

@@ -105,11 +105,10 @@ final class Links implements Surroundings {
       throw new IllegalStateException("the ActorSystem has not started");
     }
     return system.systemActorOf(
-        Behaviors.receiveMessage(
-            message -> {
-              world.send(parts.id(), life, peer, Parcel.GATEWAY + "#" + to.uid(), message);
-              return Behaviors.same();
-            }),
+        Behaviors.receiveMessage(message -> {
+          world.send(parts.id(), life, peer, Parcel.GATEWAY + "#" + to.uid(), message);
+          return Behaviors.same();
+        }),
         "link-" + peer + "-" + to.uid(),
         Props.empty());
   }

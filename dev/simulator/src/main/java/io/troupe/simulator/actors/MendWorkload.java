@@ -225,12 +225,11 @@ final class MendWorkload implements Workload {
 
   private <T> void whenDone(
       NodeProcess process, CompletionStage<AdminResult<T>> job, Consumer<T> next) {
-    job.thenAccept(
-        result -> {
-          if (result instanceof AdminResult.Done<T> done) {
-            soon(process, () -> next.accept(done.value()));
-          }
-        });
+    job.thenAccept(result -> {
+      if (result instanceof AdminResult.Done<T> done) {
+        soon(process, () -> next.accept(done.value()));
+      }
+    });
   }
 
   /** Runs a step outside any stage, which would swallow its failure. */
@@ -276,13 +275,12 @@ final class MendWorkload implements Workload {
     KEPT.stream()
         .filter(id -> Trail.typeOf(id).equals(Trail.EVENTS))
         .forEach(id -> MendAudit.stateIn(content, id));
-    acknowledged.forEach(
-        (attempt, mend) -> {
-          if (mend.backups() < number && !mayBeReplaced(attempt)) {
-            MendAudit.requireHolds(content, mend);
-            world.count(Case.MEND_FOUND_IN_BACKUP);
-          }
-        });
+    acknowledged.forEach((attempt, mend) -> {
+      if (mend.backups() < number && !mayBeReplaced(attempt)) {
+        MendAudit.requireHolds(content, mend);
+        world.count(Case.MEND_FOUND_IN_BACKUP);
+      }
+    });
   }
 
   private boolean mayBeReplaced(Attempt attempt) {

@@ -74,11 +74,10 @@ final class Network {
     List<Long> numbers = new ArrayList<>();
     envelope
         .items()
-        .forEach(
-            item -> {
-              numbers.add(++lastMessage);
-              audience.sent(lastMessage, envelope.from(), envelope.to(), item);
-            });
+        .forEach(item -> {
+          numbers.add(++lastMessage);
+          audience.sent(lastMessage, envelope.from(), envelope.to(), item);
+        });
     return numbers;
   }
 

@@ -144,12 +144,11 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
       String command = "<" + ++writes + ">";
       life.part()
           .write(command)
-          .thenAccept(
-              outcome -> {
-                if (outcome instanceof Outcome.Committed && !life.isOver()) {
-                  acknowledged.add(command);
-                }
-              });
+          .thenAccept(outcome -> {
+            if (outcome instanceof Outcome.Committed && !life.isOver()) {
+              acknowledged.add(command);
+            }
+          });
     }
     after(random.nextLong(STEP.toNanos()), this::keepWriting);
   }
@@ -269,14 +268,13 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
     life(node)
         .part()
         .read("")
-        .thenAccept(
-            outcome -> {
-              if (outcome instanceof Outcome.Committed<String> committed) {
-                then.accept(committed.reply());
-              } else {
-                after(STEP.toNanos(), () -> read(node, then));
-              }
-            });
+        .thenAccept(outcome -> {
+          if (outcome instanceof Outcome.Committed<String> committed) {
+            then.accept(committed.reply());
+          } else {
+            after(STEP.toNanos(), () -> read(node, then));
+          }
+        });
   }
 
   /** Returns the commands in the log that a node has on its disk, which is never compacted here. */
@@ -289,9 +287,8 @@ final class OldCopySimulation extends ActorWorld<Group<String, String, String>> 
     state
         .log()
         .frames()
-        .forEach(
-            it ->
-                text.append(StandardCharsets.ISO_8859_1.decode(it.commands().asReadOnlyBuffer())));
+        .forEach(it ->
+            text.append(StandardCharsets.ISO_8859_1.decode(it.commands().asReadOnlyBuffer())));
     return text.toString();
   }
 

@@ -140,12 +140,11 @@ final class OldMessages implements Workload {
         shard ->
             shard
                 .write(write)
-                .thenAccept(
-                    reply -> {
-                      if (!reply.hasRefused()) {
-                        world.fail("I40", receiver + " handles a send again after its receipt");
-                      }
-                    }));
+                .thenAccept(reply -> {
+                  if (!reply.hasRefused()) {
+                    world.fail("I40", receiver + " handles a send again after its receipt");
+                  }
+                }));
   }
 
   private void soon(int shard, Case what, Consumer<Shard> send) {
@@ -157,11 +156,10 @@ final class OldMessages implements Workload {
                 .anyRunning(random)
                 .flatMap(NodeProcess::shards)
                 .filter(any -> begunIn == cluster)
-                .ifPresent(
-                    shards -> {
-                      world.count(what);
-                      send.accept(shards.all().get(shard));
-                    }));
+                .ifPresent(shards -> {
+                  world.count(what);
+                  send.accept(shards.all().get(shard));
+                }));
   }
 
   @Override

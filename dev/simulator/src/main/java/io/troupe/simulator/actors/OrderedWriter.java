@@ -101,17 +101,16 @@ final class OrderedWriter {
         .shards()
         .open()
         .thenCompose(shards -> shards.of(sent.id()).write(sent.command()))
-        .whenComplete(
-            (reply, failure) -> {
-              if (!process.isOver()) {
-                busyAt = null;
-                if (reply != null && reply.hasRefused()) {
-                  world.fail("I19", sent.command() + " is refused: " + reply);
-                } else if (reply != null) {
-                  acknowledged(sent);
-                }
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (!process.isOver()) {
+            busyAt = null;
+            if (reply != null && reply.hasRefused()) {
+              world.fail("I19", sent.command() + " is refused: " + reply);
+            } else if (reply != null) {
+              acknowledged(sent);
+            }
+          }
+        });
   }
 
   private void acknowledged(Open sent) {

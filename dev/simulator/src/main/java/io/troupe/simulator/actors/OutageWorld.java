@@ -305,13 +305,12 @@ abstract class OutageWorld extends ActorWorld<NodeId> {
         choice,
         at ->
             job.apply(at.admin())
-                .thenApply(
-                    result -> {
-                      if (result instanceof AdminResult.Done<T> done) {
-                        return done.value();
-                      }
-                      throw new IllegalStateException(result.toString());
-                    }));
+                .thenApply(result -> {
+                  if (result instanceof AdminResult.Done<T> done) {
+                    return done.value();
+                  }
+                  throw new IllegalStateException(result.toString());
+                }));
   }
 
   final void expect(String invariant, String what, Object found, Object expected) {

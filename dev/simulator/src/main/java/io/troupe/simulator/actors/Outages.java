@@ -114,14 +114,12 @@ final class Outages {
   static boolean mayOutrunTheSoundReplica(List<Outage> all) {
     List<StoreFault> faults = all.stream().flatMap(outage -> outage.faults().stream()).toList();
     return faults.stream()
-        .anyMatch(
-            fault ->
-                fault instanceof StoreFault.StatesDamaged damaged
-                    && damaged.nodes().size() > 1
-                    && faults.stream()
-                        .map(StoreFault::stopped)
-                        .anyMatch(
-                            it -> !it.isEmpty() && Collections.disjoint(it, damaged.nodes())));
+        .anyMatch(fault ->
+            fault instanceof StoreFault.StatesDamaged damaged
+                && damaged.nodes().size() > 1
+                && faults.stream()
+                    .map(StoreFault::stopped)
+                    .anyMatch(it -> !it.isEmpty() && Collections.disjoint(it, damaged.nodes())));
   }
 
   private Outage drawOutage() {

@@ -163,20 +163,17 @@ final class Parcel {
   boolean hasWrite() {
     return message instanceof Envelope envelope
         && envelope.items().stream()
-            .anyMatch(
-                item ->
-                    item instanceof ClientRequest request
-                        && request.kind() == ClientRequest.Kind.WRITE);
+            .anyMatch(item ->
+                item instanceof ClientRequest request
+                    && request.kind() == ClientRequest.Kind.WRITE);
   }
 
   /** Returns whether it tells a replica to take the leadership over. */
   boolean hasTimeoutNow() {
     return message instanceof Envelope envelope
         && envelope.items().stream()
-            .anyMatch(
-                item ->
-                    item instanceof RaftItem raft
-                        && raft.message() instanceof RaftMessage.TimeoutNow);
+            .anyMatch(item ->
+                item instanceof RaftItem raft && raft.message() instanceof RaftMessage.TimeoutNow);
   }
 
   /** Returns what sort of message it is. */

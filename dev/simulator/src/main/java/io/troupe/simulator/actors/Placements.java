@@ -66,10 +66,9 @@ record Placements(StoreSimulation world, ShardOperator operator) {
     int shards = placement.table().keys().shards();
     return world.all().stream()
         .filter(node -> !shardsOn(node, shards).equals(shardsOf(node.id(), placement)))
-        .map(
-            node ->
-                "node %s has the shards %s, not %s"
-                    .formatted(node.id(), shardsOn(node, shards), shardsOf(node.id(), placement)))
+        .map(node ->
+            "node %s has the shards %s, not %s"
+                .formatted(node.id(), shardsOn(node, shards), shardsOf(node.id(), placement)))
         .collect(Collectors.joining("; "));
   }
 

@@ -167,12 +167,11 @@ final class QueryWorkload implements Workload {
       journalAt(at)
           .loadEnvelope(id, number)
           .thenAccept(it -> reading.saw(id, number, it.event()))
-          .whenComplete(
-              (done, failure) -> {
-                if (failure != null && failure.getCause() instanceof NoSuchElementException) {
-                  reading.skipped(id, number - 1, number);
-                }
-              });
+          .whenComplete((done, failure) -> {
+            if (failure != null && failure.getCause() instanceof NoSuchElementException) {
+              reading.skipped(id, number - 1, number);
+            }
+          });
       journalAt(at)
           .timestampOf(id, number)
           .thenAccept(it -> reading.skipped(id, it.isPresent() ? number : 0, number));
@@ -210,12 +209,10 @@ final class QueryWorkload implements Workload {
             EntityPage::ids,
             EntityPage::next)
         .all()
-        .thenAccept(
-            found -> {
-              reading.require(found.equals(found.stream().sorted().toList()), like, "is " + found);
-              reading.listed(
-                  found.stream().map(prefix::concat).toList(), id -> id.startsWith(prefix));
-            });
+        .thenAccept(found -> {
+          reading.require(found.equals(found.stream().sorted().toList()), like, "is " + found);
+          reading.listed(found.stream().map(prefix::concat).toList(), id -> id.startsWith(prefix));
+        });
   }
 
   /** L2: live queries get what is written while they run. */

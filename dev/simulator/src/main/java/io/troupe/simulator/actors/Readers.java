@@ -60,12 +60,11 @@ final class Readers {
             Entity.of(
                 TYPE,
                 entity ->
-                    Behaviors.receive(
-                        (actor, register) -> {
-                          actor.spawnAnonymous(
-                              reader(Integer.parseInt(register), CASES.get(1), isOver));
-                          return Behaviors.same();
-                        })));
+                    Behaviors.receive((actor, register) -> {
+                      actor.spawnAnonymous(
+                          reader(Integer.parseInt(register), CASES.get(1), isOver));
+                      return Behaviors.same();
+                    })));
   }
 
   /** An entity has recovered, having started when shards knew guests. */
@@ -103,20 +102,19 @@ final class Readers {
   }
 
   private Behavior<String> reader(int register, String kind, BooleanSupplier isOver) {
-    return Behaviors.setup(
-        actor -> {
-          long request = clients.beginRead(register);
-          return new Reader(
-              PersistenceId.of(RegisterEntity.KEY.name(), String.valueOf(register)),
-              found -> {
-                actor.getSelf().tell("stop");
-                if (!isOver.getAsBoolean()) {
-                  clients.history().answered(request, found);
-                  world.coverage().count(kind, 1);
-                  checkWriter(String.valueOf(register));
-                }
-              });
-        });
+    return Behaviors.setup(actor -> {
+      long request = clients.beginRead(register);
+      return new Reader(
+          PersistenceId.of(RegisterEntity.KEY.name(), String.valueOf(register)),
+          found -> {
+            actor.getSelf().tell("stop");
+            if (!isOver.getAsBoolean()) {
+              clients.history().answered(request, found);
+              world.coverage().count(kind, 1);
+              checkWriter(String.valueOf(register));
+            }
+          });
+    });
   }
 
   /** Sends a deletion of no events in the entity's name, which fares as its next write would. */

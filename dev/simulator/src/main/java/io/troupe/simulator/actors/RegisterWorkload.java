@@ -55,23 +55,21 @@ final class RegisterWorkload implements Workload {
       readers.init(boot.system(), boot::isOver);
     }
     Behavior<String> listener =
-        Behaviors.receiveMessage(
-            answer -> {
-              String[] parts = answer.split("/", -1);
-              if (!boot.isOver()) {
-                clients.answered(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
-              }
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(answer -> {
+          String[] parts = answer.split("/", -1);
+          if (!boot.isOver()) {
+            clients.answered(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+          }
+          return Behaviors.same();
+        });
     ActorRef<String> answers = boot.system().systemActorOf(listener, CLIENTS, Props.empty());
     var type =
         Entity.of(
             RegisterEntity.KEY,
             it ->
-                Behaviors.<String>setup(
-                    actor ->
-                        RegisterEntity.create(
-                            it, new Place(it.getEntityId(), actor.getSelf(), boot, answers))));
+                Behaviors.<String>setup(actor ->
+                    RegisterEntity.create(
+                        it, new Place(it.getEntityId(), actor.getSelf(), boot, answers))));
     clients.useRegion(boot.node(), ReplicatedSharding.get(boot.system()).init(type));
   }
 

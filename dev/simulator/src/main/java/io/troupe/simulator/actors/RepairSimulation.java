@@ -147,14 +147,8 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
 
   private boolean isReplacedAutomatically() {
     return informed()
-        .anyMatch(
-            at ->
-                StoreNode.get(at.system())
-                    .ring()
-                    .client()
-                    .newestState()
-                    .getReplacement()
-                    .getIsDone());
+        .anyMatch(at ->
+            StoreNode.get(at.system()).ring().client().newestState().getReplacement().getIsDone());
   }
 
   private void alter(ActorNode<NodeId> node, Strike strike, Effect effect) {
@@ -286,12 +280,11 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
           .get()
           .admin()
           .replace(node)
-          .thenAccept(
-              result -> {
-                trace().record("operator", "replace " + node, result);
-                countIf(result instanceof AdminResult.Done, RepairCase.DISK_REPLACED);
-                beingReplaced.remove(node);
-              });
+          .thenAccept(result -> {
+            trace().record("operator", "replace " + node, result);
+            countIf(result instanceof AdminResult.Done, RepairCase.DISK_REPLACED);
+            beingReplaced.remove(node);
+          });
     }
   }
 
@@ -335,11 +328,10 @@ public final class RepairSimulation extends ActorWorld<NodeId> {
               .noneMatch(node -> wholeShards().anyMatch(node.stateDisk().damage()::isAltered));
     }
     return healths()
-        .allMatch(
-            health ->
-                copies.lost().containsAll(health.unavailable())
-                    && copies.lost().containsAll(health.degraded())
-                    && Advice.WAIT.in(health.problems()).isEmpty());
+        .allMatch(health ->
+            copies.lost().containsAll(health.unavailable())
+                && copies.lost().containsAll(health.degraded())
+                && Advice.WAIT.in(health.problems()).isEmpty());
   }
 
   private Stream<Health> healths() {

@@ -56,25 +56,23 @@ final class Residents implements Workload {
   }
 
   private Behavior<String> resident(Boot boot, String name) {
-    return Behaviors.withTimers(
-        timers -> {
-          long incarnation = world.nextId();
-          timers.startTimerWithFixedDelay("tick", Duration.ofMillis(300));
-          return Behaviors.receive(
-              (context, message) -> {
-                world.takesMessage(boot, context.getSelf());
-                if (!boot.isOver()) {
-                  silent.remove(name);
-                  if (newest.merge(name, incarnation, Math::max) > incarnation
-                      && world.scenario().runsEntitiesOnce()) {
-                    world.fail("I30", name + " still runs on " + boot.node());
-                  }
-                }
-                return world.loadNanosLeft() > 0 && random.nextInt(300) == 0
-                    ? Behaviors.stopped()
-                    : Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      long incarnation = world.nextId();
+      timers.startTimerWithFixedDelay("tick", Duration.ofMillis(300));
+      return Behaviors.receive((context, message) -> {
+        world.takesMessage(boot, context.getSelf());
+        if (!boot.isOver()) {
+          silent.remove(name);
+          if (newest.merge(name, incarnation, Math::max) > incarnation
+              && world.scenario().runsEntitiesOnce()) {
+            world.fail("I30", name + " still runs on " + boot.node());
+          }
+        }
+        return world.loadNanosLeft() > 0 && random.nextInt(300) == 0
+            ? Behaviors.stopped()
+            : Behaviors.same();
+      });
+    });
   }
 
   /** An entity gets messages only until it has run once. */
@@ -111,13 +109,12 @@ final class Residents implements Workload {
 
   private List<String> listed() {
     return world.processes().stream()
-        .map(
-            at ->
-                AskPattern.<ClusterShardingQuery, ShardRegion.CurrentShardRegionState>ask(
-                    at.sharding().shardState(),
-                    to -> new GetShardRegionState(TYPE, to),
-                    Duration.ofSeconds(10),
-                    at.system().scheduler()))
+        .map(at ->
+            AskPattern.<ClusterShardingQuery, ShardRegion.CurrentShardRegionState>ask(
+                at.sharding().shardState(),
+                to -> new GetShardRegionState(TYPE, to),
+                Duration.ofSeconds(10),
+                at.system().scheduler()))
         .flatMap(it -> world.get(it).getShards().stream())
         .flatMap(it -> it.getEntityIds().stream())
         .sorted()

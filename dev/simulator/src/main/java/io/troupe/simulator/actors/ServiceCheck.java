@@ -31,11 +31,10 @@ record ServiceCheck(StoreSimulation world) {
       StoreNode.get(process.system())
           .shards()
           .open()
-          .thenAccept(
-              shards -> {
-                shards.all().forEach(shard -> probe(process, shards, shard.number(), waiting));
-                waiting.remove(unknown);
-              });
+          .thenAccept(shards -> {
+            shards.all().forEach(shard -> probe(process, shards, shard.number(), waiting));
+            waiting.remove(unknown);
+          });
     }
     requireNone("L8", "no write is taken by ", () -> waiting, dueNanos);
     requireNone("L16", "", this::strangers, dueNanos);
@@ -99,15 +98,12 @@ record ServiceCheck(StoreSimulation world) {
     String what = "shard " + shard + " at " + process.node();
     waiting.add(what);
     StateWriter.writeTo(process, shards, shard, () -> "probe-" + world.nextId())
-        .whenComplete(
-            (done, failure) -> {
-              if (failure == null) {
-                waiting.remove(what);
-              } else if (failure
-                  .toString()
-                  .contains("short of disk space")) { // refused, and not held
-                world.after(LIMIT.toNanos() / 20, () -> probe(process, shards, shard, waiting));
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure == null) {
+            waiting.remove(what);
+          } else if (failure.toString().contains("short of disk space")) { // refused, and not held
+            world.after(LIMIT.toNanos() / 20, () -> probe(process, shards, shard, waiting));
+          }
+        });
   }
 }

@@ -115,12 +115,11 @@ final class ShardCopies {
         .get(copy.shard)
         .group()
         .status()
-        .thenAccept(
-            status -> {
-              if (!process.isOver()) {
-                onStatus(copy, status);
-              }
-            });
+        .thenAccept(status -> {
+          if (!process.isOver()) {
+            onStatus(copy, status);
+          }
+        });
   }
 
   private void onStatus(Copy copy, GroupStatus status) {

@@ -106,17 +106,15 @@ final class ShardOperator {
   private void renew(NodeId node, String name, List<Group<?, ?, ?>> groups) {
     groups.stream()
         .filter(group -> group.id().equals(new GroupId(name)))
-        .forEach(
-            group ->
-                group
-                    .renewMember(node)
-                    .whenComplete(
-                        (members, refusal) -> {
-                          record("renew " + node + " in " + name, members, refusal);
-                          if (members != null || needsNoRenewal(node, String.valueOf(refusal))) {
-                            Optional.ofNullable(lost.get(node)).ifPresent(all -> all.remove(name));
-                          }
-                        }));
+        .forEach(group ->
+            group
+                .renewMember(node)
+                .whenComplete((members, refusal) -> {
+                  record("renew " + node + " in " + name, members, refusal);
+                  if (members != null || needsNoRenewal(node, String.valueOf(refusal))) {
+                    Optional.ofNullable(lost.get(node)).ifPresent(all -> all.remove(name));
+                  }
+                }));
   }
 
   /** A node that is about to become a voter may become one with the log that it has lost. */

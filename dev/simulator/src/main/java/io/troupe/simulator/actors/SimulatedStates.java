@@ -81,14 +81,13 @@ final class SimulatedStates {
 
   private void write(Changes changes) {
     List<byte[]> keys = new ArrayList<>();
-    changes.forEach(
-        (key, value) -> {
-          damage.onWrite(key);
-          keys.add(key);
-          if (value.isEmpty() && Arrays.equals(key, appliedKey(shardOf(key)))) {
-            onLoss.accept(shardOf(key));
-          }
-        });
+    changes.forEach((key, value) -> {
+      damage.onWrite(key);
+      keys.add(key);
+      if (value.isEmpty() && Arrays.equals(key, appliedKey(shardOf(key)))) {
+        onLoss.accept(shardOf(key));
+      }
+    });
     damage.written(keys);
     apply(changes, current);
     young.addLast(changes);
@@ -100,9 +99,8 @@ final class SimulatedStates {
   }
 
   private static void apply(Changes changes, NavigableMap<byte[], byte[]> entries) {
-    changes.forEach(
-        (key, value) ->
-            value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
+    changes.forEach((key, value) ->
+        value.ifPresentOrElse(bytes -> entries.put(key, bytes), () -> entries.remove(key)));
   }
 
   private boolean isDurable(long mark) {

@@ -75,11 +75,10 @@ final class SimulatedSystem {
     ActorSystemSetup setup = ActorSystemSetup.create(all.toArray(Setup[]::new));
     // A system that starts waits for its loggers, which are actors: so not in this thread.
     this.system =
-        turns.runUntilComplete(
-            () ->
-                CompletableFuture.supplyAsync(
-                    () -> ActorSystem.create(Behaviors.empty(), name, setup),
-                    start -> new Thread(start, name).start()));
+        turns.runUntilComplete(() ->
+            CompletableFuture.supplyAsync(
+                () -> ActorSystem.create(Behaviors.empty(), name, setup),
+                start -> new Thread(start, name).start()));
     // How much of this is left varies, since two threads took part.
     turns.runAll();
     ((VirtualScheduler) Adapter.toClassic(system).scheduler()).start(clock);
@@ -135,11 +134,10 @@ final class SimulatedSystem {
     waiting.addAll(delayed);
     delayed.clear();
     resume();
-    turns.runUntilComplete(
-        () -> {
-          system.terminate();
-          return system.getWhenTerminated().toCompletableFuture();
-        });
+    turns.runUntilComplete(() -> {
+      system.terminate();
+      return system.getWhenTerminated().toCompletableFuture();
+    });
   }
 
   private void take(Runnable runnable) {

@@ -41,12 +41,11 @@ final class SnapshotHistory {
   }
 
   void deleted(long toSequenceNr) {
-    unanswered.forEach(
-        (sequenceNr, saves) -> {
-          if (sequenceNr <= toSequenceNr && saves == 0) {
-            deleted.add(sequenceNr);
-          }
-        });
+    unanswered.forEach((sequenceNr, saves) -> {
+      if (sequenceNr <= toSequenceNr && saves == 0) {
+        deleted.add(sequenceNr);
+      }
+    });
   }
 
   /** A recovery has got the snapshot with this sequence number; 0 for none. */

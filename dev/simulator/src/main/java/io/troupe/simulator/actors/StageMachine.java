@@ -67,11 +67,10 @@ final class StageMachine implements Surroundings {
   private ActorRef<Object> link(String address) {
     NodeId peer = stage.nodeAt(address);
     return system.systemActorOf(
-        Behaviors.receiveMessage(
-            message -> {
-              stage.post(node, peer, message);
-              return Behaviors.same();
-            }),
+        Behaviors.receiveMessage(message -> {
+          stage.post(node, peer, message);
+          return Behaviors.same();
+        }),
         "link-" + peer,
         Props.empty());
   }

@@ -118,17 +118,16 @@ final class StateWriter implements StoreClient {
 
   private <T> void await(NodeProcess process, CompletionStage<T> result, Consumer<T> onSuccess) {
     busyAt = process;
-    result.whenComplete(
-        (value, failure) -> {
-          if (!process.isOver()) {
-            busyAt = null;
-            world.trace().record(process.node().value(), name + " is answered", "" + failure);
-            if (failure == null) {
-              successes++;
-              onSuccess.accept(value);
-            }
-          }
-        });
+    result.whenComplete((value, failure) -> {
+      if (!process.isOver()) {
+        busyAt = null;
+        world.trace().record(process.node().value(), name + " is answered", "" + failure);
+        if (failure == null) {
+          successes++;
+          onSuccess.accept(value);
+        }
+      }
+    });
   }
 
   private void onRead(GetObjectResult<Object> result) {

@@ -268,14 +268,13 @@ public final class StopSimulation extends ActorWorld<NodeId> {
   private void repeat(Supplier<CompletionStage<? extends AdminResult<?>>> change, Runnable done) {
     change
         .get()
-        .thenAccept(
-            result -> {
-              if (result instanceof AdminResult.Done) {
-                done.run();
-              } else {
-                after(Duration.ofMillis(500).toNanos(), () -> repeat(change, done));
-              }
-            });
+        .thenAccept(result -> {
+          if (result instanceof AdminResult.Done) {
+            done.run();
+          } else {
+            after(Duration.ofMillis(500).toNanos(), () -> repeat(change, done));
+          }
+        });
   }
 
   private void awaitHealth() {

@@ -172,11 +172,10 @@ sealed interface StoreFault {
     @Override
     public Runnable strike(OutageWorld world) {
       List<NodeId> ids = nodes.stream().map(world.nodes()::get).toList();
-      return world.filter(
-          (from, parcel) ->
-              ids.contains(from.node()) && parcel.isOfRegions()
-                  ? Optional.empty()
-                  : Optional.of(parcel));
+      return world.filter((from, parcel) ->
+          ids.contains(from.node()) && parcel.isOfRegions()
+              ? Optional.empty()
+              : Optional.of(parcel));
     }
   }
 

@@ -126,12 +126,10 @@ class StoreSimulation extends OutageWorld {
     RandomGenerator choice = stream("update");
     if (has(Ingredient.UPGRADE) && choice.nextBoolean()) {
       all()
-          .forEach(
-              it ->
-                  time()
-                      .after(
-                          choice.nextLong(loadEndNanos / 3, loadEndNanos * 3 / 4),
-                          () -> update(it)));
+          .forEach(it ->
+              time()
+                  .after(
+                      choice.nextLong(loadEndNanos / 3, loadEndNanos * 3 / 4), () -> update(it)));
     }
   }
 
@@ -470,13 +468,12 @@ class StoreSimulation extends OutageWorld {
 
   /** L7, L17: checks the failure of a read for which nobody waits. */
   void watch(NodeProcess at, CompletionStage<?> read) {
-    read.whenComplete(
-        (done, failure) -> {
-          if (failure != null && !at.isOver()) {
-            requireNoDefect(failure);
-            requireFault("a read fails with " + failure);
-          }
-        });
+    read.whenComplete((done, failure) -> {
+      if (failure != null && !at.isOver()) {
+        requireNoDefect(failure);
+        requireFault("a read fails with " + failure);
+      }
+    });
   }
 
   /** I33: no key and no value has a text that was erased. */

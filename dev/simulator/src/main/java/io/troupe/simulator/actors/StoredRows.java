@@ -42,10 +42,9 @@ record StoredRows(StoreSimulation world) {
     return world
         .replicas()
         .map(Shard::link)
-        .filter(
-            it ->
-                it.calls().getWaiting() + it.deliveries().sends() > 0
-                    || it.deliveries().oldestDue() <= soon)
+        .filter(it ->
+            it.calls().getWaiting() + it.deliveries().sends() > 0
+                || it.deliveries().oldestDue() <= soon)
         .map(ReplicaLink::deliveries)
         .toList();
   }

@@ -121,15 +121,13 @@ final class ViewWorkload implements Workload {
     Reading reading = world.model().begin(at, "I45", "the view");
     read(at, choice.nextBoolean() ? version.key(ANY) : version.key(ANY).descending())
         .thenAccept(rows -> check(reading, version, rows))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null && !at.isOver()) {
-                world.requireNoDefect(failure);
-                world.countIf(
-                    failure.toString().contains("is being built"),
-                    StoreCase.READ_REFUSED_DURING_BUILD);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null && !at.isOver()) {
+            world.requireNoDefect(failure);
+            world.countIf(
+                failure.toString().contains("is being built"), StoreCase.READ_REFUSED_DURING_BUILD);
+          }
+        });
   }
 
   private void check(Reading reading, View<String> version, List<ViewRow<String>> rows) {

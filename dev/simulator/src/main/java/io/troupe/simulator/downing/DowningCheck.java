@@ -72,12 +72,11 @@ final class DowningCheck {
       }
     }
     roundsDowned.replaceAll((host, rounds) -> world.isAwake(host) ? rounds + 1 : rounds);
-    roundsDowned.forEach(
-        (host, rounds) ->
-            require(
-                rounds <= DOWN_AFTER + 1 || world.hasEnded(host),
-                "E3",
-                host + " was downed and still runs its singleton"));
+    roundsDowned.forEach((host, rounds) ->
+        require(
+            rounds <= DOWN_AFTER + 1 || world.hasEnded(host),
+            "E3",
+            host + " was downed and still runs its singleton"));
     world.nodes().forEach(this::requireEndIfDowned);
   }
 

@@ -334,14 +334,12 @@ final class DowningWorld {
     List<Life> awake =
         lives.values().stream().filter(it -> it.isAwake() && hasTroupe(it.node)).toList();
     return awake.stream()
-        .allMatch(
-            one ->
-                awake.stream()
-                    .filter(other -> !other.equals(one))
-                    .allMatch(
-                        other ->
-                            isLinked(one, other)
-                                && (one.isDowned || other.isDowned || !isQuarantine(one, other))));
+        .allMatch(one ->
+            awake.stream()
+                .filter(other -> !other.equals(one))
+                .allMatch(other ->
+                    isLinked(one, other)
+                        && (one.isDowned || other.isDowned || !isQuarantine(one, other))));
   }
 
   boolean isDowned(NodeId node) {
@@ -390,13 +388,12 @@ final class DowningWorld {
     Life self = life(node);
     return self.isAwake()
         && lives.values().stream()
-            .allMatch(
-                other ->
-                    other.hasEnded
-                        || !(cuts.get(link(node, other.node))
-                            || arteryCuts.get(link(node, other.node))
-                            || isQuarantine(self, other))
-                        || other.equals(self));
+            .allMatch(other ->
+                other.hasEnded
+                    || !(cuts.get(link(node, other.node))
+                        || arteryCuts.get(link(node, other.node))
+                        || isQuarantine(self, other))
+                    || other.equals(self));
   }
 
   boolean isQuorum(Predicate<NodeId> nodes) {

@@ -95,10 +95,9 @@ public final class Registers implements Model<Long, Registers.Input, Long> {
     }
     return input ->
         Optional.of(input)
-            .filter(
-                it ->
-                    it instanceof Delete
-                        || (it instanceof Write write && seen.contains(write.value))
-                        || (it instanceof Cas cas && seen.contains(cas.value)));
+            .filter(it ->
+                it instanceof Delete
+                    || (it instanceof Write write && seen.contains(write.value))
+                    || (it instanceof Cas cas && seen.contains(cas.value)));
   }
 }

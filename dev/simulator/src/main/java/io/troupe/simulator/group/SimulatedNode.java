@@ -199,12 +199,11 @@ public abstract class SimulatedNode<L extends Life<M>, E, M>
   /** The replica stops, and its keeper starts it again later. */
   @Override
   public final void writeFailed(String why) {
-    enqueue(
-        living -> {
-          trace("write failed", why);
-          world.coverage().count(Sometimes.WRITE_FAILED);
-          stopForAPause();
-        });
+    enqueue(living -> {
+      trace("write failed", why);
+      world.coverage().count(Sometimes.WRITE_FAILED);
+      stopForAPause();
+    });
   }
 
   /** Stops the replica while its process goes on, and starts it again later. */

@@ -29,12 +29,11 @@ final class BallotCheck<K, V> {
   /** A life of {@code node} begins with its durable promises. The others are gone. */
   void started(NodeId node) {
     promised.keySet().removeIf(at -> at.node.equals(node));
-    durablyPromised.forEach(
-        (at, ballot) -> {
-          if (at.node.equals(node)) {
-            promised.put(at, ballot);
-          }
-        });
+    durablyPromised.forEach((at, ballot) -> {
+      if (at.node.equals(node)) {
+        promised.put(at, ballot);
+      }
+    });
   }
 
   /** The node writes that it takes {@code ballot}, and promises {@code next} with it. */

@@ -137,12 +137,11 @@ final class SynodLife extends PaxosLife<SynodEvent, SynodMessage> {
 
     private void tick() {
       long now = node.nowNanos();
-      roles.forEach(
-          (name, role) -> {
-            if (isAwake(name) && role.wakeAtNanos() <= now) {
-              step(name, new PaxosInput.Tick());
-            }
-          });
+      roles.forEach((name, role) -> {
+        if (isAwake(name) && role.wakeAtNanos() <= now) {
+          step(name, new PaxosInput.Tick());
+        }
+      });
     }
 
     /** Nobody but its acceptors asks about a decision that was never heard of. */

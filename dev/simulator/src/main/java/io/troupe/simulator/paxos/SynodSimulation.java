@@ -124,15 +124,14 @@ public final class SynodSimulation {
   private boolean knowsAll(SynodNode member) {
     return member
         .current()
-        .filter(
-            process -> {
-              for (int decision = 0; decision < DECISIONS; decision++) {
-                if (check.isWanted(decision) && !process.knows(decision)) {
-                  return false;
-                }
-              }
-              return true;
-            })
+        .filter(process -> {
+          for (int decision = 0; decision < DECISIONS; decision++) {
+            if (check.isWanted(decision) && !process.knows(decision)) {
+              return false;
+            }
+          }
+          return true;
+        })
         .isPresent();
   }
 }

@@ -38,11 +38,10 @@ public final class Exploration {
         while (!between.isEmpty()) {
           between =
               group.choices(0, 0).stream()
-                  .filter(
-                      choice ->
-                          choice instanceof Choice.Deliver deliver
-                              && !(deliver.node().equals(last)
-                                  && deliver.sent().message().message() instanceof AppendEntries))
+                  .filter(choice ->
+                      choice instanceof Choice.Deliver deliver
+                          && !(deliver.node().equals(last)
+                              && deliver.sent().message().message() instanceof AppendEntries))
                   .toList();
           between.stream().limit(1).forEach(group::take);
         }

@@ -62,11 +62,10 @@ final class LocalFaults {
           new RaftInput.LimitLog(isShort ? 0 : sizes.nextInt(40_000), isShort ? 0 : 50_000));
     }
     boolean isFull = sizes.nextInt(10) == 0;
-    node.ifRunning(
-        replica -> {
-          replica.archiveOldFrames();
-          replica.setMachineFull(isFull);
-        });
+    node.ifRunning(replica -> {
+      replica.archiveOldFrames();
+      replica.setMachineFull(isFull);
+    });
   }
 
   /** Lets all replicas catch up. */

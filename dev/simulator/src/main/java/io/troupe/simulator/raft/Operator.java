@@ -58,19 +58,18 @@ final class Operator {
   void moveGroup(boolean mayRenew) {
     leader()
         .filter(leader -> renewed.isEmpty())
-        .ifPresent(
-            leader -> {
-              if (mayRenew && random.nextInt(4) == 0) {
-                NodeId any = nodes.get(random.nextInt(nodes.size())).id();
-                ask(leader, List.of(), Optional.of(any));
-                return;
-              }
-              List<NodeId> all = new ArrayList<>(nodes.stream().map(RaftNode::id).toList());
-              for (int left = random.nextInt(all.size() - FEWEST_VOTERS + 1); left > 0; left--) {
-                all.remove(random.nextInt(all.size()));
-              }
-              ask(leader, all, Optional.empty());
-            });
+        .ifPresent(leader -> {
+          if (mayRenew && random.nextInt(4) == 0) {
+            NodeId any = nodes.get(random.nextInt(nodes.size())).id();
+            ask(leader, List.of(), Optional.of(any));
+            return;
+          }
+          List<NodeId> all = new ArrayList<>(nodes.stream().map(RaftNode::id).toList());
+          for (int left = random.nextInt(all.size() - FEWEST_VOTERS + 1); left > 0; left--) {
+            all.remove(random.nextInt(all.size()));
+          }
+          ask(leader, all, Optional.empty());
+        });
   }
 
   private void look() {

@@ -84,11 +84,10 @@ final class RaftNode extends SimulatedNode<RaftLife, LogEvent, Post> {
 
   /** Stops the replica in good order, and starts it again after a pause. */
   void stopReplica() {
-    enqueue(
-        life -> {
-          life.stop();
-          stopForAPause();
-        });
+    enqueue(life -> {
+      life.stop();
+      stopForAPause();
+    });
   }
 
   void allowCatchUp(boolean isAllowed) {

@@ -107,10 +107,9 @@ class ActorSimulationTest {
   void connections_that_are_reset_depose_no_leader_that_lives() {
     List<FaultPlan.Timed> resets =
         IntStream.range(2, 10)
-            .mapToObj(
-                second ->
-                    new FaultPlan.Timed(
-                        nanos(second), new NetworkFault.ResetConnections(nanos(1) / 100)))
+            .mapToObj(second ->
+                new FaultPlan.Timed(
+                    nanos(second), new NetworkFault.ResetConnections(nanos(1) / 100)))
             .toList();
     FaultPlan calm = FaultPlan.calm();
     for (int seed = 1; seed <= 2; seed++) {

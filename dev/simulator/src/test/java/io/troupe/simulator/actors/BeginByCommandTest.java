@@ -129,15 +129,14 @@ class BeginByCommandTest extends BootstrapSteps {
     awaitHolders(4);
     Stream.of(0, 1, 2).forEach(world::kill);
     Stream.of(0, 1, 2)
-        .forEach(
-            node ->
-                startEmpty(
-                    node,
-                    "troupe.gateway.contact-points = [], pekko.cluster.seed-nodes = ["
-                        + N1
-                        + ", "
-                        + N2
-                        + "]"));
+        .forEach(node ->
+            startEmpty(
+                node,
+                "troupe.gateway.contact-points = [], pekko.cluster.seed-nodes = ["
+                    + N1
+                    + ", "
+                    + N2
+                    + "]"));
 
     world.pass(Duration.ofSeconds(10));
 

@@ -97,12 +97,11 @@ class BootstrapSimulationTest extends BootstrapSteps {
   private void requireWritten(String id) {
     var unused =
         read(anyNode(), id)
-            .thenAccept(
-                isFound -> {
-                  if (!isFound) {
-                    world.fail("I88", id + " was written, and is answered as empty");
-                  }
-                });
+            .thenAccept(isFound -> {
+              if (!isFound) {
+                world.fail("I88", id + " was written, and is answered as empty");
+              }
+            });
   }
 
   /**
@@ -121,10 +120,9 @@ class BootstrapSimulationTest extends BootstrapSteps {
         Map<NodeId, Integer> clusters = world.pekko().clusters();
         int newest = Collections.max(clusters.values());
         all()
-            .filter(
-                node ->
-                    List.of(0, newest).stream()
-                        .noneMatch(clusters.get(world.nodes().get(node))::equals))
+            .filter(node ->
+                List.of(0, newest).stream()
+                    .noneMatch(clusters.get(world.nodes().get(node))::equals))
             .forEach(world::restart);
       }
     }

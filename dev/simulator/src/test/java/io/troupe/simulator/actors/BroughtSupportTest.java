@@ -47,11 +47,10 @@ class BroughtSupportTest extends StoreSteps {
 
   @Override
   Behavior<String> entity(EntityContext<String> place) {
-    return Behaviors.receiveMessage(
-        message -> {
-          handled.add(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      handled.add(message);
+      return Behaviors.same();
+    });
   }
 
   @Override

@@ -101,10 +101,9 @@ class CallEndsTest extends CallSteps {
 
     assertThat(payers.attempts)
         .hasSize(5)
-        .allSatisfy(
-            call ->
-                assertThat(logged)
-                    .anyMatch(it -> it.contains("Payer|unheard") && it.contains(call.key())));
+        .allSatisfy(call ->
+            assertThat(logged)
+                .anyMatch(it -> it.contains("Payer|unheard") && it.contains(call.key())));
     assertThat(logged).filteredOn(it -> it.contains("Payer|paused")).hasSize(3);
   }
 

@@ -53,44 +53,41 @@ class CallLeadersTest extends CallSteps {
 
   @Test
   void a_hand_over_waits_for_running_attempts_so_that_none_is_repeated() {
-    whileCallsRun(
-        () -> {
-          Shard shard = handOver();
-          world.pass(ofMillis(1_500));
-          assertThat(shard.leader()).hasValue(world.nodes().get(0));
+    whileCallsRun(() -> {
+      Shard shard = handOver();
+      world.pass(ofMillis(1_500));
+      assertThat(shard.leader()).hasValue(world.nodes().get(0));
 
-          answer.complete("paid");
-          world.pass(ofMillis(400));
-          assertThat(shard.leader()).hasValue(world.nodes().get(1));
-          world.pass(ofSeconds(5));
-          assertThat(payers.attempts).hasSameSizeAs(IDS);
-        });
+      answer.complete("paid");
+      world.pass(ofMillis(400));
+      assertThat(shard.leader()).hasValue(world.nodes().get(1));
+      world.pass(ofSeconds(5));
+      assertThat(payers.attempts).hasSameSizeAs(IDS);
+    });
   }
 
   @Test
   void an_attempt_that_takes_longer_overlaps_with_the_next_and_the_entity_gets_one_outcome() {
-    whileCallsRun(
-        () -> {
-          Shard shard = handOver();
-          world.pass(ofMillis(2_500));
-          assertThat(shard.leader()).hasValue(world.nodes().get(1));
-          assertThat(payers.attempts).hasSizeGreaterThan(IDS.size());
+    whileCallsRun(() -> {
+      Shard shard = handOver();
+      world.pass(ofMillis(2_500));
+      assertThat(shard.leader()).hasValue(world.nodes().get(1));
+      assertThat(payers.attempts).hasSizeGreaterThan(IDS.size());
 
-          answer.complete("paid");
-          world.pass(ofSeconds(10));
-        });
+      answer.complete("paid");
+      world.pass(ofSeconds(10));
+    });
   }
 
   @Test
   void after_a_crash_the_next_leader_makes_the_calls_with_their_keys() {
-    whileCallsRun(
-        () -> {
-          world.kill(0);
-          payers.provider = request -> completedFuture("paid");
-          world.pass(ofSeconds(3));
-          answer.complete("paid");
-          world.pass(ofSeconds(3));
-        });
+    whileCallsRun(() -> {
+      world.kill(0);
+      payers.provider = request -> completedFuture("paid");
+      world.pass(ofSeconds(3));
+      answer.complete("paid");
+      world.pass(ofSeconds(3));
+    });
   }
 
   @Test
@@ -156,16 +153,15 @@ class CallLeadersTest extends CallSteps {
 
   @Test
   void an_orderly_stop_waits_for_running_attempts() {
-    whileCallsRun(
-        () -> {
-          world.shutDown(0);
-          world.pass(ofSeconds(8));
-          answer.complete("paid");
-          world.pass(ofSeconds(3));
+    whileCallsRun(() -> {
+      world.shutDown(0);
+      world.pass(ofSeconds(8));
+      answer.complete("paid");
+      world.pass(ofSeconds(3));
 
-          assertThat(world.all().get(0).life()).isNull();
-          assertThat(payers.attempts).hasSameSizeAs(IDS);
-        });
+      assertThat(world.all().get(0).life()).isNull();
+      assertThat(payers.attempts).hasSameSizeAs(IDS);
+    });
   }
 
   @ParameterizedTest

@@ -153,10 +153,9 @@ class CallOutcomesTest extends CallSteps {
             request.equals("busy")
                 ? failedFuture(new DurableCall.RetryAfter(ofHours(1), "429"))
                 : completedFuture(1)
-                    .thenApply(
-                        any -> {
-                          throw new DurableCall.FinalFailure("declined");
-                        });
+                    .thenApply(any -> {
+                      throw new DurableCall.FinalFailure("declined");
+                    });
     payers.charge("anna", "stolen");
     payers.charge("anna", "busy");
     payers.order("anna", out -> out.call(MAIL, "nobody"));
@@ -357,12 +356,11 @@ class CallOutcomesTest extends CallSteps {
     assertThat(payers.attempts).hasSize(3);
     assertThat(payers.notesOf("succeeds")).containsExactly("succeeds: paid");
     assertThat(List.of("fails", "pausing"))
-        .allSatisfy(
-            name ->
-                assertThat(payers.notesOf(name))
-                    .singleElement()
-                    .asString()
-                    .contains("UNKNOWN", "its entity has ended its retries"));
+        .allSatisfy(name ->
+            assertThat(payers.notesOf(name))
+                .singleElement()
+                .asString()
+                .contains("UNKNOWN", "its entity has ended its retries"));
   }
 
   @Test

@@ -35,14 +35,13 @@ final class Callers {
 
   private Behavior<String> behavior(String id) {
     starts.merge(id, 1, Integer::sum);
-    return Behaviors.receiveMessage(
-        message -> {
-          Long sent = sentNanos.remove(message);
-          if (sent != null) {
-            longestNanos = Math.max(longestNanos, world.time().nowNanos() - sent);
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      Long sent = sentNanos.remove(message);
+      if (sent != null) {
+        longestNanos = Math.max(longestNanos, world.time().nowNanos() - sent);
+      }
+      return Behaviors.same();
+    });
   }
 
   Callers keepSendingFrom(int node) {

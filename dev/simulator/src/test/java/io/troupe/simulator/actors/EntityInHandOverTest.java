@@ -50,14 +50,12 @@ class EntityInHandOverTest extends StoreSteps {
 
   @Override
   Behavior<String> entity(EntityContext<String> place) {
-    return Behaviors.setup(
-        context -> {
-          seen.add("starts");
-          return Behaviors.receiveMessage(
-              message -> {
-                seen.add(message);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      seen.add("starts");
+      return Behaviors.receiveMessage(message -> {
+        seen.add(message);
+        return Behaviors.same();
+      });
+    });
   }
 }

@@ -61,10 +61,9 @@ class FailingReceiversTest extends StoreSteps {
 
     assertThat(world.stuck(DeliveryFilter.ALL))
         .hasSize(SENDERS)
-        .allSatisfy(
-            it ->
-                assertThat(it.lastFailure())
-                    .hasValue("java.lang.IllegalStateException: poison of " + it.persistenceId()));
+        .allSatisfy(it ->
+            assertThat(it.lastFailure())
+                .hasValue("java.lang.IllegalStateException: poison of " + it.persistenceId()));
   }
 
   @Test

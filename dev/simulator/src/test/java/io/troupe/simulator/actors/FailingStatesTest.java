@@ -57,10 +57,8 @@ class FailingStatesTest extends StoreSteps {
   private long failing() {
     return IntStream.range(0, 3)
         .mapToObj(node -> world.admin(node).health().orElseThrow())
-        .filter(
-            health ->
-                health.problems().stream()
-                    .anyMatch(it -> it.startsWith("the disk of this node fails")))
+        .filter(health ->
+            health.problems().stream().anyMatch(it -> it.startsWith("the disk of this node fails")))
         .count();
   }
 

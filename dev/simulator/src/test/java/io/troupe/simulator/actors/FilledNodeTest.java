@@ -30,12 +30,11 @@ class FilledNodeTest extends StoreSteps {
   void it_is_not_ready_in_the_joint_consensus_that_takes_it_in() {
     Set<Members.Stage> sent = EnumSet.noneOf(Members.Stage.class);
     loseDisk(FILLED);
-    world.lose(
-        parcel -> {
-          List<Members.Stage> stages = stagesOfFirstShard(parcel);
-          sent.addAll(stages);
-          return sent.contains(Members.Stage.JOINT) && stages.contains(Members.Stage.SETTLED);
-        });
+    world.lose(parcel -> {
+      List<Members.Stage> stages = stagesOfFirstShard(parcel);
+      sent.addAll(stages);
+      return sent.contains(Members.Stage.JOINT) && stages.contains(Members.Stage.SETTLED);
+    });
     world.await("no joint consensus begins", () -> sent.contains(Members.Stage.JOINT));
 
     assertThat(happensWithin(Duration.ofSeconds(3), this::isReady)).as("is ready").isFalse();
@@ -67,11 +66,10 @@ class FilledNodeTest extends StoreSteps {
     loseDisk(FILLED);
     world.pass(Duration.ofSeconds(20));
     int[] replies = {0};
-    world.lose(
-        parcel ->
-            parcel.kind().equals("ClientReply")
-                ? isChanging() && replies[0]++ == 0
-                : parcel.kind().equals("Answer") && replies[0] > 0);
+    world.lose(parcel ->
+        parcel.kind().equals("ClientReply")
+            ? isChanging() && replies[0]++ == 0
+            : parcel.kind().equals("Answer") && replies[0] > 0);
 
     AdminResult<List<GroupId>> result =
         world.get(world.admin(0).replace(world.nodes().get(FILLED)));
@@ -145,15 +143,13 @@ class FilledNodeTest extends StoreSteps {
 
   private static List<Members.Stage> stagesOfFirstShard(Parcel parcel) {
     List<Members.Stage> stages = new ArrayList<>();
-    parcel.forEachRaftMessage(
-        (group, message) -> {
-          if (group.value().equals("shard-0")
-              && message instanceof RaftMessage.AppendEntries append) {
-            append.frames().stream()
-                .filter(frame -> frame.kind() == Frame.Kind.MEMBERS)
-                .forEach(frame -> stages.add(Members.decode(frame.commands()).stage()));
-          }
-        });
+    parcel.forEachRaftMessage((group, message) -> {
+      if (group.value().equals("shard-0") && message instanceof RaftMessage.AppendEntries append) {
+        append.frames().stream()
+            .filter(frame -> frame.kind() == Frame.Kind.MEMBERS)
+            .forEach(frame -> stages.add(Members.decode(frame.commands()).stage()));
+      }
+    });
     return stages;
   }
 }

@@ -309,11 +309,10 @@ class FitLeadersTest extends StoreSteps {
 
   private int countNotes(Duration time) {
     int[] notes = {0};
-    world.lose(
-        parcel -> {
-          notes[0] += parcel.kind().equals("Note") ? 1 : 0;
-          return false;
-        });
+    world.lose(parcel -> {
+      notes[0] += parcel.kind().equals("Note") ? 1 : 0;
+      return false;
+    });
     world.pass(time);
     return notes[0];
   }
@@ -368,12 +367,11 @@ class FitLeadersTest extends StoreSteps {
     Set<Long> terms = new HashSet<>();
     shard
         .group()
-        .watchLeader(
-            now ->
-                now.leader()
-                    .filter(any -> terms.add(now.term()))
-                    .map(NodeId::value)
-                    .ifPresent(leaders::add));
+        .watchLeader(now ->
+            now.leader()
+                .filter(any -> terms.add(now.term()))
+                .map(NodeId::value)
+                .ifPresent(leaders::add));
     leaders.clear();
   }
 }

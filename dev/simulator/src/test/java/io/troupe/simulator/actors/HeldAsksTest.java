@@ -21,11 +21,10 @@ class HeldAsksTest extends StoreSteps {
 
   @Override
   Behavior<String> entity(EntityContext<String> place) {
-    return Behaviors.receiveMessage(
-        message -> {
-          handled.add(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      handled.add(message);
+      return Behaviors.same();
+    });
   }
 
   @Test

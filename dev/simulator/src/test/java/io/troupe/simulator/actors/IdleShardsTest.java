@@ -45,11 +45,10 @@ class IdleShardsTest extends StoreSteps {
   @Test
   @Given(settings = "troupe.compatibility.max-level = 2")
   void a_cluster_at_level_2_passes_offsets_by_writes() {
-    world.lose(
-        parcel -> {
-          assertThat(parcel.kind()).isNotEqualTo("byte[]");
-          return false;
-        });
+    world.lose(parcel -> {
+      assertThat(parcel.kind()).isNotEqualTo("byte[]");
+      return false;
+    });
     assertThat(writesOfReaderFor(3)).isGreaterThanOrEqualTo(3 * (SHARDS - 1));
   }
 
@@ -58,12 +57,11 @@ class IdleShardsTest extends StoreSteps {
     lateEventsAfter(() -> {});
     lateEventsAfter(() -> world.node(2).pause());
     world.node(2).resume();
-    lateEventsAfter(
-        () -> {
-          world.restartAll(Loss.NOTHING);
-          world.pass(Duration.ofSeconds(3));
-          follow();
-        });
+    lateEventsAfter(() -> {
+      world.restartAll(Loss.NOTHING);
+      world.pass(Duration.ofSeconds(3));
+      follow();
+    });
     lateEventsAfter(() -> world.lose(parcel -> parcel.kind().equals("byte[]")));
   }
 

@@ -73,29 +73,27 @@ class InterruptedAsksTest extends StoreSteps {
   private void askInAllWays(ActorSystem<?> system, ActorRef<ShardingEnvelope<Command>> region) {
     EntityRef<Command> entity = ReplicatedSharding.get(system).entityRefFor(Tellers.TYPE, "a b");
     Behavior<String> asking =
-        Behaviors.setup(
-            context -> {
-              // The call for Java goes on in a thread that the simulation does not have.
-              context
-                  .asScala()
-                  .<Command, Object>ask(
-                      entity,
-                      Ignore::new,
-                      outcome -> {
-                        failures.put("context", outcome.failed().get());
-                        return "ended";
-                      },
-                      Timeout.create(TIMEOUT),
-                      ClassTag.Object());
-              return Behaviors.ignore();
-            });
+        Behaviors.setup(context -> {
+          // The call for Java goes on in a thread that the simulation does not have.
+          context
+              .asScala()
+              .<Command, Object>ask(
+                  entity,
+                  Ignore::new,
+                  outcome -> {
+                    failures.put("context", outcome.failed().get());
+                    return "ended";
+                  },
+                  Timeout.create(TIMEOUT),
+                  ClassTag.Object());
+          return Behaviors.ignore();
+        });
     system.systemActorOf(asking, "asking", Props.empty());
     Behavior<Command> passingOn =
-        Behaviors.receiveMessage(
-            command -> {
-              entity.tell(command);
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(command -> {
+          entity.tell(command);
+          return Behaviors.same();
+        });
     ActorRef<Command> other = system.systemActorOf(passingOn, "passing-on", Props.empty());
 
     note("entity", AskPattern.ask(entity, Ignore::new, TIMEOUT, system.scheduler()));
@@ -118,12 +116,11 @@ class InterruptedAsksTest extends StoreSteps {
   }
 
   private Map<String, Throwable> failures() {
-    asks.forEach(
-        (way, ask) -> {
-          if (ask.isDone()) {
-            failures.put(way, catchThrowable(ask::join).getCause());
-          }
-        });
+    asks.forEach((way, ask) -> {
+      if (ask.isDone()) {
+        failures.put(way, catchThrowable(ask::join).getCause());
+      }
+    });
     return failures;
   }
 }

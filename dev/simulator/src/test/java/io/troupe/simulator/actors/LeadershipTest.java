@@ -75,13 +75,12 @@ class LeadershipTest extends GroupSteps {
     List<Boolean> asked = new ArrayList<>();
     world
         .group(first)
-        .beforeHandOver(
-            mayRefuse -> {
-              asked.add(mayRefuse);
-              return mayRefuse
-                  ? CompletableFuture.failedStage(new IllegalStateException("at work"))
-                  : CompletableFuture.completedStage(Done.getInstance());
-            });
+        .beforeHandOver(mayRefuse -> {
+          asked.add(mayRefuse);
+          return mayRefuse
+              ? CompletableFuture.failedStage(new IllegalStateException("at work"))
+              : CompletableFuture.completedStage(Done.getInstance());
+        });
 
     world.until(
         "an offer that is refused",

@@ -193,15 +193,13 @@ class LeaseFaultsTest extends StoreSteps {
 
   private static SingletonActor<String> recording(int node, List<String> seen) {
     return SingletonActor.of(
-            Behaviors.<String>setup(
-                context -> {
-                  seen.add(node + " starts");
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        seen.add(node + " " + message);
-                        return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
-                      });
-                }),
+            Behaviors.<String>setup(context -> {
+              seen.add(node + " starts");
+              return Behaviors.receiveMessage(message -> {
+                seen.add(node + " " + message);
+                return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
+              });
+            }),
             NAME)
         .withStopMessage("stop");
   }

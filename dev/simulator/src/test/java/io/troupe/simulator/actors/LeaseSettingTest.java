@@ -61,11 +61,10 @@ class LeaseSettingTest extends GroupSteps {
     raiseLevel();
 
     Failover failover =
-        cutOffLeader(
-            follower -> {
-              restart(follower, DEFAULT);
-              restart(follower, DEFAULT);
-            });
+        cutOffLeader(follower -> {
+          restart(follower, DEFAULT);
+          restart(follower, DEFAULT);
+        });
 
     assertThat(failover.leaseEnd()).isGreaterThan(DEFAULT).isLessThan(failover.firstWrite());
     restart(1, DEFAULT);
@@ -83,11 +82,10 @@ class LeaseSettingTest extends GroupSteps {
     }
 
     Failover failover =
-        cutOffLeader(
-            follower -> {
-              assertThat(leaseFile(follower).toFile().delete()).isTrue();
-              restart(follower, DEFAULT);
-            });
+        cutOffLeader(follower -> {
+          assertThat(leaseFile(follower).toFile().delete()).isTrue();
+          restart(follower, DEFAULT);
+        });
 
     assertThat(failover.leaseEnd() < failover.firstWrite()).as("%s", failover).isEqualTo(isSafe);
   }
@@ -132,11 +130,8 @@ class LeaseSettingTest extends GroupSteps {
   private void raiseLevel() {
     world
         .all()
-        .forEach(
-            node ->
-                ReplicaHost.get(node.life().system())
-                    .compatibility()
-                    .require(Compatibility.NEWEST));
+        .forEach(node ->
+            ReplicaHost.get(node.life().system()).compatibility().require(Compatibility.NEWEST));
     world.pass(Duration.ofSeconds(2));
   }
 

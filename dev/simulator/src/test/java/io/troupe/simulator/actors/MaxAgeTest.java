@@ -27,12 +27,11 @@ class MaxAgeTest extends GroupSteps {
 
   @Test
   void w10_the_time_that_the_leaders_answer_took_counts_as_age() {
-    assertNoReadIsTooOld(
-        () -> {
-          new NetworkFault.SlowLink(0, 2, 15 * STEP.toNanos(), FOR_EVER).strike(world);
-          writeAndRead();
-          new NetworkFault.CutLink(0, 2, FOR_EVER).strike(world);
-        });
+    assertNoReadIsTooOld(() -> {
+      new NetworkFault.SlowLink(0, 2, 15 * STEP.toNanos(), FOR_EVER).strike(world);
+      writeAndRead();
+      new NetworkFault.CutLink(0, 2, FOR_EVER).strike(world);
+    });
   }
 
   @Test
@@ -86,12 +85,11 @@ class MaxAgeTest extends GroupSteps {
       world
           .groupAt(2)
           .read("all", STEP.multipliedBy(STEPS_OF_MAX_AGE))
-          .thenAccept(
-              outcome -> {
-                if (outcome instanceof Outcome.Committed<String> read) {
-                  reads.add(new Read(Long.parseLong(read.reply()), now, earlier));
-                }
-              });
+          .thenAccept(outcome -> {
+            if (outcome instanceof Outcome.Committed<String> read) {
+              reads.add(new Read(Long.parseLong(read.reply()), now, earlier));
+            }
+          });
       world.runAll();
       world.pass(STEP);
     }

@@ -48,17 +48,15 @@ class MissedLogTest extends StoreSteps {
 
   @Override
   void prepare() {
-    world.lose(
-        parcel -> {
-          parcel.forEachRaftMessage(
-              (group, message) -> {
-                if (message instanceof RaftMessage.InstallSnapshot chunk
-                    && group.value().startsWith("shard")) {
-                  copies.computeIfAbsent(group, first -> new HashSet<>()).add(chunk.file());
-                }
-              });
-          return false;
-        });
+    world.lose(parcel -> {
+      parcel.forEachRaftMessage((group, message) -> {
+        if (message instanceof RaftMessage.InstallSnapshot chunk
+            && group.value().startsWith("shard")) {
+          copies.computeIfAbsent(group, first -> new HashSet<>()).add(chunk.file());
+        }
+      });
+      return false;
+    });
     leader = world.leader().orElseThrow();
     away = (leader + 1) % 3;
     other = 3 - leader - away;

@@ -155,12 +155,11 @@ class MissingVolumesTest extends StoreSteps {
     List<NodeId> nodes = placement().nodesOf(shard);
     List<Finding> findings = world.admin(others.get(0)).health().orElseThrow().findings();
     assertThat(findings)
-        .anySatisfy(
-            finding -> {
-              assertThat(finding.severity()).isEqualTo(Finding.Severity.CRITICAL);
-              assertThat(finding.line()).contains("[" + shard + "]", "mount their volumes");
-              assertThat(finding.nodes()).containsExactlyInAnyOrderElementsOf(nodes);
-            })
+        .anySatisfy(finding -> {
+          assertThat(finding.severity()).isEqualTo(Finding.Severity.CRITICAL);
+          assertThat(finding.line()).contains("[" + shard + "]", "mount their volumes");
+          assertThat(finding.nodes()).containsExactlyInAnyOrderElementsOf(nodes);
+        })
         .noneMatch(finding -> finding.code().equals("replicas-filling"));
   }
 

@@ -38,11 +38,10 @@ class PacedWritesTest extends StoreSteps {
     Append.Builder append = Append.newBuilder().setPersistenceId("id" + written).addEvents(event);
     shard
         .write(Command.newBuilder().setAppend(append).build())
-        .thenRun(
-            () -> {
-              written++;
-              writeOneAfterTheOther(shard, payload);
-            });
+        .thenRun(() -> {
+          written++;
+          writeOneAfterTheOther(shard, payload);
+        });
   }
 
   @Test

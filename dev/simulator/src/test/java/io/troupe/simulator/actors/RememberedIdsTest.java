@@ -74,17 +74,14 @@ class RememberedIdsTest extends StoreSteps {
 
   @Override
   Behavior<String> entity(EntityContext<String> place) {
-    return Behaviors.setup(
-        context -> {
-          starts.add(
-              new NodeId(context.getSystem().settings().config().getString("troupe.node-id")));
-          return Behaviors.receiveMessage(
-              message -> {
-                if (message.equals("passivate")) {
-                  place.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
-                }
-                return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      starts.add(new NodeId(context.getSystem().settings().config().getString("troupe.node-id")));
+      return Behaviors.receiveMessage(message -> {
+        if (message.equals("passivate")) {
+          place.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+        }
+        return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
+      });
+    });
   }
 }

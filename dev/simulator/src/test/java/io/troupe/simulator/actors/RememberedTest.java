@@ -100,26 +100,24 @@ class RememberedTest extends StoreSteps {
 
   @Override
   Behavior<String> entity(EntityContext<String> place) {
-    return Behaviors.setup(
-        context -> {
-          starts++;
-          running.add(place.getEntityId());
-          return Behaviors.receive(String.class)
-              .onMessageEquals("stop", Behaviors::stopped)
-              .onAnyMessage(
-                  message -> {
-                    if (message.equals("passivate")) {
-                      place.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
-                    }
-                    return Behaviors.same();
-                  })
-              .onSignal(
-                  PostStop.class,
-                  stop -> {
-                    running.remove(place.getEntityId());
-                    return Behaviors.same();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      starts++;
+      running.add(place.getEntityId());
+      return Behaviors.receive(String.class)
+          .onMessageEquals("stop", Behaviors::stopped)
+          .onAnyMessage(message -> {
+            if (message.equals("passivate")) {
+              place.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+            }
+            return Behaviors.same();
+          })
+          .onSignal(
+              PostStop.class,
+              stop -> {
+                running.remove(place.getEntityId());
+                return Behaviors.same();
+              })
+          .build();
+    });
   }
 }

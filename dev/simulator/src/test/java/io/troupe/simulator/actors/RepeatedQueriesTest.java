@@ -34,12 +34,10 @@ class RepeatedQueriesTest extends StoreSteps {
           ActorSystem<?> system = world.system(0);
           ReplicatedReadJournal journal = world.journal(0);
           IntStream.range(0, QUERIES)
-              .forEach(
-                  query ->
-                      journal
-                          .eventsBySlices(Trail.EVENTS, 0, 1023, Offset.noOffset())
-                          .runForeach(
-                              event -> seen.add(new Seen(query, event.timestamp())), system));
+              .forEach(query ->
+                  journal
+                      .eventsBySlices(Trail.EVENTS, 0, 1023, Offset.noOffset())
+                      .runForeach(event -> seen.add(new Seen(query, event.timestamp())), system));
           world.pass(Duration.ofSeconds(3));
           Trail.extend(system, Trail.EVENTS + "|1");
           world.await("a query does not get the event", () -> seen.size() == QUERIES);

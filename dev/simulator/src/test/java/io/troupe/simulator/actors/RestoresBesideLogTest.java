@@ -72,11 +72,10 @@ class RestoresBesideLogTest extends StoreSteps {
   void each_replica_gets_the_records_once_and_no_log_has_them() {
     long[] loads = {0};
     long[] others = {0};
-    world.lose(
-        parcel -> {
-          (parcel.isFor(LOADS) ? loads : others)[0] += parcel.sizeBytes();
-          return false;
-        });
+    world.lose(parcel -> {
+      (parcel.isFor(LOADS) ? loads : others)[0] += parcel.sizeBytes();
+      return false;
+    });
 
     restore(0, () -> {});
 
@@ -176,17 +175,15 @@ class RestoresBesideLogTest extends StoreSteps {
   @Given(nodes = 2, settings = "troupe.sharding { founding-nodes = [n1], replicas = 1 }")
   void the_only_replica_moves_afterwards_as_a_copy() {
     restore(0, () -> {});
-    world.lose(
-        parcel -> {
-          parcel.forEachRaftMessage(
-              (group, message) -> {
-                if (group.value().startsWith("shard-")
-                    && message instanceof RaftMessage.AppendEntries append) {
-                  assertThat(append.frames()).noneMatch(frame -> frame.firstIndex() == 1);
-                }
-              });
-          return false;
-        });
+    world.lose(parcel -> {
+      parcel.forEachRaftMessage((group, message) -> {
+        if (group.value().startsWith("shard-")
+            && message instanceof RaftMessage.AppendEntries append) {
+          assertThat(append.frames()).noneMatch(frame -> frame.firstIndex() == 1);
+        }
+      });
+      return false;
+    });
     world.node(1).restart();
 
     requireAllInEachReplica();

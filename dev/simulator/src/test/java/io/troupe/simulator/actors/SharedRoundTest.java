@@ -17,11 +17,10 @@ class SharedRoundTest extends StoreSteps {
 
   @Override
   Behavior<String> entity(EntityContext<String> place) {
-    return Behaviors.receiveMessage(
-        message -> {
-          handled.add(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      handled.add(message);
+      return Behaviors.same();
+    });
   }
 
   @Override

@@ -48,11 +48,10 @@ final class SimulatedPekko {
 
   /** Returns the setup of a node's next life. */
   Setup setupOf(NodeId node, int life) {
-    return new PekkoAccess.Replacement(
-        listener -> {
-          processes.put(node, new Process(node, life, listener));
-          return processes.get(node);
-        });
+    return new PekkoAccess.Replacement(listener -> {
+      processes.put(node, new Process(node, life, listener));
+      return processes.get(node);
+    });
   }
 
   /** Starts Pekko Cluster on a node, as the start of its ActorSystem would. */
@@ -218,11 +217,8 @@ final class SimulatedPekko {
       }
       boolean hasRival =
           alive()
-              .anyMatch(
-                  it ->
-                      reaches(it)
-                          && it.cluster != 0
-                          && (it.isCandidate || secondsBesideMember > 2));
+              .anyMatch(it ->
+                  reaches(it) && it.cluster != 0 && (it.isCandidate || secondsBesideMember > 2));
       if (hasRival) {
         world.fail("I89", node + " forms a Pekko Cluster beside " + clusters());
       }

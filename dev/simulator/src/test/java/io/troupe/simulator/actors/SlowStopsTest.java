@@ -37,15 +37,14 @@ class SlowStopsTest extends StoreSteps {
   @Tag("full")
   void a_slow_entity_has_its_time_to_stop_while_other_types_are_served() {
     Callers others =
-        comeBack(
-            node -> {
-              ClusterSharding sharding = world.sharding(node);
-              sharding.init(
-                  Entity.of(SLOW, entity -> stopsAfter(ofSeconds(8))).withStopMessage("stop"));
-              for (int id = 0; id < 16; id++) {
-                sharding.entityRefFor(SLOW, String.valueOf(id)).tell("start");
-              }
-            });
+        comeBack(node -> {
+          ClusterSharding sharding = world.sharding(node);
+          sharding.init(
+              Entity.of(SLOW, entity -> stopsAfter(ofSeconds(8))).withStopMessage("stop"));
+          for (int id = 0; id < 16; id++) {
+            sharding.entityRefFor(SLOW, String.valueOf(id)).tell("start");
+          }
+        });
 
     assertThat(stopsFinished).isPositive().isEqualTo(stopsBegun);
     assertThat(others.longestWait()).isLessThan(ofMillis(1_500));
@@ -84,11 +83,10 @@ class SlowStopsTest extends StoreSteps {
   @Test
   @Tag("full")
   void quick_workers_run_while_slow_ones_stop() {
-    restart(
-        node -> {
-          startWorkers(node, "slow", ofSeconds(30));
-          startWorkers(node, "quick", ofMillis(10));
-        });
+    restart(node -> {
+      startWorkers(node, "slow", ofSeconds(30));
+      startWorkers(node, "quick", ofMillis(10));
+    });
     world.await("no hand-over begins", () -> stopsBegun > 0);
 
     world.pass(ofSeconds(3));
@@ -158,16 +156,15 @@ class SlowStopsTest extends StoreSteps {
   }
 
   private Behavior<String> stopsAfter(Duration time) {
-    return Behaviors.receive(
-        (context, message) -> {
-          if (message.equals("stop")) {
-            stopsBegun++;
-            context.scheduleOnce(time, context.getSelf(), "finished");
-          } else if (message.equals("finished")) {
-            stopsFinished++;
-            return Behaviors.stopped();
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, message) -> {
+      if (message.equals("stop")) {
+        stopsBegun++;
+        context.scheduleOnce(time, context.getSelf(), "finished");
+      } else if (message.equals("finished")) {
+        stopsFinished++;
+        return Behaviors.stopped();
+      }
+      return Behaviors.same();
+    });
   }
 }

@@ -85,9 +85,8 @@ abstract class StoreSteps extends Steps {
               && now.nodes().size() == count
               && running().stream()
                   .map(world::admin)
-                  .allMatch(
-                      it ->
-                          it.readiness().isYes() && it.health().orElseThrow().problems().isEmpty());
+                  .allMatch(it ->
+                      it.readiness().isYes() && it.health().orElseThrow().problems().isEmpty());
       calm = isCalm ? calm + 1 : 0;
     }
   }

@@ -164,22 +164,19 @@ class StuckStopsTest extends StoreSteps {
   @Test
   void a_worker_that_throws_while_it_unstashes_has_a_successor() {
     Behavior<String> worker =
-        Behaviors.setup(
-            context ->
-                Behaviors.withStash(
-                    1,
-                    stash -> {
-                      seen.add("starts");
-                      stash.stash("early");
-                      context.getSelf().tell("ready");
-                      return Behaviors.receiveMessage(
-                          ready ->
-                              stash.unstashAll(
-                                  Behaviors.receiveMessage(
-                                      early -> {
-                                        throw new IllegalStateException("planned");
-                                      })));
-                    }));
+        Behaviors.setup(context ->
+            Behaviors.withStash(
+                1,
+                stash -> {
+                  seen.add("starts");
+                  stash.stash("early");
+                  context.getSelf().tell("ready");
+                  return Behaviors.receiveMessage(ready ->
+                      stash.unstashAll(
+                          Behaviors.receiveMessage(early -> {
+                            throw new IllegalStateException("planned");
+                          })));
+                }));
     for (int node = 0; node < 3; node++) {
       ReplicatedDaemonProcess.get(world.system(node))
           .init(String.class, "workers", 1, number -> worker);
@@ -203,16 +200,15 @@ class StuckStopsTest extends StoreSteps {
   }
 
   private Behavior<String> slow(EntityContext<String> entity) {
-    return Behaviors.receive(
-        (context, message) -> {
-          seen.add(message);
-          if (message.equals("passivate")) {
-            entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
-          } else if (message.equals("stop")) {
-            context.scheduleOnce(Duration.ofSeconds(75), context.getSelf(), "finished");
-          }
-          return message.equals("finished") ? Behaviors.stopped() : Behaviors.same();
-        });
+    return Behaviors.receive((context, message) -> {
+      seen.add(message);
+      if (message.equals("passivate")) {
+        entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+      } else if (message.equals("stop")) {
+        context.scheduleOnce(Duration.ofSeconds(75), context.getSelf(), "finished");
+      }
+      return message.equals("finished") ? Behaviors.stopped() : Behaviors.same();
+    });
   }
 
   private Behavior<String> missingSignals(int missed) {
@@ -293,11 +289,10 @@ class StuckStopsTest extends StoreSteps {
         }
         return Effect()
             .persist(command)
-            .thenRun(
-                () -> {
-                  seen.add("throws");
-                  throw new IllegalStateException("planned");
-                });
+            .thenRun(() -> {
+              seen.add("throws");
+              throw new IllegalStateException("planned");
+            });
       };
     }
 

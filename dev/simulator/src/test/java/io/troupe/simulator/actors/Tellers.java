@@ -152,13 +152,12 @@ final class Tellers {
     private Effect<Command, String> store(Note note) {
       return Effect()
           .persist(new Note(note.text(), null))
-          .thenRun(
-              () -> {
-                notesOf(id).add(note.text());
-                if (note.replyTo() != null) {
-                  note.replyTo().tell(note.text());
-                }
-              })
+          .thenRun(() -> {
+            notesOf(id).add(note.text());
+            if (note.replyTo() != null) {
+              note.replyTo().tell(note.text());
+            }
+          })
           .thenUnstashAll();
     }
 

@@ -126,40 +126,38 @@ class UnaskedRecoveriesTest extends StoreSteps {
   }
 
   private Behavior<String> alarm(String id) {
-    return Behaviors.setup(
-        context -> {
-          mostRecovering =
-              Math.max(mostRecovering, recovering.merge(context.getSystem(), 1, Integer::sum));
-          return new EventSourcedBehavior<String, String, String>(
-              PersistenceId.of(ALARM.name(), id)) {
-            @Override
-            public String emptyState() {
-              return "";
-            }
+    return Behaviors.setup(context -> {
+      mostRecovering =
+          Math.max(mostRecovering, recovering.merge(context.getSystem(), 1, Integer::sum));
+      return new EventSourcedBehavior<String, String, String>(PersistenceId.of(ALARM.name(), id)) {
+        @Override
+        public String emptyState() {
+          return "";
+        }
 
-            @Override
-            public CommandHandler<String, String, String> commandHandler() {
-              return (state, command) ->
-                  command.equals("stop") ? Effect().stop() : Effect().persist(command);
-            }
+        @Override
+        public CommandHandler<String, String, String> commandHandler() {
+          return (state, command) ->
+              command.equals("stop") ? Effect().stop() : Effect().persist(command);
+        }
 
-            @Override
-            public EventHandler<String, String> eventHandler() {
-              return (state, event) -> event;
-            }
+        @Override
+        public EventHandler<String, String> eventHandler() {
+          return (state, event) -> event;
+        }
 
-            @Override
-            public SignalHandler<String> signalHandler() {
-              return newSignalHandlerBuilder()
-                  .onSignal(
-                      RecoveryCompleted.instance(),
-                      state -> {
-                        recovering.merge(context.getSystem(), -1, Integer::sum);
-                        recovered.add(id);
-                      })
-                  .build();
-            }
-          };
-        });
+        @Override
+        public SignalHandler<String> signalHandler() {
+          return newSignalHandlerBuilder()
+              .onSignal(
+                  RecoveryCompleted.instance(),
+                  state -> {
+                    recovering.merge(context.getSystem(), -1, Integer::sum);
+                    recovered.add(id);
+                  })
+              .build();
+        }
+      };
+    });
   }
 }

@@ -155,16 +155,14 @@ class WideClusterTest {
   private boolean isWell() {
     return world.lives().stream()
         .map(ActorNode.Life::part)
-        .allMatch(
-            node ->
-                node.readiness().isYes()
-                    && node.health()
-                        .filter(
-                            it ->
-                                it.away().isEmpty()
-                                    && it.degraded().isEmpty()
-                                    && it.unavailable().isEmpty())
-                        .isPresent());
+        .allMatch(node ->
+            node.readiness().isYes()
+                && node.health()
+                    .filter(it ->
+                        it.away().isEmpty()
+                            && it.degraded().isEmpty()
+                            && it.unavailable().isEmpty())
+                    .isPresent());
   }
 
   /** Returns whether the nodes that run have all replicas, in equal shares. */

@@ -152,9 +152,8 @@ class DowningSimulationTest {
             new DowningWorld.Setup("abcgxy", singletons, 5, true), ended,
             new DowningWorld.Setup("abcgxy", singletons, 5, false), endedWithoutPort,
             new DowningWorld.Setup("abcgxy", singletons, 4, true), endedAtLevel4)
-        .forEach(
-            (setup, expected) ->
-                assertEnded(new DowningWorld(THREE, setup).quarantine(by, of).run(LONG), expected));
+        .forEach((setup, expected) ->
+            assertEnded(new DowningWorld(THREE, setup).quarantine(by, of).run(LONG), expected));
   }
 
   @Test

@@ -32,20 +32,19 @@ record ChangeHunt(int seed, int count, int seconds, PrintStream out) {
     MutantLoader mutant =
         new MutantLoader(
             List.of(new LineChange(System.getProperty("class"), Integer.getInteger("place"))));
-    Worker.serve(
-        (label, seed) -> {
-          try {
-            String found = mutant.violation(label, seed);
-            if (!found.isEmpty()) {
-              throw new AssertionError(found);
-            }
-          } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-          }
-          Coverage coverage = new Coverage();
-          coverage.count(LineChange.REACHED, Boolean.getBoolean(LineChange.REACHED) ? 1 : 0);
-          return new SimulationResult(0, 0, 0, coverage, 0);
-        });
+    Worker.serve((label, seed) -> {
+      try {
+        String found = mutant.violation(label, seed);
+        if (!found.isEmpty()) {
+          throw new AssertionError(found);
+        }
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(e);
+      }
+      Coverage coverage = new Coverage();
+      coverage.count(LineChange.REACHED, Boolean.getBoolean(LineChange.REACHED) ? 1 : 0);
+      return new SimulationResult(0, 0, 0, coverage, 0);
+    });
   }
 
   boolean run() throws IOException {
@@ -65,10 +64,8 @@ record ChangeHunt(int seed, int count, int seconds, PrintStream out) {
         List<String> texts =
             name.matches(STORE) ? LineChange.allIn(Files.readAllBytes(file)) : List.of();
         IntStream.range(0, texts.size())
-            .forEach(
-                it ->
-                    all.add(
-                        Map.entry(new LineChange(name.replace(".class", ""), it), texts.get(it))));
+            .forEach(it ->
+                all.add(Map.entry(new LineChange(name.replace(".class", ""), it), texts.get(it))));
       }
     }
     Collections.shuffle(all, new Random(seed));

@@ -39,9 +39,8 @@ class HuntTest {
   /** A worker whose first seeds each go wrong in another way. */
   static final class Faulty {
     public static void main(String[] arguments) throws IOException {
-      Worker.serve(
-          (label, seed) ->
-              new SimulationResult(1, 1, fingerprint(seed.intValue()), new Coverage(), 0));
+      Worker.serve((label, seed) ->
+          new SimulationResult(1, 1, fingerprint(seed.intValue()), new Coverage(), 0));
     }
 
     private static long fingerprint(int seed) {
@@ -159,12 +158,10 @@ class HuntTest {
     return type.getSimpleName().matches("(?!Entity).+Simulation")
         || (type.getSimpleName().endsWith("Test")
             && type.getConstructorCallsFromSelf().stream()
-                .filter(
-                    call ->
-                        call.getOrigin().getRawParameterTypes().stream()
-                            .anyMatch(it -> it.isEquivalentTo(long.class)))
-                .anyMatch(
-                    call ->
-                        call.getTargetOwner().getSimpleName().matches("(Splittable)?Random|Seed")));
+                .filter(call ->
+                    call.getOrigin().getRawParameterTypes().stream()
+                        .anyMatch(it -> it.isEquivalentTo(long.class)))
+                .anyMatch(call ->
+                    call.getTargetOwner().getSimpleName().matches("(Splittable)?Random|Seed")));
   }
 }

@@ -64,16 +64,15 @@ final class Results {
   /** Returns the failed runs, and the simulations that miss a case after enough runs. */
   synchronized List<String> failures() {
     List<String> all = new ArrayList<>();
-    rows.forEach(
-        (simulation, row) -> {
-          all.addAll(row.failures);
-          List<String> missing = simulation.missing(row.happened);
-          if (row.passed >= simulation.enoughRuns() && !missing.isEmpty()) {
-            all.add(
-                "FAILED %s: L4 violated: %s never happened in %d runs"
-                    .formatted(simulation.label(), missing, row.passed));
-          }
-        });
+    rows.forEach((simulation, row) -> {
+      all.addAll(row.failures);
+      List<String> missing = simulation.missing(row.happened);
+      if (row.passed >= simulation.enoughRuns() && !missing.isEmpty()) {
+        all.add(
+            "FAILED %s: L4 violated: %s never happened in %d runs"
+                .formatted(simulation.label(), missing, row.passed));
+      }
+    });
     return all;
   }
 
@@ -89,15 +88,14 @@ final class Results {
     StringBuilder table =
         new StringBuilder(
             line.formatted("simulation", "passed", "failed", "seconds", "never happened"));
-    rows.forEach(
-        (simulation, row) ->
-            table.append(
-                line.formatted(
-                    simulation.label(),
-                    row.passed,
-                    row.failures.size(),
-                    Duration.ofNanos(row.nanos).toSeconds(),
-                    String.join(", ", simulation.missing(row.happened)))));
+    rows.forEach((simulation, row) ->
+        table.append(
+            line.formatted(
+                simulation.label(),
+                row.passed,
+                row.failures.size(),
+                Duration.ofNanos(row.nanos).toSeconds(),
+                String.join(", ", simulation.missing(row.happened)))));
     return table.toString();
   }
 }

@@ -41,11 +41,10 @@ public interface Simulation {
     return known.stream()
         .filter(it -> it.label().equals(label))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "there is no simulation '%s': choose from %s"
-                        .formatted(label, known.stream().map(Simulation::label).toList())));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "there is no simulation '%s': choose from %s"
+                    .formatted(label, known.stream().map(Simulation::label).toList())));
   }
 
   /** Returns the name of the constant. */

@@ -33,14 +33,13 @@ final class RegisterMutants {
 
   /** An acceptor answers before its write is durable (P4). */
   static RegisterSubject answersBeforeDurable() {
-    return acceptors(
-        real ->
-            Altered.confirmsAtOnce(
-                real,
-                output ->
-                    output instanceof RegisterOutput.Persist persist
-                        ? Stream.of(new RegisterInput.Persisted(persist.write()))
-                        : Stream.empty()));
+    return acceptors(real ->
+        Altered.confirmsAtOnce(
+            real,
+            output ->
+                output instanceof RegisterOutput.Persist persist
+                    ? Stream.of(new RegisterInput.Persisted(persist.write()))
+                    : Stream.empty()));
   }
 
   /** An acceptor comes back without its promises; it remembers what it accepted. */
@@ -51,33 +50,29 @@ final class RegisterMutants {
 
   /** What was forgotten leaves no floor behind, after a restart (P26). */
   static RegisterSubject forgetsItsFloor() {
-    return RegisterSubject.REAL.remembering(
-        journal -> {
-          List<RegisterEvent> kept = new ArrayList<>();
-          for (RegisterEvent event : journal) {
-            if (event instanceof RegisterEvent.Erased erased) {
-              kept.removeIf(
-                  it ->
-                      (it instanceof RegisterEvent.Promised promised
-                              && promised.key().equals(erased.key()))
-                          || (it instanceof RegisterEvent.Accepted accepted
-                              && accepted.key().equals(erased.key())));
-            } else {
-              kept.add(event);
-            }
-          }
-          return kept;
-        });
+    return RegisterSubject.REAL.remembering(journal -> {
+      List<RegisterEvent> kept = new ArrayList<>();
+      for (RegisterEvent event : journal) {
+        if (event instanceof RegisterEvent.Erased erased) {
+          kept.removeIf(it ->
+              (it instanceof RegisterEvent.Promised promised && promised.key().equals(erased.key()))
+                  || (it instanceof RegisterEvent.Accepted accepted
+                      && accepted.key().equals(erased.key())));
+        } else {
+          kept.add(event);
+        }
+      }
+      return kept;
+    });
   }
 
   /** A proposer applies its change to nothing although it found a state. */
   static RegisterSubject startsFromNothing() {
     return proposers(
-        hearing(
-            message ->
-                message instanceof Promise promise
-                    ? new Promise(promise.key(), promise.ballot(), LastAccepted.nothing())
-                    : message));
+        hearing(message ->
+            message instanceof Promise promise
+                ? new Promise(promise.key(), promise.ballot(), LastAccepted.nothing())
+                : message));
   }
 
   /** A proposer in a later life begins again where it began the last time (P1). */
@@ -89,18 +84,17 @@ final class RegisterMutants {
 
   /** What may have happened is reported as not having happened (P20). */
   static RegisterSubject takesUnknownForRejected() {
-    return proposers(
-        real ->
-            Altered.out(
-                real,
-                output ->
-                    output instanceof Finished done && done.outcome() instanceof Unknown
-                        ? Stream.of(
-                            new Finished(
-                                done.id(),
-                                done.key(),
-                                new ChangeOutcome.Rejected(ChangeOutcome.Reason.TIMED_OUT, "")))
-                        : Stream.of(output)));
+    return proposers(real ->
+        Altered.out(
+            real,
+            output ->
+                output instanceof Finished done && done.outcome() instanceof Unknown
+                    ? Stream.of(
+                        new Finished(
+                            done.id(),
+                            done.key(),
+                            new ChangeOutcome.Rejected(ChangeOutcome.Reason.TIMED_OUT, "")))
+                    : Stream.of(output)));
   }
 
   /** What may have happened is done once more (P21, P33). */
@@ -134,18 +128,17 @@ final class RegisterMutants {
 
   /** An acceptor claims that it never accepted what it rejects. */
   static RegisterSubject deniesWhatItAccepted() {
-    return acceptors(
-        real ->
-            Altered.out(
-                real,
-                output ->
-                    output instanceof Send send && send.message() instanceof Rejected rejected
-                        ? Stream.of(
-                            new Send(
-                                send.to(),
-                                new Rejected(
-                                    rejected.key(), rejected.ballot(), rejected.promised(), true)))
-                        : Stream.of(output)));
+    return acceptors(real ->
+        Altered.out(
+            real,
+            output ->
+                output instanceof Send send && send.message() instanceof Rejected rejected
+                    ? Stream.of(
+                        new Send(
+                            send.to(),
+                            new Rejected(
+                                rejected.key(), rejected.ballot(), rejected.promised(), true)))
+                    : Stream.of(output)));
   }
 
   /** A tombstone is forgotten as soon as a quorum holds it (P33). */
@@ -168,9 +161,8 @@ final class RegisterMutants {
                     ? Stream.concat(
                         Stream.of(output),
                         quorums.members().stream()
-                            .map(
-                                it ->
-                                    new Send(it, new Erase(((Finished) output).key(), latest[0]))))
+                            .map(it ->
+                                new Send(it, new Erase(((Finished) output).key(), latest[0]))))
                     : Stream.of(output);
               });
         });
@@ -179,11 +171,10 @@ final class RegisterMutants {
   /** A node with an empty disk takes part as one that begins with the others (P5). */
   static RegisterSubject admitsAWipedNode() {
     return acceptors(
-        hearing(
-            message ->
-                message instanceof Introduced answer
-                    ? new Introduced(Altered.asOutsider(answer.who()), Optional.empty())
-                    : message));
+        hearing(message ->
+            message instanceof Introduced answer
+                ? new Introduced(Altered.asOutsider(answer.who()), Optional.empty())
+                : message));
   }
 
   /** A node that lost its disk keeps the promises that it made, and not what it accepted (P5). */
@@ -191,11 +182,10 @@ final class RegisterMutants {
     UnaryOperator<Holdings> emptied =
         it -> new Holdings(it.highest(), it.after(), List.of(), it.isLast());
     return acceptors(
-        hearing(
-            message ->
-                message instanceof Introduced answer
-                    ? new Introduced(answer.who(), answer.held().map(emptied))
-                    : message));
+        hearing(message ->
+            message instanceof Introduced answer
+                ? new Introduced(answer.who(), answer.held().map(emptied))
+                : message));
   }
 
   /** Changes each message that a role receives. */
@@ -212,9 +202,8 @@ final class RegisterMutants {
 
   private static RegisterSubject acceptors(
       UnaryOperator<SimulatedRole<RegisterInput, RegisterOutput>> plant) {
-    return RegisterSubject.REAL.withAcceptors(
-        (self, quorums, settings, memory, life, now) ->
-            plant.apply(RegisterSubject.acceptor(self, quorums, settings, memory, life, now)));
+    return RegisterSubject.REAL.withAcceptors((self, quorums, settings, memory, life, now) ->
+        plant.apply(RegisterSubject.acceptor(self, quorums, settings, memory, life, now)));
   }
 
   private static RegisterSubject proposers(

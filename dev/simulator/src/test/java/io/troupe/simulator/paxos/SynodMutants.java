@@ -29,14 +29,13 @@ final class SynodMutants {
 
   /** An acceptor answers before its write is durable (P4). */
   static SynodSubject answersBeforeDurable() {
-    return acceptors(
-        real ->
-            Altered.confirmsAtOnce(
-                real,
-                output ->
-                    output instanceof PaxosOutput.Persist persist
-                        ? Stream.of(new PaxosInput.Persisted(persist.write()))
-                        : Stream.empty()));
+    return acceptors(real ->
+        Altered.confirmsAtOnce(
+            real,
+            output ->
+                output instanceof PaxosOutput.Persist persist
+                    ? Stream.of(new PaxosInput.Persisted(persist.write()))
+                    : Stream.empty()));
   }
 
   /** An acceptor comes back without its promises; it remembers what it accepted. */
@@ -47,44 +46,39 @@ final class SynodMutants {
 
   /** An acceptor comes back without what it accepted; it remembers its promises. */
   static SynodSubject forgetsWhatItAccepted() {
-    return SynodSubject.REAL.remembering(
-        journal ->
-            journal.stream()
-                .map(
-                    it ->
-                        it instanceof PaxosEvent.Accepted accepted
-                            ? new PaxosEvent.Promised(accepted.proposal().ballot())
-                            : it)
-                .toList());
+    return SynodSubject.REAL.remembering(journal ->
+        journal.stream()
+            .map(it ->
+                it instanceof PaxosEvent.Accepted accepted
+                    ? new PaxosEvent.Promised(accepted.proposal().ballot())
+                    : it)
+            .toList());
   }
 
   /** A proposer takes its own value although it found another (P2c). */
   static SynodSubject proposesItsOwnValue() {
     return proposers(
-        hearing(
-            message ->
-                message instanceof Promise promise
-                    ? new Promise(promise.ballot(), LastAccepted.nothing())
-                    : message));
+        hearing(message ->
+            message instanceof Promise promise
+                ? new Promise(promise.ballot(), LastAccepted.nothing())
+                : message));
   }
 
   /** A proposer takes the value of any promise, not of the highest (P11). */
   static SynodSubject takesTheValueOfAnyPromise() {
     Ballot lowest = new Ballot(1, new NodeId("a"), 1);
     return proposers(
-        hearing(
-            message ->
-                message instanceof Promise promise
-                        && promise.lastAccepted() instanceof Proposal<Bytes> it
-                    ? new Promise(promise.ballot(), new Proposal<>(lowest, it.value()))
-                    : message));
+        hearing(message ->
+            message instanceof Promise promise
+                    && promise.lastAccepted() instanceof Proposal<Bytes> it
+                ? new Promise(promise.ballot(), new Proposal<>(lowest, it.value()))
+                : message));
   }
 
   /** A proposer in a later life begins again where it began the last time (P1). */
   static SynodSubject usesBallotsAgain() {
-    return SynodSubject.REAL.withProposers(
-        (self, synod, settings, reserved, incarnation, random) ->
-            SynodSubject.proposer(self, synod, settings, ReservedRounds.NONE, 1, random));
+    return SynodSubject.REAL.withProposers((self, synod, settings, reserved, incarnation, random) ->
+        SynodSubject.proposer(self, synod, settings, ReservedRounds.NONE, 1, random));
   }
 
   /** Promises of any ballot count for the present one (P2). */
@@ -126,16 +120,14 @@ final class SynodMutants {
 
   /** To accept is not to promise (P3). */
   static SynodSubject acceptsWithoutPromising() {
-    return SynodSubject.REAL.withAcceptors(
-        (self, synod, settings, memory, life, now) ->
-            new NaiveAcceptor(synod, memory.acceptor(), false));
+    return SynodSubject.REAL.withAcceptors((self, synod, settings, memory, life, now) ->
+        new NaiveAcceptor(synod, memory.acceptor(), false));
   }
 
   /** A promise to accept nothing smaller is not kept. */
   static SynodSubject acceptsAtAnyBallot() {
-    return SynodSubject.REAL.withAcceptors(
-        (self, synod, settings, memory, life, now) ->
-            new NaiveAcceptor(synod, memory.acceptor(), true));
+    return SynodSubject.REAL.withAcceptors((self, synod, settings, memory, life, now) ->
+        new NaiveAcceptor(synod, memory.acceptor(), true));
   }
 
   /** Every node is told of quorums of its own, which do not meet those of others (P16). */
@@ -146,27 +138,24 @@ final class SynodMutants {
 
   /** Half of all is taken for a majority (P16). */
   static SynodSubject halfIsEnough() {
-    return SynodSubject.REAL.telling(
-        (node, synod) -> {
-          List<NodeId> all = synod.acceptors();
-          List<NodeId> half = all.subList(0, (all.size() + 1) / 2);
-          boolean first = half.contains(node);
-          List<NodeId> own = first ? half : all.subList(half.size(), all.size());
-          return new SynodMembers(QuorumSystem.majority(own), synod.learners());
-        });
+    return SynodSubject.REAL.telling((node, synod) -> {
+      List<NodeId> all = synod.acceptors();
+      List<NodeId> half = all.subList(0, (all.size() + 1) / 2);
+      boolean first = half.contains(node);
+      List<NodeId> own = first ? half : all.subList(half.size(), all.size());
+      return new SynodMembers(QuorumSystem.majority(own), synod.learners());
+    });
   }
 
   /** A learner takes the first vote for the decision. */
   static SynodSubject learnsFromOneVote() {
     var plant =
-        hearing(
-            message ->
-                message instanceof Accepted accepted
-                    ? new PaxosMessage.Chosen(accepted.proposal())
-                    : message);
-    return SynodSubject.REAL.withLearners(
-        (self, synod, settings, nowNanos) ->
-            plant.apply(SynodSubject.learner(self, synod, settings, nowNanos)));
+        hearing(message ->
+            message instanceof Accepted accepted
+                ? new PaxosMessage.Chosen(accepted.proposal())
+                : message);
+    return SynodSubject.REAL.withLearners((self, synod, settings, nowNanos) ->
+        plant.apply(SynodSubject.learner(self, synod, settings, nowNanos)));
   }
 
   /** A proposer whose ballot is rejected does not come back. */
@@ -177,11 +166,10 @@ final class SynodMutants {
   /** A node with an empty disk takes part as one that begins with the others (P5). */
   static SynodSubject admitsAWipedNode() {
     return acceptors(
-        hearing(
-            message ->
-                message instanceof Introduced answer
-                    ? new Introduced(Altered.asOutsider(answer.who()), Optional.empty())
-                    : message));
+        hearing(message ->
+            message instanceof Introduced answer
+                ? new Introduced(Altered.asOutsider(answer.who()), Optional.empty())
+                : message));
   }
 
   /** A node that lost its disk keeps the promises that it made, and not what it accepted (P5). */
@@ -189,26 +177,22 @@ final class SynodMutants {
     UnaryOperator<AcceptorState<Bytes>> emptied =
         it -> new AcceptorState<>(it.promised(), LastAccepted.nothing());
     return acceptors(
-        hearing(
-            message ->
-                message instanceof Introduced answer
-                    ? new Introduced(answer.who(), answer.state().map(emptied))
-                    : message));
+        hearing(message ->
+            message instanceof Introduced answer
+                ? new Introduced(answer.who(), answer.state().map(emptied))
+                : message));
   }
 
   private static SynodSubject acceptors(
       UnaryOperator<SimulatedRole<PaxosInput, PaxosOutput>> plant) {
-    return SynodSubject.REAL.withAcceptors(
-        (self, synod, settings, memory, life, now) ->
-            plant.apply(SynodSubject.acceptor(self, synod, settings, memory, life, now)));
+    return SynodSubject.REAL.withAcceptors((self, synod, settings, memory, life, now) ->
+        plant.apply(SynodSubject.acceptor(self, synod, settings, memory, life, now)));
   }
 
   private static SynodSubject proposers(
       UnaryOperator<SimulatedRole<PaxosInput, PaxosOutput>> plant) {
-    return SynodSubject.REAL.withProposers(
-        (self, synod, settings, reserved, incarnation, random) ->
-            plant.apply(
-                SynodSubject.proposer(self, synod, settings, reserved, incarnation, random)));
+    return SynodSubject.REAL.withProposers((self, synod, settings, reserved, incarnation, random) ->
+        plant.apply(SynodSubject.proposer(self, synod, settings, reserved, incarnation, random)));
   }
 
   /** Changes each message that a role receives. */

@@ -85,25 +85,24 @@ class PartialConnectivityTest {
             DiskProfile.FAST,
             List.copyOf(faults));
     LongStream.range(0, SEEDS)
-        .forEach(
-            seed -> {
-              RaftScenario calm = RaftScenario.calm(seed);
-              RaftScenario scenario =
-                  new RaftScenario(
-                      calm.recipe(),
-                      replicas,
-                      false,
-                      calm.horizonNanos(),
-                      calm.operationIntervalNanos(),
-                      RaftScenario.Load.STEADY,
-                      false,
-                      calm.settings(),
-                      plan);
-              SimulationResult result = RaftSimulation.run(scenario);
+        .forEach(seed -> {
+          RaftScenario calm = RaftScenario.calm(seed);
+          RaftScenario scenario =
+              new RaftScenario(
+                  calm.recipe(),
+                  replicas,
+                  false,
+                  calm.horizonNanos(),
+                  calm.operationIntervalNanos(),
+                  RaftScenario.Load.STEADY,
+                  false,
+                  calm.settings(),
+                  plan);
+          SimulationResult result = RaftSimulation.run(scenario);
 
-              assertThat(result.longestSilenceNanos())
-                  .as("longest time without a write, %s", scenario)
-                  .isLessThanOrEqualTo(4 * scenario.settings().electionTimeoutNanos());
-            });
+          assertThat(result.longestSilenceNanos())
+              .as("longest time without a write, %s", scenario)
+              .isLessThanOrEqualTo(4 * scenario.settings().electionTimeoutNanos());
+        });
   }
 }

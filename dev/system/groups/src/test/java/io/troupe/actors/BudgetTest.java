@@ -90,18 +90,16 @@ class BudgetTest {
   private static List<Group<String, String, String>> start(TestNode node, int count) {
     List<Group<String, String, String>> groups =
         IntStream.range(0, count)
-            .mapToObj(
-                i ->
-                    ReplicatedGroup.of(
-                        "counter-" + i,
-                        () -> new Counter(() -> {}),
-                        Codec.utf8(),
-                        Codec.utf8(),
-                        Codec.utf8()))
-            .map(
-                group ->
-                    Troupe.get(node.kit.system())
-                        .start(group, ConfigFactory.parseString("voters = [node-1]")))
+            .mapToObj(i ->
+                ReplicatedGroup.of(
+                    "counter-" + i,
+                    () -> new Counter(() -> {}),
+                    Codec.utf8(),
+                    Codec.utf8(),
+                    Codec.utf8()))
+            .map(group ->
+                Troupe.get(node.kit.system())
+                    .start(group, ConfigFactory.parseString("voters = [node-1]")))
             .toList();
     groups.forEach(BudgetTest::count);
     return groups;

@@ -80,12 +80,11 @@ class GroupExampleTest {
   static CompletionStage<String> take(Group<String, String, String> seats, String seat) {
     return seats
         .write(seat)
-        .thenApply(
-            outcome ->
-                outcome.match(
-                    committed -> committed.reply(), // on the disks of a majority
-                    rejected -> "try again: " + rejected.message(), // nothing happened
-                    unknown -> "look first: " + unknown.message())); // it may have happened
+        .thenApply(outcome ->
+            outcome.match(
+                committed -> committed.reply(), // on the disks of a majority
+                rejected -> "try again: " + rejected.message(), // nothing happened
+                unknown -> "look first: " + unknown.message())); // it may have happened
   }
 
   // #example

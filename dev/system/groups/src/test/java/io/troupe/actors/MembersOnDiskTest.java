@@ -43,9 +43,8 @@ class MembersOnDiskTest {
             get(
                 group
                     .changeMembers(nodes(names))
-                    .handle(
-                        (members, refusal) ->
-                            refusal == null || refusal.toString().contains(done))));
+                    .handle((members, refusal) ->
+                        refusal == null || refusal.toString().contains(done))));
   }
 
   private static void awaitMembers(LedgerCluster cluster, String node, String... names) {

@@ -101,11 +101,10 @@ class RecoveryPermitsTest {
   private ActorRef probe(CompletableFuture<ActorRef> first) {
     return Adapter.toClassic(
         kit.spawn(
-            Behaviors.<ActorRef>receiveMessage(
-                ref -> {
-                  first.complete(ref);
-                  return Behaviors.same();
-                })));
+            Behaviors.<ActorRef>receiveMessage(ref -> {
+              first.complete(ref);
+              return Behaviors.same();
+            })));
   }
 
   /** Starts a persistent actor of the application. The result completes when it has recovered. */

@@ -32,12 +32,11 @@ class RegisterExampleTest {
   static CompletionStage<String> take(ReplicatedRegister<String> seats, String seat, String who) {
     return seats
         .compareAndSet(seat, Optional.empty(), Optional.of(who))
-        .thenApply(
-            outcome ->
-                outcome.match(
-                    committed -> committed.before().map(it -> "taken by " + it).orElse("yours"),
-                    rejected -> "try again: " + rejected.message(), // nothing happened
-                    unknown -> "look first: " + unknown.message())); // it may have happened
+        .thenApply(outcome ->
+            outcome.match(
+                committed -> committed.before().map(it -> "taken by " + it).orElse("yours"),
+                rejected -> "try again: " + rejected.message(), // nothing happened
+                unknown -> "look first: " + unknown.message())); // it may have happened
   }
 
   // #example

@@ -111,10 +111,8 @@ class StartTest {
   /** The message of the exception with which an ActorSystem does not start. */
   private static String refusal(Path directory, String system, String extraConfig) {
     Throwable thrown =
-        catchThrowable(
-            () ->
-                ActorTestKit.create(system, TestNode.config(directory, extraConfig))
-                    .shutdownTestKit());
+        catchThrowable(() ->
+            ActorTestKit.create(system, TestNode.config(directory, extraConfig)).shutdownTestKit());
     for (Throwable next = thrown; next != null; next = next.getCause()) {
       if (next instanceof TroupeConfigurationException) {
         return String.valueOf(next.getMessage());

@@ -464,10 +464,9 @@ class BrowsingTest {
         .map(it -> it.get("id").asText())
         .containsExactlyInAnyOrder("cyclic", "huge", "unreadable", "unreadable");
     assertThat(all)
-        .anyMatch(
-            it ->
-                Stream.of("type", "id", "event")
-                    .allMatch(field -> it.path(field).asText().equals(ODD)));
+        .anyMatch(it ->
+            Stream.of("type", "id", "event")
+                .allMatch(field -> it.path(field).asText().equals(ODD)));
     assertThat(lines("all/Sheet.states.jsonl"))
         .map(it -> it.at("/state/text").asText())
         .containsExactly("a");

@@ -59,10 +59,9 @@ class FailingAndBusyTest {
   void one_node_lists_the_entities_of_all_also_after_a_failover(@TempDir Path directory) {
     try (Rig cluster =
         Rig.of(3, directory)
-            .onStart(
-                node ->
-                    ReplicatedSharding.get(node)
-                        .init(Entity.of(CART, it -> new Fragile(it.getEntityId()))))
+            .onStart(node ->
+                ReplicatedSharding.get(node)
+                    .init(Entity.of(CART, it -> new Fragile(it.getEntityId()))))
             .start()) {
       ActorSystem<?> system = cluster.system("node-1");
       String at =
@@ -81,42 +80,34 @@ class FailingAndBusyTest {
               Duration.ZERO, Duration.ofMillis(500), load, system.executionContext());
 
       awaitListed(at, directory, bad);
-      untilAsserted(
-          () ->
-              assertThat(Ran.at(at, "top", "--seconds", "1", "--limit", "1").done())
-                  .containsPattern("% +node-\\d +\\d +Cart +hot")
-                  .contains("The busiest shards")
-                  .doesNotContain("bad"));
-      untilAsserted(
-          () ->
-              assertThat(Ran.at(at, "status").done())
-                  .contains("of type Cart")
-                  .doesNotContain("bad 1"));
+      untilAsserted(() ->
+          assertThat(Ran.at(at, "top", "--seconds", "1", "--limit", "1").done())
+              .containsPattern("% +node-\\d +\\d +Cart +hot")
+              .contains("The busiest shards")
+              .doesNotContain("bad"));
+      untilAsserted(() ->
+          assertThat(Ran.at(at, "status").done()).contains("of type Cart").doesNotContain("bad 1"));
       untilAsserted(() -> Ran.at(at, "can-stop", "node-2").done());
       cluster.kill("node-2");
       awaitListed(at, directory, bad);
-      untilAsserted(
-          () ->
-              assertThat(Ran.at(at, "entities", "Item", "--failing").done())
-                  .contains("no entity is known to fail"));
+      untilAsserted(() ->
+          assertThat(Ran.at(at, "entities", "Item", "--failing").done())
+              .contains("no entity is known to fail"));
     }
   }
 
   private static void awaitListed(String at, Path directory, List<String> ids) {
-    untilAsserted(
-        () -> {
-          Path file = directory.resolve(UUID.randomUUID() + ".txt");
-          assertThat(
-                  Ran.at(at, "entities", "Cart", "--failing", "--write-ids", file.toString())
-                      .done())
-              .contains(
-                  "cannot recover: 150",
-                  "Cart bad 100: after event 0, on node-",
-                  "IllegalStateException: \\u001b[2J",
-                  "50 more");
-          assertThat(file)
-              .hasContent("persistence_id\n\"Cart|" + String.join("\"\n\"Cart|", ids) + "\"");
-        });
+    untilAsserted(() -> {
+      Path file = directory.resolve(UUID.randomUUID() + ".txt");
+      assertThat(Ran.at(at, "entities", "Cart", "--failing", "--write-ids", file.toString()).done())
+          .contains(
+              "cannot recover: 150",
+              "Cart bad 100: after event 0, on node-",
+              "IllegalStateException: \\u001b[2J",
+              "50 more");
+      assertThat(file)
+          .hasContent("persistence_id\n\"Cart|" + String.join("\"\n\"Cart|", ids) + "\"");
+    });
   }
 
   @ParameterizedTest

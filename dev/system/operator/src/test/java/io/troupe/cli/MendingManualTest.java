@@ -156,10 +156,9 @@ class MendingManualTest {
     String[] words =
         Stream.of(command.split(" "))
             .skip(1)
-            .map(
-                word ->
-                    word.replace("/var/", directory + "/")
-                        .replace("failing.txt", directory + "/failing.txt"))
+            .map(word ->
+                word.replace("/var/", directory + "/")
+                    .replace("failing.txt", directory + "/failing.txt"))
             .toArray(String[]::new);
     long startNanos = System.nanoTime();
     Ran ran = Ran.of(Map.of("TROUPE_AT", addresses, "TROUPE_TOKEN", TOKEN), words);

@@ -120,9 +120,8 @@ class OldCopiesTest {
         () -> metrics(B),
         text ->
             text.lines()
-                .anyMatch(
-                    it ->
-                        it.matches("troupe_health_findings.*writes-may-be-lost.*critical.* 1.0")));
+                .anyMatch(it ->
+                    it.matches("troupe_health_findings.*writes-may-be-lost.*critical.* 1.0")));
   }
 
   @Test

@@ -76,14 +76,12 @@ class RealNodeTest {
         .toCompletableFuture()
         .join();
 
-    Waiting.untilAsserted(
-        () ->
-            assertThat(node.run("projection", "list").done())
-                .contains("failing: java.lang.ArithmeticException", "before number 1 of Notes|anna")
-                .containsPattern("--worker all --to [0-9]+"));
-    Waiting.untilAsserted(
-        () ->
-            assertThat(node.run("status").done()).contains("Workers of projections that fail: 1"));
+    Waiting.untilAsserted(() ->
+        assertThat(node.run("projection", "list").done())
+            .contains("failing: java.lang.ArithmeticException", "before number 1 of Notes|anna")
+            .containsPattern("--worker all --to [0-9]+"));
+    Waiting.untilAsserted(() ->
+        assertThat(node.run("status").done()).contains("Workers of projections that fail: 1"));
     node.run("status", "--check").failed(1);
   }
 

@@ -64,17 +64,15 @@ final class ReleaseMain {
   /** The bad release counts a bonus twice, and stores an event that no other release accepts. */
   private static Behavior<Book> bonusAccount(String id, boolean isBad) {
     return EventScript.<Book, String, Balance>from(new Balance(0))
-        .onCommand(
-            (effect, balance, book) ->
-                effect.persist(book.events()).thenReply(book.replyTo(), Balance::cents))
-        .onEvent(
-            (balance, event) -> {
-              if (event.equals("doubloons") && !isBad) {
-                throw new IllegalStateException("unknown currency");
-              }
-              return new Balance(
-                  balance.cents() + (event.equals("bonus") && isBad ? 2 * DEPOSIT : DEPOSIT));
-            })
+        .onCommand((effect, balance, book) ->
+            effect.persist(book.events()).thenReply(book.replyTo(), Balance::cents))
+        .onEvent((balance, event) -> {
+          if (event.equals("doubloons") && !isBad) {
+            throw new IllegalStateException("unknown currency");
+          }
+          return new Balance(
+              balance.cents() + (event.equals("bonus") && isBad ? 2 * DEPOSIT : DEPOSIT));
+        })
         .snapshotWhen((event, sequenceNr) -> !event.equals("doubloons") && sequenceNr % 2 == 0)
         .storedAs(PersistenceId.of(TYPE.name(), id));
   }
@@ -184,12 +182,11 @@ final class ReleaseMain {
     Semaphore free = new Semaphore(500);
     List<CompletableFuture<Long>> balances =
         accounts(which)
-            .mapToObj(
-                account -> {
-                  free.acquireUninterruptibly();
-                  return ask(account, List.of(events))
-                      .whenComplete((balance, failure) -> free.release());
-                })
+            .mapToObj(account -> {
+              free.acquireUninterruptibly();
+              return ask(account, List.of(events))
+                  .whenComplete((balance, failure) -> free.release());
+            })
             .toList();
     return balances.stream()
         .collect(
@@ -245,15 +242,13 @@ final class ReleaseMain {
     AtomicInteger left = new AtomicInteger(mends);
     Waiting.get(StoreNode.get(system).shards().open())
         .all()
-        .forEach(
-            shard ->
-                shard
-                    .link()
-                    .watchEntities(
-                        id -> {
-                          if (left.decrementAndGet() == 0) {
-                            Runtime.getRuntime().halt(137);
-                          }
-                        }));
+        .forEach(shard ->
+            shard
+                .link()
+                .watchEntities(id -> {
+                  if (left.decrementAndGet() == 0) {
+                    Runtime.getRuntime().halt(137);
+                  }
+                }));
   }
 }

@@ -317,14 +317,13 @@ class SearchTest {
                 troupe.sharding.replicas = 1
                 troupe.management.token = the-token-for-read
                 """)
-            .onStart(
-                system ->
-                    ReplicatedSharding.get(system)
-                        .init(
-                            Entity.of(
-                                ORDER, it -> new Note(PersistenceId.of("Order", it.getEntityId()))),
-                            DurableEffects.ofEvents(ORDER, String.class, String.class)
-                                .view(BY_NAME, (it, rows) -> rows.put(ViewKey.of(it), it))))
+            .onStart(system ->
+                ReplicatedSharding.get(system)
+                    .init(
+                        Entity.of(
+                            ORDER, it -> new Note(PersistenceId.of("Order", it.getEntityId()))),
+                        DurableEffects.ofEvents(ORDER, String.class, String.class)
+                            .view(BY_NAME, (it, rows) -> rows.put(ViewKey.of(it), it))))
             .start()) {
       ActorSystem<?> asked = cluster.system("node-1");
       List<String> ids = IntStream.range(0, 12).mapToObj(id -> "a" + id).toList();
@@ -360,17 +359,15 @@ class SearchTest {
                 troupe.sharding.shards = 5
                 troupe.management.token = the-token-for-read
                 """)
-            .onStart(
-                system ->
-                    ReplicatedSharding.get(system)
-                        .init(
-                            Entity.of(
-                                ORDER,
-                                it -> {
-                                  starts.incrementAndGet();
-                                  return Note.withState(
-                                      PersistenceId.of("Order", it.getEntityId()));
-                                })))
+            .onStart(system ->
+                ReplicatedSharding.get(system)
+                    .init(
+                        Entity.of(
+                            ORDER,
+                            it -> {
+                              starts.incrementAndGet();
+                              return Note.withState(PersistenceId.of("Order", it.getEntityId()));
+                            })))
             .start()) {
       IntStream.range(0, 10).forEach(id -> putState(cluster.system(), "Order|a" + id));
 

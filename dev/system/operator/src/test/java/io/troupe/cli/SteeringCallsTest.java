@@ -283,11 +283,10 @@ class SteeringCallsTest {
   }
 
   private void awaitOutput(String command, String... parts) {
-    untilAsserted(
-        () -> {
-          Ran ran = run(command);
-          assertThat(ran.out() + ran.err()).contains(parts);
-        });
+    untilAsserted(() -> {
+      Ran ran = run(command);
+      assertThat(ran.out() + ran.err()).contains(parts);
+    });
   }
 
   private String metrics() {

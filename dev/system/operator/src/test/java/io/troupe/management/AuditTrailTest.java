@@ -105,11 +105,10 @@ class AuditTrailTest {
 
     assertThat(Logged.audit(NODE, "forged"))
         .singleElement()
-        .satisfies(
-            line -> {
-              assertThat(line).matches("[ -~]+").containsOnlyOnce("\"who");
-              assertThat(Logged.json(line).at("/details/type").asText()).isEqualTo(forged);
-            });
+        .satisfies(line -> {
+          assertThat(line).matches("[ -~]+").containsOnlyOnce("\"who");
+          assertThat(Logged.json(line).at("/details/type").asText()).isEqualTo(forged);
+        });
   }
 
   @Test
@@ -143,10 +142,9 @@ class AuditTrailTest {
   @Test
   void one_notice_at_start_says_that_loopback_needs_no_token_and_that_digests_have_no_key() {
     assertThat(Logged.warnings())
-        .anySatisfy(
-            notice ->
-                assertThat(notice)
-                    .contains("without a token", "trust-loopback = off", "audit-key-file"));
+        .anySatisfy(notice ->
+            assertThat(notice)
+                .contains("without a token", "trust-loopback = off", "audit-key-file"));
   }
 
   private static void backUp(Path target) {

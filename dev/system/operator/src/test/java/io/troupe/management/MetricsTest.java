@@ -152,17 +152,14 @@ class MetricsTest {
         Entity.of(
                 type,
                 entity ->
-                    Behaviors.<String>receive(
-                        (context, message) -> {
-                          if (message.equals("passivate")) {
-                            entity
-                                .getShard()
-                                .tell(new ClusterSharding.Passivate<>(context.getSelf()));
-                          } else if (message.equals("stop")) {
-                            stopMessages.incrementAndGet();
-                          }
-                          return Behaviors.same();
-                        }))
+                    Behaviors.<String>receive((context, message) -> {
+                      if (message.equals("passivate")) {
+                        entity.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+                      } else if (message.equals("stop")) {
+                        stopMessages.incrementAndGet();
+                      }
+                      return Behaviors.same();
+                    }))
             .withStopMessage("stop"));
     sharding.entityRefFor(type, "a").tell("passivate");
     until("the stop message arrives", stopMessages::get, count -> count == 1);

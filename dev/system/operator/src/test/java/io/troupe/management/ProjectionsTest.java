@@ -75,15 +75,14 @@ class ProjectionsTest {
             "(?m)^\\| `(troupe_projection_\\w+)`",
             Files.readString(Path.of("../../../docs/reference/metrics.md")));
     // Gauges are registered one by one, so a scrape may have only some of them.
-    Waiting.untilAsserted(
-        () -> {
-          String metrics = node.get("/metrics").body();
-          assertThat(metrics)
-              .containsPattern("troupe_projection_failing\\{[^}]*mail[^}]*} 1.0")
-              .containsPattern("troupe_projection_waiting\\{[^}]*mail[^}]*} 2.0");
-          assertThat(all("(?m)^# TYPE (troupe_projection_\\w+) gauge", metrics))
-              .containsExactlyInAnyOrderElementsOf(documented);
-        });
+    Waiting.untilAsserted(() -> {
+      String metrics = node.get("/metrics").body();
+      assertThat(metrics)
+          .containsPattern("troupe_projection_failing\\{[^}]*mail[^}]*} 1.0")
+          .containsPattern("troupe_projection_waiting\\{[^}]*mail[^}]*} 2.0");
+      assertThat(all("(?m)^# TYPE (troupe_projection_\\w+) gauge", metrics))
+          .containsExactlyInAnyOrderElementsOf(documented);
+    });
 
     assertThat(post("pause", "{'name': 'mail'}").json().get("keys")).hasSize(1);
     assertThat(worker("mail").get("state").asText()).isEqualTo("paused");

@@ -158,11 +158,10 @@ class StartAndStopTest {
     ReplicatedSharding sharding = ReplicatedSharding.get(node);
     CompletableFuture<String> heard = new CompletableFuture<>();
     Behavior<String> hearing =
-        Behaviors.receiveMessage(
-            message -> {
-              heard.complete(message);
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(message -> {
+          heard.complete(message);
+          return Behaviors.same();
+        });
     sharding.init(Entity.of(deaf, context -> hearing).withStopMessage("stop"));
     sharding.entityRefFor(deaf, "a").tell("start");
     Waiting.get(heard);

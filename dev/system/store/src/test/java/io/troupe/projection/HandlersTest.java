@@ -100,12 +100,11 @@ class HandlersTest {
   }
 
   private Behavior<Note> noting() {
-    return Behaviors.receiveMessage(
-        note -> {
-          note.events().forEach(it -> seen.add(it.event().quantity()));
-          note.replyTo().tell(Done.done());
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(note -> {
+      note.events().forEach(it -> seen.add(it.event().quantity()));
+      note.replyTo().tell(Done.done());
+      return Behaviors.same();
+    });
   }
 
   private CompletionStage<Done> ask(ActorRef<Note> actor, List<EventEnvelope<Cart.Added>> events) {
@@ -128,10 +127,9 @@ class HandlersTest {
   private static TestSourceProvider<Long, EventEnvelope<Cart.Added>> events(int last) {
     return TestSourceProvider.<Long, EventEnvelope<Cart.Added>>create(
             Source.range(1, last)
-                .map(
-                    it ->
-                        EventEnvelope.create(
-                            Offset.sequence(it), "Cart|a", it, new Cart.Added("tea", it), 0)),
+                .map(it ->
+                    EventEnvelope.create(
+                        Offset.sequence(it), "Cart|a", it, new Cart.Added("tea", it), 0)),
             EventEnvelope::sequenceNr)
         .withStartSourceFrom((Long stored, Long offset) -> offset <= stored);
   }
@@ -221,11 +219,10 @@ class HandlersTest {
     ProjectionWorkers.get(system).init("new", 1, number -> of("new", handler));
 
     assertThat(failing("new").failure()).contains("java.lang.ArithmeticException");
-    Waiting.untilAsserted(
-        () ->
-            assertThat(Waiting.get(new StoredProjections(system).statusOfLed()))
-                .as("what the gauges show")
-                .anyMatch(it -> it.name().equals("new") && it.state() == State.FAILING));
+    Waiting.untilAsserted(() ->
+        assertThat(Waiting.get(new StoredProjections(system).statusOfLed()))
+            .as("what the gauges show")
+            .anyMatch(it -> it.name().equals("new") && it.state() == State.FAILING));
     isMended.set(true);
     Cart.add(system, "new", 1, 2);
     seen.awaitOnce(1, 2);
@@ -276,12 +273,8 @@ class HandlersTest {
                 ProjectionId.of("broken", "all"),
                 tagged(system, "broken"),
                 () ->
-                    Handler.fromFunction(
-                        group ->
-                            group.stream()
-                                .map(it -> seen.add(it.event().quantity()))
-                                .toList()
-                                .get(0)))
+                    Handler.fromFunction(group ->
+                        group.stream().map(it -> seen.add(it.event().quantity())).toList().get(0)))
             .withGroup(10, Duration.ofMillis(200));
     ActorRef<ProjectionBehavior.Command> worker = run(projection);
 

@@ -88,12 +88,11 @@ class MovedOffsetsTest {
         .settings(ConfigFactory.parseResources("projection.conf"))
         .settings(settings)
         .onStart(Cart::init)
-        .onStart(
-            system -> {
-              ProjectionWorkers workers = ProjectionWorkers.get(system);
-              workers.init("tea", 1, number -> byTag.byTag(system, "tea"));
-              workers.initBySlices("sliced", 2, range -> bySlices.bySlices(system, range, "tea"));
-            });
+        .onStart(system -> {
+          ProjectionWorkers workers = ProjectionWorkers.get(system);
+          workers.init("tea", 1, number -> byTag.byTag(system, "tea"));
+          workers.initBySlices("sliced", 2, range -> bySlices.bySlices(system, range, "tea"));
+        });
   }
 
   private static void pause(ActorSystem<?> system, String name) {
@@ -236,11 +235,10 @@ class MovedOffsetsTest {
 
   private static void startTotals(ActorSystem<?> system, ProjectionId id) {
     Handler<EventEnvelope<Cart.Added>> count =
-        Handler.fromFunction(
-            it ->
-                ReplicatedSharding.get(system)
-                    .entityRefOnce(Item.TYPE, it.event().item(), EventKeys.of(id.name(), it))
-                    .ask(replyTo -> new Item.Count(it.event().quantity(), replyTo), TIMEOUT));
+        Handler.fromFunction(it ->
+            ReplicatedSharding.get(system)
+                .entityRefOnce(Item.TYPE, it.event().item(), EventKeys.of(id.name(), it))
+                .ask(replyTo -> new Item.Count(it.event().quantity(), replyTo), TIMEOUT));
     ProjectionWorkers.get(system)
         .init(
             id.name(),

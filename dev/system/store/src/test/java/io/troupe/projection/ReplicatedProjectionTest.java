@@ -124,12 +124,11 @@ class ReplicatedProjectionTest {
                 ProjectionId.of("oil", "all"),
                 tagged(system, "oil"),
                 () ->
-                    Handler.fromFunction(
-                        group -> {
-                          assertThat(group).hasSizeLessThanOrEqualTo(2);
-                          group.forEach(it -> seen.add(it.event().quantity()));
-                          return CompletableFuture.completedFuture(Done.done());
-                        }))
+                    Handler.fromFunction(group -> {
+                      assertThat(group).hasSizeLessThanOrEqualTo(2);
+                      group.forEach(it -> seen.add(it.event().quantity()));
+                      return CompletableFuture.completedFuture(Done.done());
+                    }))
             .withGroup(2, Duration.ofMillis(50)));
   }
 
@@ -276,11 +275,10 @@ class ReplicatedProjectionTest {
                 ProjectionId.of("ham", "all"),
                 tagged(system, "ham"),
                 () ->
-                    Handler.fromFunction(
-                        it ->
-                            it.event().quantity() == 3 && !isMended.get()
-                                ? CompletableFuture.failedFuture(new ArithmeticException("of anna"))
-                                : seen.add(it.event().quantity())))
+                    Handler.fromFunction(it ->
+                        it.event().quantity() == 3 && !isMended.get()
+                            ? CompletableFuture.failedFuture(new ArithmeticException("of anna"))
+                            : seen.add(it.event().quantity())))
             .withSaveOffset(100, Duration.ofHours(1)));
 
     ProjectionStatus failing = Seen.await(system, "ham", it -> it.state() == State.FAILING).get(0);
@@ -299,11 +297,10 @@ class ReplicatedProjectionTest {
                 ProjectionId.of("cod", "all"),
                 tagged(system, "cod"),
                 () ->
-                    Handler.fromFunction(
-                        it ->
-                            it.event().quantity() == 1
-                                ? CompletableFuture.failedFuture(new ArithmeticException())
-                                : seen.add(it.event().quantity())))
+                    Handler.fromFunction(it ->
+                        it.event().quantity() == 1
+                            ? CompletableFuture.failedFuture(new ArithmeticException())
+                            : seen.add(it.event().quantity())))
             .withRecoveryStrategy(HandlerRecoveryStrategy.skip()));
 
     seen.awaitOnce(2, 3);
@@ -340,14 +337,13 @@ class ReplicatedProjectionTest {
             ProjectionId.of(name, "all"),
             numbers(2),
             () ->
-                Handler.fromFunction(
-                    it -> {
-                      if (it == 2) {
-                        failed.complete(Done.done());
-                        throw new ArithmeticException();
-                      }
-                      return seen.add(it);
-                    }))
+                Handler.fromFunction(it -> {
+                  if (it == 2) {
+                    failed.complete(Done.done());
+                    throw new ArithmeticException();
+                  }
+                  return seen.add(it);
+                }))
         .withSaveOffset(100, Duration.ofHours(1));
   }
 
@@ -384,12 +380,11 @@ class ReplicatedProjectionTest {
   void a_reset_to_a_number_keeps_the_class_of_the_offsets() {
     ProjectionSlot slot = store.slot("numbered", "all");
     Map.<Object, Object>of(Offset.sequence(9), Offset.sequence(5), 9L, 5L, 9, 5)
-        .forEach(
-            (before, after) -> {
-              Waiting.get(slot.reset(before));
-              Waiting.get(slot.resetToNumber(5));
-              assertThat(Waiting.get(slot.offset())).contains(after);
-            });
+        .forEach((before, after) -> {
+          Waiting.get(slot.reset(before));
+          Waiting.get(slot.resetToNumber(5));
+          assertThat(Waiting.get(slot.offset())).contains(after);
+        });
 
     Waiting.get(slot.reset("page-9"));
     assertThatThrownBy(() -> Waiting.get(slot.resetToNumber(5)))

@@ -54,11 +54,10 @@ final class Seen {
         EventSourcedProvider.<Cart.Added>eventsBySlices(
             system, ReplicatedReadJournal.IDENTIFIER, "Cart", range.min(), range.max()),
         () ->
-            Handler.fromFunction(
-                it ->
-                    it.getEvent().item().equals(item)
-                        ? add(it.getEvent().quantity())
-                        : CompletableFuture.completedFuture(Done.done())));
+            Handler.fromFunction(it ->
+                it.getEvent().item().equals(item)
+                    ? add(it.getEvent().quantity())
+                    : CompletableFuture.completedFuture(Done.done())));
   }
 
   /** Waits for the quantities from {@code first} to {@code last}, each once, and no others. */

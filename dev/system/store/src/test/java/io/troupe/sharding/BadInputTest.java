@@ -98,14 +98,13 @@ class BadInputTest {
           Entity.of(
                   type,
                   entity ->
-                      Behaviors.receive(
-                          (actor, message) -> {
-                            heard.ref().tell(entity.getEntityId() + " " + message);
-                            if (message.equals("leave")) {
-                              entity.getShard().tell(new Passivate<>(actor.getSelf()));
-                            }
-                            return Behaviors.same();
-                          }))
+                      Behaviors.receive((actor, message) -> {
+                        heard.ref().tell(entity.getEntityId() + " " + message);
+                        if (message.equals("leave")) {
+                          entity.getShard().tell(new Passivate<>(actor.getSelf()));
+                        }
+                        return Behaviors.same();
+                      }))
               .withStopMessage("stop"));
       EntityRef<String> stubborn = sharding.entityRefFor(type, "a");
       stubborn.tell("leave");
@@ -140,11 +139,10 @@ class BadInputTest {
                 throw new IllegalArgumentException("there is no entity " + entity.getEntityId());
               }
               heard.ref().tell("made");
-              return Behaviors.receiveMessage(
-                  message -> {
-                    heard.ref().tell(message);
-                    return Behaviors.same();
-                  });
+              return Behaviors.receiveMessage(message -> {
+                heard.ref().tell(message);
+                return Behaviors.same();
+              });
             }));
     sharding.entityRefFor(type, "good").tell("first");
     heard.expectMessage(PATIENCE, "made");

@@ -52,11 +52,8 @@ class DownedNodeTest {
           "reports can take Troupe's own port",
           () ->
               cluster.systems().stream()
-                  .allMatch(
-                      system ->
-                          ReplicaHost.get(system)
-                              .compatibility()
-                              .supports(Feature.WITHOUT_ARTERY)));
+                  .allMatch(system ->
+                      ReplicaHost.get(system).compatibility().supports(Feature.WITHOUT_ARTERY)));
       assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(1);
 
       for (String node : ending) {
@@ -117,9 +114,8 @@ class DownedNodeTest {
       until(
           "node-3 has ended",
           () -> {
-            admins.forEach(
-                admin ->
-                    admin.health().orElseThrow().findings().forEach(it -> codes.add(it.code())));
+            admins.forEach(admin ->
+                admin.health().orElseThrow().findings().forEach(it -> codes.add(it.code())));
             return hasEnded(cluster, "node-3");
           });
 

@@ -229,17 +229,14 @@ class ErasureTest {
 
   /** Persists on a timer, and restarts soon after a write that fails. */
   private static Behavior<Write> restless(String id) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  Write tick = new Write("tick", context.getSystem().ignoreRef());
-                  timers.startTimerWithFixedDelay(tick, Duration.ofMillis(20));
-                  Duration backoff = Duration.ofMillis(20);
-                  return new Notebook(
-                      TYPE.name() + "|" + id,
-                      SupervisorStrategy.restartWithBackoff(backoff, backoff, 0));
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          Write tick = new Write("tick", context.getSystem().ignoreRef());
+          timers.startTimerWithFixedDelay(tick, Duration.ofMillis(20));
+          Duration backoff = Duration.ofMillis(20);
+          return new Notebook(
+              TYPE.name() + "|" + id, SupervisorStrategy.restartWithBackoff(backoff, backoff, 0));
+        }));
   }
 
   @Test

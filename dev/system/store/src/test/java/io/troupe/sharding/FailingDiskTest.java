@@ -51,10 +51,9 @@ class FailingDiskTest {
 
   private static long failing(StoredAccounts accounts) {
     return NODES.stream()
-        .filter(
-            node ->
-                accounts.problems(node).stream()
-                    .anyMatch(it -> it.startsWith("the disk of this node fails")))
+        .filter(node ->
+            accounts.problems(node).stream()
+                .anyMatch(it -> it.startsWith("the disk of this node fails")))
         .count();
   }
 }

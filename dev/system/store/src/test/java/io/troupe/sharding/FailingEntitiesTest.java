@@ -219,11 +219,10 @@ class FailingEntitiesTest {
   })
   void a_failure_of_the_store_or_of_a_command_lists_no_entity(
       String type, String id, String command) {
-    untilAsserted(
-        () -> {
-          send(type, id, command);
-          assertThat(STARTS.getOrDefault(type + "|" + id, 0)).isGreaterThan(2);
-        });
+    untilAsserted(() -> {
+      send(type, id, command);
+      assertThat(STARTS.getOrDefault(type + "|" + id, 0)).isGreaterThan(2);
+    });
 
     assertThat(listed(type, id)).isEmpty();
   }
@@ -258,11 +257,10 @@ class FailingEntitiesTest {
   }
 
   private void awaitRecovered(String type, String id) {
-    untilAsserted(
-        () -> {
-          send(type, id, "look");
-          assertThat(listed(type, id)).isEmpty();
-        });
+    untilAsserted(() -> {
+      send(type, id, "look");
+      assertThat(listed(type, id)).isEmpty();
+    });
   }
 
   private Optional<FailingEntity> listed(String type, String id) {
@@ -339,14 +337,13 @@ class FailingEntitiesTest {
 
   private static EventScript<String, Text, Text> events(PersistenceId id) {
     return EventScript.<String, Text, Text>from(new Text(""))
-        .onCommand(
-            (effect, state, command) ->
-                switch (command) {
-                  case "look" -> effect.none();
-                  case "stop" -> effect.stop();
-                  case "throw" -> throw new ArithmeticException();
-                  default -> effect.persist(new Text(command));
-                })
+        .onCommand((effect, state, command) ->
+            switch (command) {
+              case "look" -> effect.none();
+              case "stop" -> effect.stop();
+              case "throw" -> throw new ArithmeticException();
+              default -> effect.persist(new Text(command));
+            })
         .onEvent((state, event) -> passing("handler", event))
         .onSignal(
             org.apache.pekko.persistence.typed.RecoveryCompleted.class,
@@ -362,14 +359,13 @@ class FailingEntitiesTest {
 
   private static StateScript<String, Text> state() {
     return StateScript.<String, Text>from(new Text(""))
-        .onCommand(
-            (effect, state, command) ->
-                switch (command) {
-                  case "look" -> effect.none();
-                  case "stop" -> effect.stop();
-                  case "throw" -> throw new ArithmeticException();
-                  default -> effect.persist(new Text(command));
-                })
+        .onCommand((effect, state, command) ->
+            switch (command) {
+              case "look" -> effect.none();
+              case "stop" -> effect.stop();
+              case "throw" -> throw new ArithmeticException();
+              default -> effect.persist(new Text(command));
+            })
         .snapshotAdapter(new TextAdapter());
   }
 
@@ -435,18 +431,16 @@ class FailingEntitiesTest {
     @Override
     public Receive createReceive() {
       return receiveBuilder()
-          .matchAny(
-              message ->
-                  RecoveryMessages.asReplay(message)
-                      .filter(replay -> replay.persistenceId().endsWith("unavailable"))
-                      .ifPresent(
-                          replay ->
-                              replay
-                                  .actor()
-                                  .tell(
-                                      RecoveryMessages.replayFailed(
-                                          new JournalException.Unavailable("no leader")),
-                                      getSelf())))
+          .matchAny(message ->
+              RecoveryMessages.asReplay(message)
+                  .filter(replay -> replay.persistenceId().endsWith("unavailable"))
+                  .ifPresent(replay ->
+                      replay
+                          .actor()
+                          .tell(
+                              RecoveryMessages.replayFailed(
+                                  new JournalException.Unavailable("no leader")),
+                              getSelf())))
           .build();
     }
   }

@@ -37,16 +37,13 @@ class FencingTest {
     } else if (name.startsWith("events")) {
       return new Notebook(id);
     }
-    return Behaviors.setup(
-        context -> {
-          ActorRef<Write> child =
-              context.spawn(create(name.substring("of-".length()), id), "child");
-          return Behaviors.receiveMessage(
-              read -> {
-                child.tell(read);
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      ActorRef<Write> child = context.spawn(create(name.substring("of-".length()), id), "child");
+      return Behaviors.receiveMessage(read -> {
+        child.tell(read);
+        return Behaviors.same();
+      });
+    });
   }
 
   @Test

@@ -84,9 +84,8 @@ class FirstConfigurationTest {
 
       // Nodes that all stop rightly say that the store stops with them.
       assertThat(warnings.lines())
-          .allMatch(
-              line ->
-                  line.contains("stops although") || (wasSlow && line.contains("not founded yet")));
+          .allMatch(line ->
+              line.contains("stops although") || (wasSlow && line.contains("not founded yet")));
       assertThat(deadLetters).isEmpty();
     }
   }

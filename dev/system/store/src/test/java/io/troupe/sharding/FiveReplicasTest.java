@@ -54,11 +54,10 @@ class FiveReplicasTest {
       cluster.kill("node-1");
       cluster.kill("node-2");
       // A plain ask that is on its way to a dead node is lost.
-      untilAsserted(
-          () ->
-              assertThat(get(admin.status()).leaders().values())
-                  .hasSize(3)
-                  .allMatch(leader -> cluster.running().contains(leader.value())));
+      untilAsserted(() ->
+          assertThat(get(admin.status()).leaders().values())
+              .hasSize(3)
+              .allMatch(leader -> cluster.running().contains(leader.value())));
       depositIntoAll(client);
       assertThat(get(admin.setReplicas(3, progress -> {})))
           .isInstanceOf(AdminResult.Refused.class)
@@ -111,12 +110,11 @@ class FiveReplicasTest {
 
   private static void awaitFiveSoundNodes(Rig cluster) {
     for (ActorSystem<?> node : cluster.systems()) {
-      untilAsserted(
-          () -> {
-            assertThat(ShardingAdmin.get(node).readiness().reasons()).isEmpty();
-            assertThat(placement(node).members()).hasSize(5);
-            assertThat(placement(node).moves()).isEmpty();
-          });
+      untilAsserted(() -> {
+        assertThat(ShardingAdmin.get(node).readiness().reasons()).isEmpty();
+        assertThat(placement(node).members()).hasSize(5);
+        assertThat(placement(node).moves()).isEmpty();
+      });
     }
   }
 

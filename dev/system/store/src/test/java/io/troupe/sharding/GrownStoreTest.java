@@ -39,17 +39,16 @@ class GrownStoreTest {
     assertThat(problems("node-1")).noneMatch(it -> it.contains("outgrown"));
     start("node-2", "");
     start("node-3", "");
-    untilAsserted(
-        () -> {
-          for (ActorSystem<?> node : cluster.systems()) {
-            assertThat(StoreNode.get(node).ring().placement().filter(GrownStoreTest::hasGrown))
-                .isPresent();
-          }
-          assertThat(
-                  get(ShardingAdmin.get(cluster.system("node-1")).canStop(new NodeId("node-1")))
-                      .isYes())
-              .isTrue();
-        });
+    untilAsserted(() -> {
+      for (ActorSystem<?> node : cluster.systems()) {
+        assertThat(StoreNode.get(node).ring().placement().filter(GrownStoreTest::hasGrown))
+            .isPresent();
+      }
+      assertThat(
+              get(ShardingAdmin.get(cluster.system("node-1")).canStop(new NodeId("node-1")))
+                  .isYes())
+          .isTrue();
+    });
   }
 
   private static boolean hasGrown(Placement now) {
@@ -79,10 +78,9 @@ class GrownStoreTest {
     start(
         "node-1",
         allSeeds() + disk("new") + "troupe { raft.begin-groups = off, sharding.may-found = off }");
-    untilAsserted(
-        () ->
-            assertThat(problems("node-2"))
-                .anyMatch(it -> it.contains("`troupe nodes replace node-1`")));
+    untilAsserted(() ->
+        assertThat(problems("node-2"))
+            .anyMatch(it -> it.contains("`troupe nodes replace node-1`")));
     Jobs.done(ShardingAdmin.get(cluster.system("node-2")).replace(new NodeId("node-1")));
     assertThat(Accounts.deposit(cluster.system("node-1"), "anna", 1)).isEqualTo(101);
     assertThat(problems("node-1")).noneMatch(it -> it.contains("outgrown"));
@@ -91,10 +89,9 @@ class GrownStoreTest {
   @Test
   void a_founder_that_knows_no_other_node_ends_its_second_store_when_they_find_it()
       throws IOException {
-    untilAsserted(
-        () ->
-            assertThat(problems("node-3"))
-                .anyMatch(it -> it.contains("outgrown its only founder node-1")));
+    untilAsserted(() ->
+        assertThat(problems("node-3"))
+            .anyMatch(it -> it.contains("outgrown its only founder node-1")));
     NODES.forEach(cluster::kill);
     ActorSystem<?> founder = start("node-1", disk("empty"));
     assertThat(Accounts.deposit(founder, "anna", 1)).as("like a first start").isEqualTo(1);

@@ -148,9 +148,8 @@ class InterruptedEngineChangeTest {
               }
             });
 
-    assertThatThrownBy(
-            () ->
-                StateDatabase.changeEngine(state, TestEngine.NATIVE.options(BUFFER_BYTES), losing))
+    assertThatThrownBy(() ->
+            StateDatabase.changeEngine(state, TestEngine.NATIVE.options(BUFFER_BYTES), losing))
         .hasMessageContaining("does not have the entries");
 
     assertOpensWhole(state, TestEngine.NATIVE);

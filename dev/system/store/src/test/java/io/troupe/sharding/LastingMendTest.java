@@ -67,11 +67,10 @@ class LastingMendTest {
   private Rig.Builder describe(String name, String settings) {
     return Rig.of(1, directory.resolve(name))
         .settings("troupe.sharding.snapshot-store.snapshot-is-optional = on\n" + settings)
-        .onStart(
-            system -> {
-              diaries.init(system);
-              books.init(system);
-            });
+        .onStart(system -> {
+          diaries.init(system);
+          books.init(system);
+        });
   }
 
   @AfterAll

@@ -132,11 +132,10 @@ class LeasesAndSingletonsTest {
     assertThat(get(other.acquire())).isTrue();
     AtomicBoolean startedBesideOther = new AtomicBoolean();
     Behavior<Where> watching =
-        Behaviors.setup(
-            context -> {
-              startedBesideOther.set(other.checkLease());
-              return locating();
-            });
+        Behaviors.setup(context -> {
+          startedBesideOther.set(other.checkLease());
+          return locating();
+        });
 
     ActorRef<Where> singleton =
         ClusterSingleton.get(system).init(SingletonActor.of(watching, "classic"));
@@ -197,9 +196,8 @@ class LeasesAndSingletonsTest {
 
       three.stop("node-1");
 
-      untilAsserted(
-          () ->
-              assertThat(where(last, singleton)).isNotEqualTo(three.address("node-1").toString()));
+      untilAsserted(() ->
+          assertThat(where(last, singleton)).isNotEqualTo(three.address("node-1").toString()));
     }
   }
 
@@ -239,11 +237,10 @@ class LeasesAndSingletonsTest {
   }
 
   private static Behavior<Where> locating() {
-    return Behaviors.receive(
-        (context, where) -> {
-          where.replyTo().tell(context.getSystem().address().toString());
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, where) -> {
+      where.replyTo().tell(context.getSystem().address().toString());
+      return Behaviors.same();
+    });
   }
 
   private static String where(ActorSystem<?> from, ActorRef<Where> singleton) {

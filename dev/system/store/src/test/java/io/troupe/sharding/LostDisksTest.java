@@ -192,10 +192,9 @@ class LostDisksTest {
   /** Has two replicas of a shard pass the lead to and fro. */
   private void raiseTerm(int shard, List<String> two) {
     List<Group<?, ?, ?>> groups = new ArrayList<>();
-    two.forEach(
-        node ->
-            groups.add(
-                get(StoreNode.get(cluster.system(node)).shards().open()).all().get(shard).group()));
+    two.forEach(node ->
+        groups.add(
+            get(StoreNode.get(cluster.system(node)).shards().open()).all().get(shard).group()));
     long wanted = get(groups.get(0).status()).term() + 5;
     until(
         "the term has risen",

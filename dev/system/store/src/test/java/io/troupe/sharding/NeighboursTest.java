@@ -59,18 +59,16 @@ class NeighboursTest {
     try {
       List<CompletionStage<Long>> balances =
           IntStream.range(0, 60)
-              .mapToObj(
-                  number ->
-                      kit.spawn(
-                          Account.create(
-                              new EntityContext<>(
-                                  Account.TYPE, "a" + number, kit.system().deadLetters()))))
+              .mapToObj(number ->
+                  kit.spawn(
+                      Account.create(
+                          new EntityContext<>(
+                              Account.TYPE, "a" + number, kit.system().deadLetters()))))
               .toList()
               .stream()
-              .map(
-                  (ActorRef<Account.Command> account) ->
-                      AskPattern.<Account.Command, Long>ask(
-                          account, Account.GetBalance::new, PATIENCE, kit.scheduler()))
+              .map((ActorRef<Account.Command> account) ->
+                  AskPattern.<Account.Command, Long>ask(
+                      account, Account.GetBalance::new, PATIENCE, kit.scheduler()))
               .toList();
 
       assertThat(balances).allSatisfy(balance -> assertThat(get(balance)).isZero());
@@ -124,11 +122,10 @@ class NeighboursTest {
       @Shared Rig cluster) {
     TestProbe<String> threads = TestProbe.create(cluster.system());
     Behavior<String> entity =
-        Behaviors.receiveMessage(
-            message -> {
-              threads.ref().tell(Thread.currentThread().getName());
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(message -> {
+          threads.ref().tell(Thread.currentThread().getName());
+          return Behaviors.same();
+        });
     ShardingMessageExtractor<String, String> extractor =
         new HashCodeNoEnvelopeMessageExtractor<>(3) {
           @Override
@@ -183,11 +180,10 @@ class NeighboursTest {
       system
           .dispatchers()
           .lookup(dispatcher)
-          .execute(
-              () -> {
-                taken.countDown();
-                end.acquireUninterruptibly();
-              });
+          .execute(() -> {
+            taken.countDown();
+            end.acquireUninterruptibly();
+          });
     }
     assertThat(taken.await(30, TimeUnit.SECONDS)).isTrue();
   }

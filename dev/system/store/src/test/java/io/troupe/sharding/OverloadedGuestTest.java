@@ -38,22 +38,20 @@ class OverloadedGuestTest {
   private record Question(ActorRef<String> replyTo) implements Serializable {}
 
   private static Behavior<Object> clerk() {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerAtFixedRate("tick", TICK);
-          ArrayDeque<Question> waiting = new ArrayDeque<>();
-          return Behaviors.receiveMessage(
-              message -> {
-                if (message instanceof Question question) {
-                  waiting.add(question);
-                } else {
-                  for (int i = 0; i < ANSWERS_PER_TICK && !waiting.isEmpty(); i++) {
-                    waiting.remove().replyTo().tell("answer");
-                  }
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerAtFixedRate("tick", TICK);
+      ArrayDeque<Question> waiting = new ArrayDeque<>();
+      return Behaviors.receiveMessage(message -> {
+        if (message instanceof Question question) {
+          waiting.add(question);
+        } else {
+          for (int i = 0; i < ANSWERS_PER_TICK && !waiting.isEmpty(); i++) {
+            waiting.remove().replyTo().tell("answer");
+          }
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   @Test
@@ -99,12 +97,11 @@ class OverloadedGuestTest {
     for (int i = 0; i < 10 * ANSWERS_PER_TICK; i++) {
       clerk
           .<String>ask(Question::new, TIMEOUT)
-          .whenComplete(
-              (answer, failure) -> {
-                if (failure instanceof AskRefusedException) {
-                  refused.complete(failure);
-                }
-              });
+          .whenComplete((answer, failure) -> {
+            if (failure instanceof AskRefusedException) {
+              refused.complete(failure);
+            }
+          });
     }
   }
 }

@@ -101,11 +101,10 @@ class PekkoClusterTest {
     until("two are unreachable", () -> pekko("node-1").state().getUnreachable().size() == 2);
     probe().expectNoMessage(LONGER_THAN_TIMEOUTS);
     assertThat(pekko("node-1").isTerminated()).isFalse();
-    untilAsserted(
-        () ->
-            assertThat(problems("node-1"))
-                .anyMatch(line -> line.contains("[node-2, node-3] refuse connections"))
-                .anyMatch(line -> line.contains("`troupe recover`")));
+    untilAsserted(() ->
+        assertThat(problems("node-1"))
+            .anyMatch(line -> line.contains("[node-2, node-3] refuse connections"))
+            .anyMatch(line -> line.contains("`troupe recover`")));
 
     start("node-2");
     awaitOneCluster();
@@ -188,12 +187,11 @@ class PekkoClusterTest {
     }
     assertThat(pekko("node-2").state().getUnreachable()).isNotEmpty();
     assertThat(upMembers("node-2")).hasSize(3);
-    untilAsserted(
-        () ->
-            assertThat(problems("node-2"))
-                .anyMatch(line -> line.startsWith("node node-2 reaches [node-1], but not through"))
-                .anyMatch(line -> line.startsWith("node node-1 says: node node-1 reaches"))
-                .noneMatch(line -> line.contains("does not say")));
+    untilAsserted(() ->
+        assertThat(problems("node-2"))
+            .anyMatch(line -> line.startsWith("node node-2 reaches [node-1], but not through"))
+            .anyMatch(line -> line.startsWith("node node-1 says: node node-1 reaches"))
+            .noneMatch(line -> line.contains("does not say")));
   }
 
   @Test
@@ -352,19 +350,18 @@ class PekkoClusterTest {
 
   private void initSingleton(String node) {
     Behavior<String> singleton =
-        Behaviors.setup(
-            context -> {
-              singletons.add(node);
-              ranTwice.compareAndSet(false, singletons.size() > 1);
-              return Behaviors.receive(String.class)
-                  .onSignal(
-                      PostStop.class,
-                      stop -> {
-                        singletons.remove(node);
-                        return Behaviors.same();
-                      })
-                  .build();
-            });
+        Behaviors.setup(context -> {
+          singletons.add(node);
+          ranTwice.compareAndSet(false, singletons.size() > 1);
+          return Behaviors.receive(String.class)
+              .onSignal(
+                  PostStop.class,
+                  stop -> {
+                    singletons.remove(node);
+                    return Behaviors.same();
+                  })
+              .build();
+        });
     ClusterSingleton.get(cluster.system(node)).init(SingletonActor.of(singleton, "only"));
   }
 
@@ -372,12 +369,11 @@ class PekkoClusterTest {
     List<Address> running =
         cluster.running().stream().map(node -> pekko(node).selfAddress()).toList();
     for (String node : cluster.running()) {
-      untilAsserted(
-          () -> {
-            assertThat(upMembers(node)).containsExactlyInAnyOrderElementsOf(running);
-            assertThat(pekko(node).state().getMembers()).hasSameSizeAs(running);
-            assertThat(UnreachableMembers.of(pekko(node), pekko(node).state())).isEmpty();
-          });
+      untilAsserted(() -> {
+        assertThat(upMembers(node)).containsExactlyInAnyOrderElementsOf(running);
+        assertThat(pekko(node).state().getMembers()).hasSameSizeAs(running);
+        assertThat(UnreachableMembers.of(pekko(node), pekko(node).state())).isEmpty();
+      });
     }
   }
 

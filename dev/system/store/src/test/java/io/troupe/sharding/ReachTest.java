@@ -48,14 +48,13 @@ class ReachTest {
         greetings.add(probe);
       }
       Accounts.init(cluster.system("node-1"));
-      greetings.forEach(
-          probe ->
-              probe.fishForMessage(
-                  PATIENCE,
-                  letter ->
-                      letter.message().toString().contains("Hello")
-                          ? FishingOutcomes.complete()
-                          : FishingOutcomes.continueAndIgnore()));
+      greetings.forEach(probe ->
+          probe.fishForMessage(
+              PATIENCE,
+              letter ->
+                  letter.message().toString().contains("Hello")
+                      ? FishingOutcomes.complete()
+                      : FishingOutcomes.continueAndIgnore()));
       for (String node : List.of("node-2", "node-3")) {
         Accounts.init(cluster.system(node));
       }

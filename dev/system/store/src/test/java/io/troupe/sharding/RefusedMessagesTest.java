@@ -161,19 +161,18 @@ class RefusedMessagesTest {
     RegionEnvelope emptyString =
         RegionEnvelope.newBuilder().setKind("A").setReplyTo("ask").setSerializerId(20).build();
 
-    untilAsserted(
-        () -> {
-          PeerLink link = host("node-1").linkTo(host(wary).self().orElseThrow()).orElseThrow();
-          RegionBatch batch =
-              RegionBatch.newBuilder()
-                  .setNode(host("node-1").self().orElseThrow().value())
-                  .setIncarnation(link.ownIncarnation())
-                  .setToIncarnation(link.incarnation())
-                  .setNumber(1)
-                  .addEnvelopes(emptyString.toByteString())
-                  .build();
-          link.connection().orElseThrow().send(batch.toByteArray());
-          assertThat(dropped).contains(StoreListener.OTHER_TYPE);
-        });
+    untilAsserted(() -> {
+      PeerLink link = host("node-1").linkTo(host(wary).self().orElseThrow()).orElseThrow();
+      RegionBatch batch =
+          RegionBatch.newBuilder()
+              .setNode(host("node-1").self().orElseThrow().value())
+              .setIncarnation(link.ownIncarnation())
+              .setToIncarnation(link.incarnation())
+              .setNumber(1)
+              .addEnvelopes(emptyString.toByteString())
+              .build();
+      link.connection().orElseThrow().send(batch.toByteArray());
+      assertThat(dropped).contains(StoreListener.OTHER_TYPE);
+    });
   }
 }

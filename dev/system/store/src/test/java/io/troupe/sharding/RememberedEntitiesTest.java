@@ -54,13 +54,12 @@ class RememberedEntitiesTest {
   }
 
   private static Behavior<String> alarm(ActorRef<ClusterSharding.ShardCommand> shard) {
-    return Behaviors.receive(
-        (context, message) -> {
-          if (message.equals("passivate")) {
-            shard.tell(new ClusterSharding.Passivate<>(context.getSelf()));
-          }
-          return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
-        });
+    return Behaviors.receive((context, message) -> {
+      if (message.equals("passivate")) {
+        shard.tell(new ClusterSharding.Passivate<>(context.getSelf()));
+      }
+      return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
+    });
   }
 
   private static void tell(Rig cluster, String entityId, String message) {

@@ -182,10 +182,9 @@ class RemoteMessagesTest {
     EntityRef<Object> entity = entity("node-2", "unsendable");
 
     LoggingTestKit.error("Failed to serialize message")
-        .withCustom(
-            event ->
-                String.valueOf(event.getThrowable())
-                    .contains("a message of " + Unsendable.class + " to entity"))
+        .withCustom(event ->
+            String.valueOf(event.getThrowable())
+                .contains("a message of " + Unsendable.class + " to entity"))
         .withCheckExcess(false)
         .expect(
             cluster.system("node-2"),

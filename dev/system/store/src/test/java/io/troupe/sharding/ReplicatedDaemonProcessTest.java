@@ -49,11 +49,8 @@ class ReplicatedDaemonProcessTest {
         start(cluster, node);
       }
 
-      untilAsserted(
-          () ->
-              assertThat(latest().values())
-                  .hasSize(WORKERS)
-                  .anyMatch(s -> s.node().equals("node-1")));
+      untilAsserted(() ->
+          assertThat(latest().values()).hasSize(WORKERS).anyMatch(s -> s.node().equals("node-1")));
 
       cluster.kill("node-1");
 
@@ -135,13 +132,12 @@ class ReplicatedDaemonProcessTest {
     for (String node : cluster.nodes()) {
       start(cluster, node);
     }
-    untilAsserted(
-        () -> {
-          assertThat(latest()).hasSize(WORKERS);
-          for (String node : cluster.nodes()) {
-            assertThat(workersOn(node)).isNotEmpty();
-          }
-        });
+    untilAsserted(() -> {
+      assertThat(latest()).hasSize(WORKERS);
+      for (String node : cluster.nodes()) {
+        assertThat(workersOn(node)).isNotEmpty();
+      }
+    });
     awaitAllRunningSince(System.nanoTime());
   }
 
@@ -154,11 +150,9 @@ class ReplicatedDaemonProcessTest {
 
   /** Health names a wait only after some seconds, in which the shards have got other leaders. */
   private void requireWaiting(Rig cluster, String node) {
-    untilAsserted(
-        () ->
-            assertThat(
-                    ShardingAdmin.get(cluster.system("node-3")).health().orElseThrow().problems())
-                .anyMatch(line -> line.contains("workers of the daemon process workers wait")));
+    untilAsserted(() ->
+        assertThat(ShardingAdmin.get(cluster.system("node-3")).health().orElseThrow().problems())
+            .anyMatch(line -> line.contains("workers of the daemon process workers wait")));
     assertThat(workersOn(node)).isNotEmpty();
   }
 
@@ -180,16 +174,14 @@ class ReplicatedDaemonProcessTest {
   }
 
   private Behavior<String> worker(int number, String node) {
-    return Behaviors.withTimers(
-        timers -> {
-          int incarnation = incarnations.incrementAndGet();
-          timers.startTimerWithFixedDelay("step", Duration.ofMillis(20));
-          return Behaviors.receiveMessage(
-              step -> {
-                steps.add(new Step(number, incarnation, node, System.nanoTime()));
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      int incarnation = incarnations.incrementAndGet();
+      timers.startTimerWithFixedDelay("step", Duration.ofMillis(20));
+      return Behaviors.receiveMessage(step -> {
+        steps.add(new Step(number, incarnation, node, System.nanoTime()));
+        return Behaviors.same();
+      });
+    });
   }
 
   private Map<Integer, Step> latest() {

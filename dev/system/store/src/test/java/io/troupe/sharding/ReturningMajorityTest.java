@@ -76,11 +76,10 @@ class ReturningMajorityTest {
 
     start(2, 3);
     awaitOneClusterThatServes();
-    untilAsserted(
-        () ->
-            assertThat(StoreNode.get(system(2)).health().now().orElseThrow().problems().toString())
-                .contains("node-1")
-                .doesNotContain("node-3", "recover"));
+    untilAsserted(() ->
+        assertThat(StoreNode.get(system(2)).health().now().orElseThrow().problems().toString())
+            .contains("node-1")
+            .doesNotContain("node-3", "recover"));
 
     start(1);
     awaitOneClusterThatServes();
@@ -195,15 +194,14 @@ class ReturningMajorityTest {
     int size = cluster.running().size();
     for (ActorSystem<?> system : cluster.systems()) {
       StoreNode store = StoreNode.get(system);
-      untilAsserted(
-          () -> {
-            assertThat(ReplicaHost.get(system).compatibility().level()).isGreaterThanOrEqualTo(3);
-            assertThat(store.ring().placement().orElseThrow().ringVoters()).hasSize(size);
-            assertThat(store.ring().placement().orElseThrow().moves()).isEmpty();
-            assertThat(store.health().nodes())
-                .filteredOn(it -> it.state() == NodeHealth.State.READY && it.notCounting() == 0)
-                .hasSize(size);
-          });
+      untilAsserted(() -> {
+        assertThat(ReplicaHost.get(system).compatibility().level()).isGreaterThanOrEqualTo(3);
+        assertThat(store.ring().placement().orElseThrow().ringVoters()).hasSize(size);
+        assertThat(store.ring().placement().orElseThrow().moves()).isEmpty();
+        assertThat(store.health().nodes())
+            .filteredOn(it -> it.state() == NodeHealth.State.READY && it.notCounting() == 0)
+            .hasSize(size);
+      });
     }
   }
 
@@ -254,12 +252,11 @@ class ReturningMajorityTest {
   private void awaitOneClusterThatServes() {
     List<Address> all = addresses();
     for (ActorSystem<?> system : cluster.systems()) {
-      untilAsserted(
-          () ->
-              assertThat(pekko(system).state().getMembers())
-                  .allMatch(member -> member.status().equals(MemberStatus.up()))
-                  .extracting(Member::address)
-                  .containsExactlyInAnyOrderElementsOf(all));
+      untilAsserted(() ->
+          assertThat(pekko(system).state().getMembers())
+              .allMatch(member -> member.status().equals(MemberStatus.up()))
+              .extracting(Member::address)
+              .containsExactlyInAnyOrderElementsOf(all));
       Accounts.init(system);
     }
     assertThat(Accounts.deposit(cluster.systems().get(0), "anna", 1)).isEqualTo(++balance);

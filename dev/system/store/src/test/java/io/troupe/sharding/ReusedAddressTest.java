@@ -126,13 +126,12 @@ class ReusedAddressTest {
     first.kill("node-3");
     second.kill("node-3");
     ActorSystem<?> moved = second.startUnready("node-3", at(first.address("node-3")));
-    Waiting.untilAsserted(
-        () ->
-            assertThat(
-                    LocalBootstrap.get(front.classicSystem())
-                        .strangers()
-                        .isAt(moved.address().toString()))
-                .isTrue());
+    Waiting.untilAsserted(() ->
+        assertThat(
+                LocalBootstrap.get(front.classicSystem())
+                    .strangers()
+                    .isAt(moved.address().toString()))
+            .isTrue());
     assertThat(Accounts.deposit(front, "anna", 1)).isEqualTo(101);
 
     first.kill("node-1");

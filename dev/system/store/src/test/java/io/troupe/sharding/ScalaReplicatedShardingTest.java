@@ -21,22 +21,20 @@ class ScalaReplicatedShardingTest {
 
   /** Tells what it receives, and then asks to be passivated. */
   private static Behavior<String> guest(EntityContext<String> entity, ActorRef<String> diary) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.receive(String.class)
-                .onAnyMessage(
-                    message -> {
-                      diary.tell(entity.entityId() + " heard " + message);
-                      entity.shard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
-                      return Behaviors.same();
-                    })
-                .onSignal(
-                    PostStop.class,
-                    stopped -> {
-                      diary.tell(entity.entityId() + " left");
-                      return Behaviors.same();
-                    })
-                .build());
+    return Behaviors.setup(context ->
+        Behaviors.receive(String.class)
+            .onAnyMessage(message -> {
+              diary.tell(entity.entityId() + " heard " + message);
+              entity.shard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+              return Behaviors.same();
+            })
+            .onSignal(
+                PostStop.class,
+                stopped -> {
+                  diary.tell(entity.entityId() + " left");
+                  return Behaviors.same();
+                })
+            .build());
   }
 
   @Test

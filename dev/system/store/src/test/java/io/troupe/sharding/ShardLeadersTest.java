@@ -93,11 +93,10 @@ class ShardLeadersTest {
       get(StoreNode.get(cluster.system(node)).shards().open())
           .of("Account|ben")
           .group()
-          .watchLeader(
-              leadership -> {
-                sender.deposit();
-                terms.add(leadership.term());
-              });
+          .watchLeader(leadership -> {
+            sender.deposit();
+            terms.add(leadership.term());
+          });
     }
 
     for (int round = 0; terms.size() < 10; round++) {
@@ -118,11 +117,10 @@ class ShardLeadersTest {
     CountDownLatch missing = new CountDownLatch(messages);
     EntityTypeKey<String> type = EntityTypeKey.create(String.class, "counter");
     Behavior<String> counter =
-        Behaviors.receiveMessage(
-            message -> {
-              missing.countDown();
-              return Behaviors.same();
-            });
+        Behaviors.receiveMessage(message -> {
+          missing.countDown();
+          return Behaviors.same();
+        });
     String shutdown =
         """
         pekko.remote.artery.advanced.shutdown-flush-timeout = 1s

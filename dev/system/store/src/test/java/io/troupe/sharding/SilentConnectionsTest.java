@@ -137,12 +137,11 @@ class SilentConnectionsTest {
 
   private static void awaitBalance(Rig cluster, long balance) {
     for (ActorSystem<?> node : cluster.systems()) {
-      Waiting.untilAsserted(
-          () ->
-              assertThat(
-                      Waiting.get(
-                          Accounts.ref(node, "anna").<Long>ask(Account.GetBalance::new, ATTEMPT)))
-                  .isEqualTo(balance));
+      Waiting.untilAsserted(() ->
+          assertThat(
+                  Waiting.get(
+                      Accounts.ref(node, "anna").<Long>ask(Account.GetBalance::new, ATTEMPT)))
+              .isEqualTo(balance));
     }
   }
 
@@ -150,10 +149,9 @@ class SilentConnectionsTest {
     for (ActorSystem<?> from : cluster.systems()) {
       for (ActorSystem<?> to : cluster.systems()) {
         ActorSelection guardian = from.classicSystem().actorSelection(to.address() + "/user");
-        Waiting.untilAsserted(
-            () ->
-                assertThat(Waiting.get(Patterns.ask(guardian, new Identify(1), ATTEMPT)))
-                    .isInstanceOf(ActorIdentity.class));
+        Waiting.untilAsserted(() ->
+            assertThat(Waiting.get(Patterns.ask(guardian, new Identify(1), ATTEMPT)))
+                .isInstanceOf(ActorIdentity.class));
       }
     }
   }

@@ -99,13 +99,12 @@ final class StoredAccounts implements AutoCloseable {
     long before = balances.get(id);
     return Accounts.ref(cluster.system(node), "a" + id)
         .<Long>ask(reply -> new Account.Deposit(1, reply), ASK_TIMEOUT)
-        .thenAccept(
-            balance -> {
-              if (balance <= before) {
-                losses.add("a" + id + " has " + balance + " after " + before);
-              }
-              balances.accumulateAndGet(id, balance, Math::max);
-            })
+        .thenAccept(balance -> {
+          if (balance <= before) {
+            losses.add("a" + id + " has " + balance + " after " + before);
+          }
+          balances.accumulateAndGet(id, balance, Math::max);
+        })
         .toCompletableFuture();
   }
 

@@ -60,11 +60,10 @@ class SwitchTest {
   private record Where(ActorRef<String> replyTo) implements Serializable {}
 
   private static Behavior<Where> tellingItsPath() {
-    return Behaviors.receive(
-        (context, where) -> {
-          where.replyTo().tell(context.getSelf().path().toStringWithoutAddress());
-          return Behaviors.same();
-        });
+    return Behaviors.receive((context, where) -> {
+      where.replyTo().tell(context.getSelf().path().toStringWithoutAddress());
+      return Behaviors.same();
+    });
   }
 
   private static Entity<Where, ?> entity(String type) {
@@ -97,11 +96,10 @@ class SwitchTest {
   private static String startDaemon(ActorSystem<?> system, String name) {
     TestProbe<String> paths = TestProbe.create(system);
     Behavior<Where> worker =
-        Behaviors.setup(
-            context -> {
-              context.getSelf().tell(new Where(paths.getRef()));
-              return tellingItsPath();
-            });
+        Behaviors.setup(context -> {
+          context.getSelf().tell(new Where(paths.getRef()));
+          return tellingItsPath();
+        });
     ShardedDaemonProcess.get(system).init(Where.class, name, 1, number -> worker);
     return paths.receiveMessage(Waiting.PATIENCE);
   }
@@ -207,10 +205,9 @@ class SwitchTest {
   @Test
   void the_sharding_that_a_test_has_set_up_stays_in_force() {
     ClusterShardingSetup stub =
-        new ClusterShardingSetup(
-            any -> {
-              throw new UnsupportedOperationException("the stub");
-            });
+        new ClusterShardingSetup(any -> {
+          throw new UnsupportedOperationException("the stub");
+        });
     ActorSystem<Void> system =
         ActorSystem.create(
             Behaviors.empty(), "stub", BootstrapSetup.create(switched("")).and(stub));
@@ -233,11 +230,9 @@ class SwitchTest {
   void an_extension_that_has_started_before_the_switch_is_refused_and_the_named_fix_works() {
     String eager = "[\"" + Eager.class.getName() + "\"]";
     try (Rig cluster = Rig.of(1).settings(INCLUDE).build()) {
-      assertThatThrownBy(
-              () ->
-                  cluster.startUnready(
-                      "node-1",
-                      "pekko.library-extensions = " + eager + " ${pekko.library-extensions}"))
+      assertThatThrownBy(() ->
+              cluster.startUnready(
+                  "node-1", "pekko.library-extensions = " + eager + " ${pekko.library-extensions}"))
           .isInstanceOf(TroupeConfigurationException.class)
           .hasMessageContainingAll(
               "sharding.ClusterSharding cannot be switched", "pekko.extensions");
@@ -269,13 +264,12 @@ class SwitchTest {
           node.settings().config().getConfig("troupe.sharding.journal").atPath("tenant");
 
       LoggingTestKit.empty()
-          .withCustom(
-              event ->
-                  event
-                      .getThrowable()
-                      .map(Throwables::getStackTrace)
-                      .orElse("")
-                      .contains("tenant.shares-data = on"))
+          .withCustom(event ->
+              event
+                  .getThrowable()
+                  .map(Throwables::getStackTrace)
+                  .orElse("")
+                  .contains("tenant.shares-data = on"))
           .expect(node, () -> Persistence.get(node).journalFor("tenant", tenant));
     }
   }
@@ -297,10 +291,9 @@ class SwitchTest {
       ClusterSharding.get(unswitched).init(entity("Cart"));
       startSingleton(unswitched);
 
-      untilAsserted(
-          () ->
-              assertThat(String.join("\n", problemsOf(serving)))
-                  .contains("Cart", "on Pekko at " + unswitched.address(), "may run twice"));
+      untilAsserted(() ->
+          assertThat(String.join("\n", problemsOf(serving)))
+              .contains("Cart", "on Pekko at " + unswitched.address(), "may run twice"));
 
       ActorSystem<?> newcomer = cluster.startUnready("newcomer", NodeSettings.GUEST);
       startSingleton(newcomer);

@@ -38,12 +38,11 @@ class TableAllocationStrategyTest {
         .settings(
             "pekko.cluster.sharding { number-of-shards = %d, rebalance-interval = 200ms }"
                 .formatted(SHARDS))
-        .onStart(
-            system ->
-                ClusterSharding.get(system)
-                    .init(
-                        Entity.of(KEY, context -> Behaviors.<String>empty())
-                            .withAllocationStrategy(TableAllocationStrategy.of(system))))
+        .onStart(system ->
+            ClusterSharding.get(system)
+                .init(
+                    Entity.of(KEY, context -> Behaviors.<String>empty())
+                        .withAllocationStrategy(TableAllocationStrategy.of(system))))
         .build();
   }
 

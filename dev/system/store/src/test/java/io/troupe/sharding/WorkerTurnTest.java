@@ -38,11 +38,10 @@ class WorkerTurnTest {
               "workers",
               1,
               number ->
-                  Behaviors.setup(
-                      context -> {
-                        started.getRef().tell(context.getSelf());
-                        return Behaviors.ignore();
-                      }),
+                  Behaviors.setup(context -> {
+                    started.getRef().tell(context.getSelf());
+                    return Behaviors.ignore();
+                  }),
               ShardedDaemonProcessSettings.create(system)
                   .withKeepAliveInterval(Duration.ofMillis(100)),
               Optional.of("stop"));

@@ -21,12 +21,11 @@ final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
   BoundedBody(long deadlineNanos) {
     var unused =
         body.orTimeout(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
-            .whenComplete(
-                (whole, failure) -> {
-                  if (failure != null) {
-                    var unusedToo = subscription.thenAccept(Flow.Subscription::cancel);
-                  }
-                });
+            .whenComplete((whole, failure) -> {
+              if (failure != null) {
+                var unusedToo = subscription.thenAccept(Flow.Subscription::cancel);
+              }
+            });
   }
 
   @Override

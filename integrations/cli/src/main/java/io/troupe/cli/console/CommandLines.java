@@ -79,11 +79,9 @@ public final class CommandLines {
     CommandLine named = parent.getSubcommands().get(word);
     return parent.getSubcommands().values().stream()
         .flatMap(noun -> noun.getSubcommands().values().stream())
-        .filter(
-            verb ->
-                named != null
-                    && verb.getCommand().getClass()
-                        == named.getCommand().getClass().getSuperclass())
+        .filter(verb ->
+            named != null
+                && verb.getCommand().getClass() == named.getCommand().getClass().getSuperclass())
         .map(verb -> verb.getCommandSpec().qualifiedName())
         .findFirst()
         .orElse(parent.getCommandSpec().qualifiedName() + " " + word);

@@ -172,9 +172,8 @@ final class IdFile {
             file + " is larger than 128 MiB: for so many ids, use CopySource.withIds in Java");
       }
       return SavedText.exactly(bytes)
-          .orElseThrow(
-              () ->
-                  CommandFailure.usage(file + " is not text in UTF-8: save it with that encoding"));
+          .orElseThrow(() ->
+              CommandFailure.usage(file + " is not text in UTF-8: save it with that encoding"));
     } catch (NoSuchFileException e) {
       throw CommandFailure.usage(file + " does not exist: --ids names a file on this machine");
     } catch (IOException e) {

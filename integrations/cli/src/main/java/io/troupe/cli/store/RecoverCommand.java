@@ -145,11 +145,10 @@ public final class RecoverCommand implements Callable<Integer> {
     }
     for (RecoveryPlan.Lost lost : plan.groups()) {
       lost.newer()
-          .ifPresent(
-              newer ->
-                  out.warning(
-                      "%s: %s has newer entries than %s; they are lost, too"
-                          .formatted(lost.group(), newer, lost.node())));
+          .ifPresent(newer ->
+              out.warning(
+                  "%s: %s has newer entries than %s; they are lost, too"
+                      .formatted(lost.group(), newer, lost.node())));
     }
     if (!plan.withoutSurvivor().isEmpty()) {
       out.warning("no survivor has " + plan.withoutSurvivor());

@@ -70,11 +70,10 @@ record RecoveryPlan(List<String> survivors, List<Lost> groups, List<String> with
       String next =
           Collections.min(
               fixed.isEmpty() ? left : List.of(fixed.get(order.size())),
-              Comparator.comparingLong(
-                  node ->
-                      continuedBy(node, holders, replicas).stream()
-                          .filter(lost -> lost.newer().isPresent())
-                          .count()));
+              Comparator.comparingLong(node ->
+                  continuedBy(node, holders, replicas).stream()
+                      .filter(lost -> lost.newer().isPresent())
+                      .count()));
       List<Lost> continued = continuedBy(next, holders, replicas);
       continued.forEach(lost -> holders.remove(lost.group()));
       groups.addAll(continued);

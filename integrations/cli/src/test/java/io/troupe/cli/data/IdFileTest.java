@@ -200,12 +200,11 @@ class IdFileTest {
     for (int seed = 0; seed < 1_000; seed++) {
       Random random = new Random(seed);
       List<String> ids =
-          Stream.generate(
-                  () ->
-                      random
-                          .ints(1 + random.nextInt(4), 0, parts.size())
-                          .mapToObj(parts::get)
-                          .collect(Collectors.joining()))
+          Stream.generate(() ->
+                  random
+                      .ints(1 + random.nextInt(4), 0, parts.size())
+                      .mapToObj(parts::get)
+                      .collect(Collectors.joining()))
               .limit(1 + random.nextInt(5))
               .distinct()
               .toList();

@@ -55,18 +55,17 @@ public final class ApplicationServer {
                   .answer(request, endpoints, new Router.Match(access.apply(request), handler));
         };
     return BoundedServer.bind(system, address, limits, Optional.empty(), all)
-        .thenApply(
-            binding -> {
-              CoordinatedShutdown.get(system)
-                  .addTask(
-                      CoordinatedShutdown.PhaseServiceUnbind(),
-                      "troupe-application-unbind",
-                      () -> binding.close(grace));
-              node.guard()
-                  .warning(binding.address(), false)
-                  .ifPresent(why -> LOG.warn("The HTTP API ({}.host) {}", limits.section(), why));
-              return binding.address();
-            });
+        .thenApply(binding -> {
+          CoordinatedShutdown.get(system)
+              .addTask(
+                  CoordinatedShutdown.PhaseServiceUnbind(),
+                  "troupe-application-unbind",
+                  () -> binding.close(grace));
+          node.guard()
+              .warning(binding.address(), false)
+              .ifPresent(why -> LOG.warn("The HTTP API ({}.host) {}", limits.section(), why));
+          return binding.address();
+        });
   }
 
   /**

@@ -62,12 +62,11 @@ public final class ReadModelMove {
   /** Does what earlier calls, on any node, have left to do. */
   public CompletionStage<Done> run(Supplier<CompletionStage<Done>> moveRows) {
     return forEach(worker -> worker.slot().hasMovedIn())
-        .thenCompose(
-            moved ->
-                moved.contains(true)
-                    ? CompletableFuture.completedStage(Done.getInstance())
-                    : forEach(worker -> worker.slot().beginMove())
-                        .thenComposeAsync(held -> moveRows.get(), system.executionContext()))
+        .thenCompose(moved ->
+            moved.contains(true)
+                ? CompletableFuture.completedStage(Done.getInstance())
+                : forEach(worker -> worker.slot().beginMove())
+                    .thenComposeAsync(held -> moveRows.get(), system.executionContext()))
         .thenCompose(rows -> forEach(worker -> worker.slot().endMove(worker.offset())))
         .thenApply(stored -> Done.getInstance());
   }

@@ -18,21 +18,20 @@ final class FirstLevel {
 
   /** Merges the level into the next one, a table at a time. Blocks. */
   static void moveDown(Handle handle) {
-    handle.run(
-        db -> {
-          Options options = handle.options();
-          int level = (int) db.getLongProperty("rocksdb.base-level");
-          try (CompactionOptions merge = new CompactionOptions()) {
-            merge
-                .setCompression(CompressionType.NO_COMPRESSION)
-                .setOutputFileSizeLimit(options.targetFileSizeBase());
-            for (LiveFileMetaData table : db.getLiveFilesMetaData()) {
-              if (table.level() == level && level + 1 < options.numLevels()) {
-                moveDown(db, table, merge);
-              }
-            }
+    handle.run(db -> {
+      Options options = handle.options();
+      int level = (int) db.getLongProperty("rocksdb.base-level");
+      try (CompactionOptions merge = new CompactionOptions()) {
+        merge
+            .setCompression(CompressionType.NO_COMPRESSION)
+            .setOutputFileSizeLimit(options.targetFileSizeBase());
+        for (LiveFileMetaData table : db.getLiveFilesMetaData()) {
+          if (table.level() == level && level + 1 < options.numLevels()) {
+            moveDown(db, table, merge);
           }
-        });
+        }
+      }
+    });
   }
 
   private static void moveDown(RocksDB db, LiveFileMetaData table, CompactionOptions merge)

@@ -131,38 +131,35 @@ final class Handle implements AutoCloseable {
   }
 
   void run(Action action) {
-    call(
-        open -> {
-          action.on(open);
-          return true;
-        });
+    call(open -> {
+      action.on(open);
+      return true;
+    });
   }
 
   /** Passes on keys and stored values from a key on, while the visitor returns true. */
   void scan(ReadOptions reading, byte[] from, BiPredicate<byte[], byte[]> visitor) {
-    run(
-        open -> {
-          try (RocksIterator entries = open.newIterator(reading)) {
-            entries.seek(from);
-            while (entries.isValid() && visitor.test(entries.key(), entries.value())) {
-              requireOpen();
-              entries.next();
-            }
-            entries.status(); // an error also ends the entries
-          }
-        });
+    run(open -> {
+      try (RocksIterator entries = open.newIterator(reading)) {
+        entries.seek(from);
+        while (entries.isValid() && visitor.test(entries.key(), entries.value())) {
+          requireOpen();
+          entries.next();
+        }
+        entries.status(); // an error also ends the entries
+      }
+    });
   }
 
   /** Returns a snapshot that lasts until {@link #release} or {@link #close}. */
   Snapshot newSnapshot() {
-    return call(
-        open -> {
-          synchronized (snapshots) {
-            Snapshot snapshot = open.getSnapshot();
-            snapshots.add(snapshot);
-            return snapshot;
-          }
-        });
+    return call(open -> {
+      synchronized (snapshots) {
+        Snapshot snapshot = open.getSnapshot();
+        snapshots.add(snapshot);
+        return snapshot;
+      }
+    });
   }
 
   /** Returns the snapshots that were not released yet. */

@@ -51,14 +51,13 @@ final class Writes {
 
   void write(Changes changes) {
     try (WriteBatch batch = new WriteBatch()) {
-      changes.forEach(
-          (key, value) ->
-              add(
-                  batch,
-                  key,
-                  value.isEmpty()
-                      ? null
-                      : CheckedValue.seal(key, CheckedValue.head(0, 0), value.get())));
+      changes.forEach((key, value) ->
+          add(
+              batch,
+              key,
+              value.isEmpty()
+                  ? null
+                  : CheckedValue.seal(key, CheckedValue.head(0, 0), value.get())));
       write(batch);
     }
   }
@@ -93,14 +92,13 @@ final class Writes {
   /** Writes values that have their checksums already. */
   void putAll(StateEngine.Source entries) throws IOException {
     try (WriteBatch batch = new WriteBatch()) {
-      entries.forEach(
-          (key, value) -> {
-            add(batch, key, value);
-            if (batch.getDataSize() >= BATCH_BYTES) {
-              write(batch);
-              batch.clear();
-            }
-          });
+      entries.forEach((key, value) -> {
+        add(batch, key, value);
+        if (batch.getDataSize() >= BATCH_BYTES) {
+          write(batch);
+          batch.clear();
+        }
+      });
       write(batch);
     }
   }
@@ -191,14 +189,13 @@ final class Writes {
    * them.
    */
   private void beginFlush() {
-    handle.run(
-        db -> {
-          if (db.getLongProperty("rocksdb.num-immutable-mem-table") == 0
-              && db.getLongProperty("rocksdb.actual-delayed-write-rate") == 0
-              && db.getLongProperty("rocksdb.is-write-stopped") == 0) {
-            db.flush(IN_BACKGROUND);
-          }
-        });
+    handle.run(db -> {
+      if (db.getLongProperty("rocksdb.num-immutable-mem-table") == 0
+          && db.getLongProperty("rocksdb.actual-delayed-write-rate") == 0
+          && db.getLongProperty("rocksdb.is-write-stopped") == 0) {
+        db.flush(IN_BACKGROUND);
+      }
+    });
   }
 
   /**
@@ -206,11 +203,10 @@ final class Writes {
    * order of reading, a concurrent write or change of buffers can only lower the result.
    */
   private long flushedMark() {
-    return handle.call(
-        db ->
-            written.get()
-                - db.getLongProperty("rocksdb.num-entries-active-mem-table")
-                - db.getLongProperty("rocksdb.num-entries-imm-mem-tables"));
+    return handle.call(db ->
+        written.get()
+            - db.getLongProperty("rocksdb.num-entries-active-mem-table")
+            - db.getLongProperty("rocksdb.num-entries-imm-mem-tables"));
   }
 
   /** Returns whether a merge is put off for lack of room. Fails as {@link #requireWorking} does. */
@@ -226,20 +222,19 @@ final class Writes {
    * @return the number of such errors so far
    */
   private long requireWorking() {
-    return handle.call(
-        db -> {
-          handle.room().update();
-          long errors = db.getLongProperty("rocksdb.background-errors");
-          if (errors > 0) {
-            try (WriteBatch nothing = new WriteBatch()) {
-              db.write(AT_ONCE, nothing);
-            } catch (RocksDBException e) {
-              if (!Failures.has(e, Status.Code.Incomplete)) { // which only says that writes wait
-                throw e;
-              }
-            }
+    return handle.call(db -> {
+      handle.room().update();
+      long errors = db.getLongProperty("rocksdb.background-errors");
+      if (errors > 0) {
+        try (WriteBatch nothing = new WriteBatch()) {
+          db.write(AT_ONCE, nothing);
+        } catch (RocksDBException e) {
+          if (!Failures.has(e, Status.Code.Incomplete)) { // which only says that writes wait
+            throw e;
           }
-          return errors;
-        });
+        }
+      }
+      return errors;
+    });
   }
 }

@@ -68,10 +68,9 @@ class OtherProcessTest {
     Process writer = start("-Dos.arch=s390x");
     try (BufferedReader output = writer.inputReader()) {
       assertThat(output.lines().limit(50))
-          .anySatisfy(
-              line ->
-                  assertThat(line)
-                      .contains("troupe.sharding.state.engine", "s390x", "ROCKSDB_SHAREDLIB_DIR"));
+          .anySatisfy(line ->
+              assertThat(line)
+                  .contains("troupe.sharding.state.engine", "s390x", "ROCKSDB_SHAREDLIB_DIR"));
     } finally {
       writer.destroyForcibly().waitFor();
     }

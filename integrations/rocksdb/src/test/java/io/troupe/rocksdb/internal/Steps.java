@@ -63,11 +63,9 @@ final class Steps {
     Map<ByteBuffer, ByteBuffer> expected = new HashMap<>();
     for (int step = 1; step <= applied; step++) {
       changes(step)
-          .forEach(
-              (key, value) ->
-                  expected.compute(
-                      ByteBuffer.wrap(key),
-                      (same, old) -> value.map(ByteBuffer::wrap).orElse(null)));
+          .forEach((key, value) ->
+              expected.compute(
+                  ByteBuffer.wrap(key), (same, old) -> value.map(ByteBuffer::wrap).orElse(null)));
     }
     expected.forEach((key, value) -> assertThat(database.get(key.array())).contains(value));
     Map<ByteBuffer, ByteBuffer> found = new HashMap<>();

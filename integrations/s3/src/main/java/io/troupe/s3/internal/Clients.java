@@ -56,11 +56,8 @@ final class Clients {
                         timeout.compareTo(MAX_CONNECT_TIMEOUT) < 0 ? timeout : MAX_CONNECT_TIMEOUT)
                     .socketTimeout(timeout)
                     // The JVM's own settings of a proxy hold.
-                    .proxyConfiguration(
-                        proxy ->
-                            proxy
-                                .useEnvironmentVariablesValues(false)
-                                .useSystemPropertyValues(false)));
+                    .proxyConfiguration(proxy ->
+                        proxy.useEnvironmentVariablesValues(false).useSystemPropertyValues(false)));
     settings.endpoint().ifPresent(client::endpointOverride);
     if (settings.keys().isPresent()) {
       S3Settings.Keys keys = settings.keys().get();

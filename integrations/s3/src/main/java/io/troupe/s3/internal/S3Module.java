@@ -13,11 +13,10 @@ public final class S3Module implements NodeModule {
   public List<String> check(Config config) {
     Section s3 = Section.ofSecrets(config, "troupe.s3", TroupeConfigurationException::new);
     try {
-      S3Settings.checkGiven(
-          key ->
-              config.hasPath(s3.pathOf(key))
-                  ? SettingSources.unlessBlank(s3.text(key))
-                  : Optional.empty());
+      S3Settings.checkGiven(key ->
+          config.hasPath(s3.pathOf(key))
+              ? SettingSources.unlessBlank(s3.text(key))
+              : Optional.empty());
     } catch (IllegalArgumentException wrong) {
       throw new TroupeConfigurationException(String.valueOf(wrong.getMessage()), wrong);
     }

@@ -58,9 +58,8 @@ record S3Settings(
    * @throws IllegalArgumentException if a value is wrong
    */
   static void checkGiven(Function<String, Optional<String>> section) {
-    of(
-        key ->
-            section.apply(key).or(() -> Optional.of("any").filter(any -> REQUIRED.contains(key))));
+    of(key ->
+        section.apply(key).or(() -> Optional.of("any").filter(any -> REQUIRED.contains(key))));
   }
 
   private static S3Settings of(Function<String, Optional<String>> section) {
@@ -120,11 +119,10 @@ record S3Settings(
     return Optional.of(
         new Keys(
             id.filter(KEY_ID.asMatchPredicate())
-                .orElseThrow(
-                    () ->
-                        wrong(
-                            "access-key-id",
-                            "the id of a key, or switch on " + SECTION + "default-credentials")),
+                .orElseThrow(() ->
+                    wrong(
+                        "access-key-id",
+                        "the id of a key, or switch on " + SECTION + "default-credentials")),
             secret.orElseThrow(() -> wrong("secret-access-key", "the secret of the key"))));
   }
 

@@ -108,14 +108,13 @@ final class FaultyProxy implements AutoCloseable {
 
   private static void inBackground(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException closed) {
-                // The client sees that.
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException closed) {
+            // The client sees that.
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }
@@ -123,12 +122,11 @@ final class FaultyProxy implements AutoCloseable {
   private void accept() throws IOException {
     while (true) {
       Socket client = listener.accept();
-      inBackground(
-          () -> {
-            try (client) {
-              serve(new BufferedInputStream(client.getInputStream()), client.getOutputStream());
-            }
-          });
+      inBackground(() -> {
+        try (client) {
+          serve(new BufferedInputStream(client.getInputStream()), client.getOutputStream());
+        }
+      });
     }
   }
 

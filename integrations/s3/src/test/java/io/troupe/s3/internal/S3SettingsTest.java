@@ -78,10 +78,8 @@ class S3SettingsTest {
     assertThatIOException()
         .isThrownBy(this::read)
         .withMessageStartingWith("set troupe.s3." + key + ", or the variable TROUPE_S3_")
-        .satisfies(
-            e ->
-                assertThat(e.getMessage().replace("TROUPE_S3_SECRET", ""))
-                    .doesNotContain("SECRET"));
+        .satisfies(e ->
+            assertThat(e.getMessage().replace("TROUPE_S3_SECRET", "")).doesNotContain("SECRET"));
   }
 
   @Test

@@ -87,12 +87,11 @@ public record Heap(long bytes) {
     Section all = Section.of(system, "");
     return Stream.of(keys)
         .filter(key -> all.budget(key, 0) >= heap.bytes)
-        .map(
-            key ->
-                ("%s = %s is no less than the JVM's heap of %d MiB, so load can end this node with"
-                        + " an OutOfMemoryError. Remove the setting, as its default follows the"
-                        + " heap, or raise -Xmx")
-                    .formatted(key, all.text(key), heap.bytes >> 20))
+        .map(key ->
+            ("%s = %s is no less than the JVM's heap of %d MiB, so load can end this node with"
+                    + " an OutOfMemoryError. Remove the setting, as its default follows the"
+                    + " heap, or raise -Xmx")
+                .formatted(key, all.text(key), heap.bytes >> 20))
         .toList();
   }
 

@@ -48,10 +48,9 @@ public final class PluginSections {
   private static boolean isOverOtherPlugin(Config plugin, ConfigObject known) {
     return plugin.hasPath(REPLACED_CLASS)
         || plugin.entrySet().stream()
-            .anyMatch(
-                entry ->
-                    isDefault(entry.getValue())
-                        && !known.containsKey(ConfigUtil.splitPath(entry.getKey()).get(0)));
+            .anyMatch(entry ->
+                isDefault(entry.getValue())
+                    && !known.containsKey(ConfigUtil.splitPath(entry.getKey()).get(0)));
   }
 
   /** Returns whether a value comes from a library, and not from the application. */

@@ -21,12 +21,11 @@ final class TraceHeaders {
         .filter(line -> !line.contains("\n"))
         .map(line -> (line + "\n").getBytes(UTF_8))
         .sorted(Comparator.comparingInt(line -> line.length))
-        .forEachOrdered(
-            line -> {
-              if (bytes.size() + line.length <= MAX_BYTES) {
-                bytes.writeBytes(line);
-              }
-            });
+        .forEachOrdered(line -> {
+          if (bytes.size() + line.length <= MAX_BYTES) {
+            bytes.writeBytes(line);
+          }
+        });
     return bytes.toByteArray();
   }
 

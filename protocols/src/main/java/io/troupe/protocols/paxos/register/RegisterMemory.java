@@ -169,14 +169,13 @@ public final class RegisterMemory {
     if (!rounds.equals(ReservedRounds.NONE)) {
       events.add(new RoundsReserved(rounds.incarnation(), rounds.upTo()));
     }
-    keys.forEach(
-        (key, held) ->
-            events.add(
-                held.state()
-                    .lastAccepted()
-                    .proposal()
-                    .<RegisterEvent>map(it -> new Accepted(key, it, held.state().promised()))
-                    .orElseGet(() -> new Promised(key, held.state().promised()))));
+    keys.forEach((key, held) ->
+        events.add(
+            held.state()
+                .lastAccepted()
+                .proposal()
+                .<RegisterEvent>map(it -> new Accepted(key, it, held.state().promised()))
+                .orElseGet(() -> new Promised(key, held.state().promised()))));
     if (!floor.equals(Ballot.NONE) || !keys.isEmpty()) {
       events.add(new FloorRaised(floor)); // last: keys may have been promised less
     }
@@ -235,9 +234,8 @@ public final class RegisterMemory {
       Ballot promised = event.promised();
       promisedForAll = Ballot.max(promisedForAll, promised);
       floor = Ballot.max(floor, promised);
-      keys.replaceAll(
-          (key, held) ->
-              promised.isAbove(held.state().promised()) ? held.promising(promised) : held);
+      keys.replaceAll((key, held) ->
+          promised.isAbove(held.state().promised()) ? held.promising(promised) : held);
     }
 
     @Override

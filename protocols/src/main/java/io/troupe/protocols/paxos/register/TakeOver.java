@@ -55,13 +55,12 @@ final class TakeOver {
   void complete(RegisterMemory memory, Joining joining) {
     memory.keys().forEach(key -> rest.add(new RegisterEvent.Erased(key)));
     rest.add(new RegisterEvent.StandingChanged(joining.standing(), joining.ballot()));
-    latest.forEach(
-        (key, proposal) -> {
-          AcceptorState<RegisterState> state = joining.takenOver(proposal);
-          LastAccepted<RegisterState> last = state.lastAccepted();
-          last.proposal()
-              .ifPresent(it -> rest.add(new RegisterEvent.Accepted(key, it, state.promised())));
-        });
+    latest.forEach((key, proposal) -> {
+      AcceptorState<RegisterState> state = joining.takenOver(proposal);
+      LastAccepted<RegisterState> last = state.lastAccepted();
+      last.proposal()
+          .ifPresent(it -> rest.add(new RegisterEvent.Accepted(key, it, state.promised())));
+    });
     latest.clear();
   }
 

@@ -47,11 +47,10 @@ final class RegisterContention {
   private final Map<NodeId, RegisterAcceptor> acceptors = new HashMap<>();
   private final Map<NodeId, Integer> left = new HashMap<>();
   private final PriorityQueue<Due> agenda =
-      new PriorityQueue<>(
-          (one, other) ->
-              one.at != other.at
-                  ? Long.compare(one.at, other.at)
-                  : Long.compare(one.order, other.order));
+      new PriorityQueue<>((one, other) ->
+          one.at != other.at
+              ? Long.compare(one.at, other.at)
+              : Long.compare(one.order, other.order));
   private final Map<Long, Long> asked = new HashMap<>();
   private long nowNanos;
   private long planned;

@@ -54,14 +54,13 @@ record Attempts(Steps steps) {
   private <T> CompletionStage<AdminResult<T>> attempt(
       Supplier<CompletionStage<T>> step, BooleanSupplier isOver, boolean wasUnknown) {
     return once(step)
-        .thenCompose(
-            latest -> {
-              boolean isUnknown = wasUnknown || latest instanceof AdminResult.Unknown;
-              if (latest instanceof AdminResult.Done || isOver.getAsBoolean()) {
-                return CompletableFuture.completedStage(
-                    isUnknown ? StepResults.afterChange(latest) : latest);
-              }
-              return steps.pause(PAUSE).thenCompose(paused -> attempt(step, isOver, isUnknown));
-            });
+        .thenCompose(latest -> {
+          boolean isUnknown = wasUnknown || latest instanceof AdminResult.Unknown;
+          if (latest instanceof AdminResult.Done || isOver.getAsBoolean()) {
+            return CompletableFuture.completedStage(
+                isUnknown ? StepResults.afterChange(latest) : latest);
+          }
+          return steps.pause(PAUSE).thenCompose(paused -> attempt(step, isOver, isUnknown));
+        });
   }
 }

@@ -134,13 +134,12 @@ final class AutomaticReplacement {
 
   private void await(CompletionStage<?> work) {
     isBusy = true;
-    work.whenComplete(
-        (done, failure) -> {
-          isBusy = false;
-          if (failure != null) {
-            LOG.debug("A step of a disk's replacement has failed, and is repeated", failure);
-          }
-        });
+    work.whenComplete((done, failure) -> {
+      isBusy = false;
+      if (failure != null) {
+        LOG.debug("A step of a disk's replacement has failed, and is repeated", failure);
+      }
+    });
   }
 
   private CompletionStage<Done> decide(LostDisks disks, long storedBytes) {
@@ -167,11 +166,10 @@ final class AutomaticReplacement {
     Replacement next =
         isRecent ? last : Replacement.newBuilder().setNode(node.value()).setMillis(millis).build();
     return write(next)
-        .thenCompose(
-            state ->
-                state.getReplacement().equals(next)
-                    ? replace(node, Set.copyOf(disks.groupsOf(node)))
-                    : CompletableFuture.completedStage(Done.getInstance()));
+        .thenCompose(state ->
+            state.getReplacement().equals(next)
+                ? replace(node, Set.copyOf(disks.groupsOf(node)))
+                : CompletableFuture.completedStage(Done.getInstance()));
   }
 
   /** Returns why a node is not filled even if its groups can do without it. */
@@ -189,14 +187,13 @@ final class AutomaticReplacement {
     LOG.warn("Node {} has lost its disk, and is filled from the other nodes", node);
     return REQUESTER
         .run(() -> jobs.replace(node, groups::contains))
-        .thenApply(
-            result -> {
-              sinceNanos = steps.nowNanos();
-              if (!(result instanceof AdminResult.Done)) {
-                LOG.warn("Not all groups have begun to fill node {}: {}", node, result);
-              }
-              return Done.getInstance();
-            });
+        .thenApply(result -> {
+          sinceNanos = steps.nowNanos();
+          if (!(result instanceof AdminResult.Done)) {
+            LOG.warn("Not all groups have begun to fill node {}: {}", node, result);
+          }
+          return Done.getInstance();
+        });
   }
 
   private static Finding leftAlone(NodeId node, String why) {

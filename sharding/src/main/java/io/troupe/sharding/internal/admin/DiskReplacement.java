@@ -104,17 +104,16 @@ final class DiskReplacement {
 
   private CompletionStage<Boolean> renewUnlessFilled(Group<?, ?, ?> group) {
     return countingGroups()
-        .thenCompose(
-            counting -> {
-              if (counting.isEmpty()) {
-                throw new MembersChangeException.Refused(
-                    "node %s does not say what its replicas are: check its log, and the network"
-                        .formatted(node));
-              }
-              return counting.get().contains(group.id())
-                  ? CompletableFuture.completedStage(true)
-                  : renew(group);
-            });
+        .thenCompose(counting -> {
+          if (counting.isEmpty()) {
+            throw new MembersChangeException.Refused(
+                "node %s does not say what its replicas are: check its log, and the network"
+                    .formatted(node));
+          }
+          return counting.get().contains(group.id())
+              ? CompletableFuture.completedStage(true)
+              : renew(group);
+        });
   }
 
   private synchronized CompletionStage<Optional<Set<GroupId>>> countingGroups() {
@@ -129,11 +128,10 @@ final class DiskReplacement {
     return group
         .renewMember(node)
         .thenApply(members -> true)
-        .exceptionallyCompose(
-            failure ->
-                Stream.of(NOTHING_TO_RENEW, HAS_ITS_LOG)
-                        .anyMatch(String.valueOf(failure.getMessage())::contains)
-                    ? CompletableFuture.completedStage(true)
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(failure ->
+            Stream.of(NOTHING_TO_RENEW, HAS_ITS_LOG)
+                    .anyMatch(String.valueOf(failure.getMessage())::contains)
+                ? CompletableFuture.completedStage(true)
+                : CompletableFuture.failedStage(failure));
   }
 }

@@ -20,13 +20,12 @@ final class Draining {
     return ring.readState()
         .thenAccept(before -> requireRoom(node, before, isReachable))
         .thenCompose(hasRoom -> ring.drain(node))
-        .thenApply(
-            after -> {
-              if (!after.drained().contains(node)) {
-                throw new MembersChangeException.Refused(whyNotDrained(node, members(after)));
-              }
-              return after;
-            });
+        .thenApply(after -> {
+          if (!after.drained().contains(node)) {
+            throw new MembersChangeException.Refused(whyNotDrained(node, members(after)));
+          }
+          return after;
+        });
   }
 
   /** Unreachable nodes cannot take the shards of one that runs. */

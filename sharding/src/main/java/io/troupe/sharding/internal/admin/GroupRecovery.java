@@ -77,10 +77,9 @@ final class GroupRecovery {
     return replica
         .group()
         .status()
-        .exceptionally(
-            stopped -> {
-              throw refusal("the replica on this node does not run: " + stopped.getMessage());
-            })
+        .exceptionally(stopped -> {
+          throw refusal("the replica on this node does not run: " + stopped.getMessage());
+        })
         .thenCompose(this::recover)
         .thenApply(done -> wasLost);
   }
@@ -132,13 +131,12 @@ final class GroupRecovery {
   private CompletionStage<Boolean> askAgain() {
     List<NodeId> silent = awaited();
     return logs.next()
-        .thenApply(
-            later -> {
-              logs = later;
-              throw refusal(
-                  "it has no leader, and its replicas on %s do not run: see their logs, and ask again"
-                      .formatted(silent));
-            });
+        .thenApply(later -> {
+          logs = later;
+          throw refusal(
+              "it has no leader, and its replicas on %s do not run: see their logs, and ask again"
+                  .formatted(silent));
+        });
   }
 
   /** A replica that has learnt no commit since its start reports the members of an earlier time. */
@@ -173,16 +171,15 @@ final class GroupRecovery {
     return replica
         .group()
         .goOnAlone()
-        .thenApply(
-            members -> {
-              LOG.warn(
-                  "group {}: this node continues it alone, from entry {} in term {}. Writes that"
-                      + " only other nodes had are lost",
-                  status.group(),
-                  status.lastIndex(),
-                  status.term());
-              return true;
-            });
+        .thenApply(members -> {
+          LOG.warn(
+              "group {}: this node continues it alone, from entry {} in term {}. Writes that"
+                  + " only other nodes had are lost",
+              status.group(),
+              status.lastIndex(),
+              status.term());
+          return true;
+        });
   }
 
   private boolean hasMajority(List<NodeId> voters) {

@@ -63,13 +63,12 @@ record MajorityRecovery(
     CompletionStage<AdminResult<Boolean>> ringStep = attempts.repeat(ofRing::attempt);
     Map<GroupId, CompletionStage<AdminResult<Boolean>>> steps = new LinkedHashMap<>();
     steps.put(ring.replica().group().id(), ringStep);
-    return ringStep.thenCompose(
-        result ->
-            result instanceof AdminResult.Done<Boolean> done
-                ? StepResults.andThen(
-                        attempts.repeat(ring::read), now -> recoverShards(now, logs, steps))
-                    .thenApply(all -> done.value() ? StepResults.afterChange(all) : all)
-                : StepResults.ofAll(steps));
+    return ringStep.thenCompose(result ->
+        result instanceof AdminResult.Done<Boolean> done
+            ? StepResults.andThen(
+                    attempts.repeat(ring::read), now -> recoverShards(now, logs, steps))
+                .thenApply(all -> done.value() ? StepResults.afterChange(all) : all)
+            : StepResults.ofAll(steps));
   }
 
   /** A node that runs and is left out by mistake would go on with the old group. */
@@ -139,12 +138,11 @@ record MajorityRecovery(
     return shard
         .group()
         .read(any)
-        .thenAccept(
-            outcome -> {
-              if (!(outcome instanceof Outcome.Committed)) {
-                throw new MembersChangeException.Refused(
-                    "group " + shard.group().id() + " does not answer");
-              }
-            });
+        .thenAccept(outcome -> {
+          if (!(outcome instanceof Outcome.Committed)) {
+            throw new MembersChangeException.Refused(
+                "group " + shard.group().id() + " does not answer");
+          }
+        });
   }
 }

@@ -89,11 +89,10 @@ public final class MemberJobs {
         shards ->
             host.oldCopies()
                 .reject(isReachable)
-                .thenApply(
-                    refusal ->
-                        refusal.isPresent()
-                            ? new AdminResult.Refused<>(refusal.get())
-                            : new AdminResult.Done<>(store.ring().placement().orElseThrow())));
+                .thenApply(refusal ->
+                    refusal.isPresent()
+                        ? new AdminResult.Refused<>(refusal.get())
+                        : new AdminResult.Done<>(store.ring().placement().orElseThrow())));
   }
 
   /** A node that is away could not set its replicas aside any more when it returns. */

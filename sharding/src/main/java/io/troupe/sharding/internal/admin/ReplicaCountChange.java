@@ -65,17 +65,16 @@ final class ReplicaCountChange {
     }
     return ring.readState()
         .thenCompose(this::decide)
-        .thenCompose(
-            decided -> {
-              if (RingRecords.replicas(decided) != replicas) {
-                return StepResults.refused(
-                    "the nodes or the number of replicas have changed meanwhile: see `troupe"
-                        + " status`, and ask again");
-              }
-              job.beginChanges();
-              newest = decided;
-              return steps.repeat(this::look).thenApply(end -> new AdminResult.Done<>(placement()));
-            });
+        .thenCompose(decided -> {
+          if (RingRecords.replicas(decided) != replicas) {
+            return StepResults.refused(
+                "the nodes or the number of replicas have changed meanwhile: see `troupe"
+                    + " status`, and ask again");
+          }
+          job.beginChanges();
+          newest = decided;
+          return steps.repeat(this::look).thenApply(end -> new AdminResult.Done<>(placement()));
+        });
   }
 
   /** Returns the state after the ring group's decision. A repeat only waits for the moves. */
@@ -87,14 +86,13 @@ final class ReplicaCountChange {
       throw new IllegalStateException(Feature.REPLICA_COUNT_CHANGES.refusal("this needs"));
     }
     return obstacles(RingRecords.placement(before, true))
-        .thenCompose(
-            obstacles -> {
-              if (!obstacles.isEmpty()) {
-                throw new IllegalStateException(String.join("; ", obstacles));
-              }
-              job.beginChanges();
-              return ring.setReplicas(from, replicas);
-            });
+        .thenCompose(obstacles -> {
+          if (!obstacles.isEmpty()) {
+            throw new IllegalStateException(String.join("; ", obstacles));
+          }
+          job.beginChanges();
+          return ring.setReplicas(from, replicas);
+        });
   }
 
   private CompletionStage<List<String>> obstacles(Placement now) {
@@ -110,11 +108,9 @@ final class ReplicaCountChange {
     }
     return steps
         .blocking(health::storedBytes)
-        .thenCompose(
-            bytes ->
-                survey(now)
-                    .thenApply(
-                        it -> ReplicaCountCheck.obstaclesToRise(it, replicas, bytes / held)));
+        .thenCompose(bytes ->
+            survey(now)
+                .thenApply(it -> ReplicaCountCheck.obstaclesToRise(it, replicas, bytes / held)));
   }
 
   private CompletionStage<Survey> survey(Placement now) {

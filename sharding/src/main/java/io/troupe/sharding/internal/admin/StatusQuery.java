@@ -30,22 +30,20 @@ final class StatusQuery {
             .map(replica -> replica.group().status())
             .map(status -> status.handle((running, stopped) -> Optional.ofNullable(running)));
     return Stages.all(replicas)
-        .thenApply(
-            statuses -> {
-              Placement placement = store.ring().placement().orElseThrow();
-              Map<Integer, NodeId> leaders = new HashMap<>();
-              shards.forEach(
-                  shard -> shard.leader().ifPresent(it -> leaders.put(shard.number(), it)));
-              return new ShardingStatus(
-                  store.run().self(),
-                  placement,
-                  leaders,
-                  Stream.of(placement.nodes(), placement.drained(), placement.ringVoters())
-                      .flatMap(List::stream)
-                      .filter(isReachable.negate())
-                      .collect(Collectors.toSet()),
-                  store.health().of(placement),
-                  statuses.stream().flatMap(Optional::stream).toList());
-            });
+        .thenApply(statuses -> {
+          Placement placement = store.ring().placement().orElseThrow();
+          Map<Integer, NodeId> leaders = new HashMap<>();
+          shards.forEach(shard -> shard.leader().ifPresent(it -> leaders.put(shard.number(), it)));
+          return new ShardingStatus(
+              store.run().self(),
+              placement,
+              leaders,
+              Stream.of(placement.nodes(), placement.drained(), placement.ringVoters())
+                  .flatMap(List::stream)
+                  .filter(isReachable.negate())
+                  .collect(Collectors.toSet()),
+              store.health().of(placement),
+              statuses.stream().flatMap(Optional::stream).toList());
+        });
   }
 }

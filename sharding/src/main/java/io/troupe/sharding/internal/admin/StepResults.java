@@ -25,12 +25,11 @@ final class StepResults {
   /** Goes on if a step that changes nothing is done. Otherwise the procedure is refused. */
   static <A, B> CompletionStage<AdminResult<B>> andThen(
       CompletionStage<AdminResult<A>> first, Function<A, CompletionStage<AdminResult<B>>> next) {
-    return first.thenCompose(
-        result ->
-            result.match(
-                done -> next.apply(done.value()),
-                refused -> refused(refused.message()),
-                unknown -> refused(unknown.message())));
+    return first.thenCompose(result ->
+        result.match(
+            done -> next.apply(done.value()),
+            refused -> refused(refused.message()),
+            unknown -> refused(unknown.message())));
   }
 
   /** A refusal says that nothing was changed, which is wrong if an earlier step may have. */

@@ -81,28 +81,26 @@ final class BackupLock {
       return CompletableFuture.failedStage(new Busy(self));
     }
     return begin(BeginBackup.newBuilder().setRun(run), 1)
-        .whenComplete(
-            (taken, failure) -> {
-              if (failure != null) {
-                forget();
-              }
-            });
+        .whenComplete((taken, failure) -> {
+          if (failure != null) {
+            forget();
+          }
+        });
   }
 
   private CompletionStage<BackupRun> begin(BeginBackup.Builder begin, int attempt) {
     return write(RingCommand.newBuilder().setBeginBackup(begin).build(), 1)
-        .thenCompose(
-            state -> {
-              BackupRun running = state.getBackups().getRunning();
-              if (running.equals(begin.getRun())) {
-                return CompletableFuture.completedStage(running);
-              } else if (holderIn(state).isPresent() || attempt == MAX_ATTEMPTS) {
-                throw new Busy(new NodeId(running.getNode()));
-              }
-              return isAbandoned(state)
-                  .thenCompose(
-                      isFree -> begin(isFree ? begin.setReplaces(running) : begin, attempt + 1));
-            });
+        .thenCompose(state -> {
+          BackupRun running = state.getBackups().getRunning();
+          if (running.equals(begin.getRun())) {
+            return CompletableFuture.completedStage(running);
+          } else if (holderIn(state).isPresent() || attempt == MAX_ATTEMPTS) {
+            throw new Busy(new NodeId(running.getNode()));
+          }
+          return isAbandoned(state)
+              .thenCompose(
+                  isFree -> begin(isFree ? begin.setReplaces(running) : begin, attempt + 1));
+        });
   }
 
   /** Nodes that have just met count as reachable only after some heartbeats, so this waits. */
@@ -125,11 +123,10 @@ final class BackupLock {
   /** Gives the lock back. Completes also if the ring group does not answer. */
   CompletionStage<Boolean> giveBack(EndBackup end) {
     return write(RingCommand.newBuilder().setEndBackup(end).build(), 1)
-        .handle(
-            (state, failure) -> {
-              forget();
-              return true;
-            });
+        .handle((state, failure) -> {
+          forget();
+          return true;
+        });
   }
 
   private void forget() {
@@ -146,32 +143,28 @@ final class BackupLock {
       // The state may be old, and then there is nothing to do.
       steps
           .pause(PAUSE)
-          .thenCompose(
-              paused ->
-                  running.equals(ring.newestState().getBackups().getRunning())
-                      ? ring.writeState(
-                          RingCommand.newBuilder()
-                              .setEndBackup(EndBackup.newBuilder().setRun(running))
-                              .build())
-                      : CompletableFuture.completedStage(ring.newestState()))
-          .whenComplete(
-              (state, failure) -> {
-                isClearing.set(false);
-                clearIfUnused();
-              });
+          .thenCompose(paused ->
+              running.equals(ring.newestState().getBackups().getRunning())
+                  ? ring.writeState(
+                      RingCommand.newBuilder()
+                          .setEndBackup(EndBackup.newBuilder().setRun(running))
+                          .build())
+                  : CompletableFuture.completedStage(ring.newestState()))
+          .whenComplete((state, failure) -> {
+            isClearing.set(false);
+            clearIfUnused();
+          });
     }
   }
 
   private CompletionStage<RingState> write(RingCommand command, int attempt) {
     return ring.writeState(command)
-        .exceptionallyCompose(
-            failure -> {
-              if (attempt == MAX_ATTEMPTS) {
-                throw new Refusal(
-                    "the ring group does not answer, see `troupe status`: "
-                        + Job.reasonOf(failure));
-              }
-              return steps.pause(PAUSE).thenCompose(paused -> write(command, attempt + 1));
-            });
+        .exceptionallyCompose(failure -> {
+          if (attempt == MAX_ATTEMPTS) {
+            throw new Refusal(
+                "the ring group does not answer, see `troupe status`: " + Job.reasonOf(failure));
+          }
+          return steps.pause(PAUSE).thenCompose(paused -> write(command, attempt + 1));
+        });
   }
 }

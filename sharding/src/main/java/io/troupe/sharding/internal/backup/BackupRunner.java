@@ -114,15 +114,12 @@ final class BackupRunner {
    */
   CompletionStage<Optional<String>> onSchedule(URI target) {
     return run(new Request(target, false, true, unwatched()))
-        .whenComplete(
-            (taken, failure) ->
-                retention.afterBackup(
-                    Optional.ofNullable(taken).flatMap(it -> it.asked().manifest())))
-        .handle(
-            (taken, failure) ->
-                Optional.ofNullable(failure)
-                    .filter(it -> !(Stages.causeOf(it) instanceof BackupLock.Busy))
-                    .map(Job::reasonOf));
+        .whenComplete((taken, failure) ->
+            retention.afterBackup(Optional.ofNullable(taken).flatMap(it -> it.asked().manifest())))
+        .handle((taken, failure) ->
+            Optional.ofNullable(failure)
+                .filter(it -> !(Stages.causeOf(it) instanceof BackupLock.Busy))
+                .map(Job::reasonOf));
   }
 
   private static Job unwatched() {
@@ -142,18 +139,16 @@ final class BackupRunner {
         .cuts()
         .awaitLevel()
         .thenCompose(reached -> setup.lock().take(setup.ids().getAsLong()))
-        .thenCompose(
-            run -> {
-              CompletionStage<Taken> taken =
-                  awaitEncryption()
-                      .thenCompose(
-                          reached ->
-                              withTarget(request.target(), target -> take(run, request, target)));
-              return taken
-                  .<EndBackup>handle((result, failure) -> end(run, request, result, failure))
-                  .thenCompose(setup.lock()::giveBack)
-                  .thenCompose(givenBack -> taken);
-            });
+        .thenCompose(run -> {
+          CompletionStage<Taken> taken =
+              awaitEncryption()
+                  .thenCompose(reached ->
+                      withTarget(request.target(), target -> take(run, request, target)));
+          return taken
+              .<EndBackup>handle((result, failure) -> end(run, request, result, failure))
+              .thenCompose(setup.lock()::giveBack)
+              .thenCompose(givenBack -> taken);
+        });
   }
 
   private CompletionStage<Boolean> awaitEncryption() {
@@ -186,13 +181,12 @@ final class BackupRunner {
       URI uri, Function<BackupTarget, CompletionStage<T>> work) {
     return steps
         .blocking(() -> setup.settings().openRetrying(uri, steps))
-        .thenCompose(
-            target -> {
-              CompletionStage<T> done = work.apply(target);
-              return done.handle((result, failure) -> true)
-                  .thenCompose(ended -> steps.blocking(() -> close(target)))
-                  .thenCompose(closed -> done);
-            });
+        .thenCompose(target -> {
+          CompletionStage<T> done = work.apply(target);
+          return done.handle((result, failure) -> true)
+              .thenCompose(ended -> steps.blocking(() -> close(target)))
+              .thenCompose(closed -> done);
+        });
   }
 
   private CompletionStage<Taken> take(BackupRun run, Request request, BackupTarget target) {
@@ -224,12 +218,11 @@ final class BackupRunner {
             interim.isPresent() ? interim.get() : BackupTask.Listener.NONE,
             request.job());
     return store(request, order)
-        .thenCompose(
-            asked ->
-                interim
-                    .map(it -> catchUp(target, asked, it, MAX_CATCH_UPS))
-                    .orElse(CompletableFuture.completedStage(asked))
-                    .thenApply(newest -> new Taken(asked, newest)));
+        .thenCompose(asked ->
+            interim
+                .map(it -> catchUp(target, asked, it, MAX_CATCH_UPS))
+                .orElse(CompletableFuture.completedStage(asked))
+                .thenApply(newest -> new Taken(asked, newest)));
   }
 
   /**
@@ -264,11 +257,10 @@ final class BackupRunner {
                 steps
                     .blocking(() -> interimParent(target, earlier))
                     .thenCompose(parent -> extend(target, parent, listener)))
-        .thenApply(
-            result -> {
-              setup.lock().report(run, good(result));
-              return result;
-            });
+        .thenApply(result -> {
+          setup.lock().report(run, good(result));
+          return result;
+        });
   }
 
   /** An increment that has failed may be stored all the same, so the target is asked. */
@@ -294,11 +286,10 @@ final class BackupRunner {
     }
     return extend(target, last.manifest().orElseThrow(), interim)
         .thenCompose(next -> catchUp(target, next, interim, triesLeft - 1))
-        .exceptionally(
-            failure -> {
-              LOG.warn("An increment of a new chain has failed: {}", Job.reasonOf(failure));
-              return interim.laterThan(last).orElse(last);
-            });
+        .exceptionally(failure -> {
+          LOG.warn("An increment of a new chain has failed: {}", Job.reasonOf(failure));
+          return interim.laterThan(last).orElse(last);
+        });
   }
 
   /** Adds an increment to a chain in the schedule's target. */
@@ -320,14 +311,13 @@ final class BackupRunner {
   private CompletionStage<BackupTask.Result> store(Request request, BackupTask.Order order) {
     return new BackupTask(order, setup.settings(), setup.cuts(), steps)
         .run()
-        .thenApply(
-            result -> {
-              result.manifest().ifPresent(backup -> log(request, Manifests.describe(backup)));
-              if (isOfSchedule(request.target())) {
-                result.manifest().ifPresent(scheduledChain::add);
-              }
-              return result;
-            });
+        .thenApply(result -> {
+          result.manifest().ifPresent(backup -> log(request, Manifests.describe(backup)));
+          if (isOfSchedule(request.target())) {
+            result.manifest().ifPresent(scheduledChain::add);
+          }
+          return result;
+        });
   }
 
   private Optional<NewestChain.Ends> chainIn(URI uri, BackupTarget target) throws IOException {

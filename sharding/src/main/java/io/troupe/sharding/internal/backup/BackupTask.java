@@ -146,12 +146,11 @@ final class BackupTask {
             IntStream.range(0, cut.shards())
                 .mapToObj(shard -> cut.summary(shard, base.map(it -> Cut.baseOf(it, shard)))))
         .thenCompose(summaries -> copy(new DescribedCut(cut, summaries), base))
-        .thenApply(
-            outcome -> {
-              lostCuts = 0;
-              result = new Result(outcome.manifest(), cut.millis(), cutNanos);
-              return outcome.goesOn();
-            });
+        .thenApply(outcome -> {
+          lostCuts = 0;
+          result = new Result(outcome.manifest(), cut.millis(), cutNanos);
+          return outcome.goesOn();
+        });
   }
 
   private CompletionStage<PageCopy.Outcome> copy(DescribedCut from, Optional<CutPosition> base) {

@@ -76,27 +76,25 @@ final class FullBackup {
     return known
         .thenCompose(
             found -> found.map(it -> ifUsable(it, from.cut())).orElse(completedStage(found)))
-        .thenCompose(
-            usable -> {
-              last = usable.orElse(null);
-              return steps.blocking(() -> new Round(from, usable.orElse(null), isResumable));
-            })
+        .thenCompose(usable -> {
+          last = usable.orElse(null);
+          return steps.blocking(() -> new Round(from, usable.orElse(null), isResumable));
+        })
         .thenCompose(Round::run);
   }
 
   private CompletionStage<Optional<Checkpoint>> ifUsable(Checkpoint checkpoint, Cut cut) {
     return whyUnusable(checkpoint, cut)
-        .thenCompose(
-            why -> {
-              if (why.isPresent()) {
-                return steps.blocking(() -> discard(checkpoint, why.get()));
-              } else if (!isUnderWay()) {
-                LOG.info(
-                    "The full backup goes on after the {} bytes that are stored",
-                    Manifests.describe(checkpoint.getManifest()).bytes());
-              }
-              return completedStage(Optional.of(checkpoint));
-            });
+        .thenCompose(why -> {
+          if (why.isPresent()) {
+            return steps.blocking(() -> discard(checkpoint, why.get()));
+          } else if (!isUnderWay()) {
+            LOG.info(
+                "The full backup goes on after the {} bytes that are stored",
+                Manifests.describe(checkpoint.getManifest()).bytes());
+          }
+          return completedStage(Optional.of(checkpoint));
+        });
   }
 
   /** An operator may ask for a backup in order to have one without what was erased. */
@@ -105,18 +103,16 @@ final class FullBackup {
       return completedStage(Optional.of("its checkpoint has another number of shards"));
     }
     return anyBegun(checkpoint, shard -> lacksBase(checkpoint, cut, shard))
-        .thenCompose(
-            lacksBase -> {
-              if (lacksBase) {
-                return completedStage(Optional.of("not all shards know its earlier cuts"));
-              } else if (isUnderWay() || order.isScheduled()) {
-                return completedStage(Optional.empty());
-              }
-              return anyBegun(checkpoint, shard -> hasErased(checkpoint, cut, shard))
-                  .thenApply(
-                      any ->
-                          Optional.of("its pieces may have data that is erased").filter(it -> any));
-            });
+        .thenCompose(lacksBase -> {
+          if (lacksBase) {
+            return completedStage(Optional.of("not all shards know its earlier cuts"));
+          } else if (isUnderWay() || order.isScheduled()) {
+            return completedStage(Optional.empty());
+          }
+          return anyBegun(checkpoint, shard -> hasErased(checkpoint, cut, shard))
+              .thenApply(
+                  any -> Optional.of("its pieces may have data that is erased").filter(it -> any));
+        });
   }
 
   private static CompletionStage<Boolean> anyBegun(
@@ -142,16 +138,14 @@ final class FullBackup {
     Cut.Pages decisions = cut.decisions(shard);
     boolean[] isFound = {false};
     return steps
-        .repeat(
-            () ->
-                decisions
-                    .next()
-                    .thenApply(
-                        page -> {
-                          isFound[0] =
-                              page.stream().anyMatch(it -> it.getErased().getGeneration() >= since);
-                          return !isFound[0] && decisions.hasNext();
-                        }))
+        .repeat(() ->
+            decisions
+                .next()
+                .thenApply(page -> {
+                  isFound[0] =
+                      page.stream().anyMatch(it -> it.getErased().getGeneration() >= since);
+                  return !isFound[0] && decisions.hasNext();
+                }))
         .thenApply(ended -> isFound[0]);
   }
 
@@ -212,10 +206,9 @@ final class FullBackup {
 
     private long basesSinceFirstCut() {
       return begunEarlier()
-          .mapToLong(
-              it ->
-                  from.bases(it)
-                      - (before.get(it).getBase().getGeneration() - before.get(it).getRounds()))
+          .mapToLong(it ->
+              from.bases(it)
+                  - (before.get(it).getBase().getGeneration() - before.get(it).getRounds()))
           .max()
           .orElse(0);
     }
@@ -227,33 +220,30 @@ final class FullBackup {
     private CompletionStage<PageCopy.Outcome> interrupt() {
       CutPosition position = from.position();
       Checkpoint.Builder progress = Checkpoint.newBuilder().setCut(position).addAllShards(before);
-      records.forEach(
-          (number, pages) -> {
-            ShardCopy.Builder shard = progress.getShardsBuilder(number).clearNext();
-            pages.cursor().ifPresent(shard::setNext);
-            if (pages.hasBegun() && !shard.hasBase()) {
-              shard
-                  .setBase(Cut.baseOf(position, number))
-                  .setRounds(from.summaries().get(number).getRounds())
-                  .setPassedOffset(from.summaries().get(number).getPassedOffset());
-            }
-          });
+      records.forEach((number, pages) -> {
+        ShardCopy.Builder shard = progress.getShardsBuilder(number).clearNext();
+        pages.cursor().ifPresent(shard::setNext);
+        if (pages.hasBegun() && !shard.hasBase()) {
+          shard
+              .setBase(Cut.baseOf(position, number))
+              .setRounds(from.summaries().get(number).getRounds())
+              .setPassedOffset(from.summaries().get(number).getPassedOffset());
+        }
+      });
       return copy.interrupt(progress)
-          .thenApply(
-              stored -> {
-                last = stored;
-                return PageCopy.Outcome.INTERRUPTED;
-              });
+          .thenApply(stored -> {
+            last = stored;
+            return PageCopy.Outcome.INTERRUPTED;
+          });
     }
 
     private CompletionStage<PageCopy.Outcome> close() {
       return addChanges()
           .thenCompose(added -> addDecisions())
-          .thenCompose(
-              added ->
-                  writer.isEmpty() && order.full() == BackupTask.Full.UNLESS_EMPTY && !isUnderWay()
-                      ? completedStage(PageCopy.Outcome.SKIPPED)
-                      : copy.complete());
+          .thenCompose(added ->
+              writer.isEmpty() && order.full() == BackupTask.Full.UNLESS_EMPTY && !isUnderWay()
+                  ? completedStage(PageCopy.Outcome.SKIPPED)
+                  : copy.complete());
     }
 
     private CompletionStage<Boolean> addChanges() {
@@ -263,11 +253,10 @@ final class FullBackup {
         return completedStage(true);
       }
       return steps
-          .blocking(
-              () -> {
-                writer.beginClosing();
-                return true;
-              })
+          .blocking(() -> {
+            writer.beginClosing();
+            return true;
+          })
           .thenCompose(begun -> copy.all("copying the changes of shards", changes));
     }
 

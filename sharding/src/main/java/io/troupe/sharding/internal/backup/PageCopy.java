@@ -68,13 +68,11 @@ final class PageCopy {
   CompletionStage<Boolean> until(OptionalLong endNanos, String step, List<Cut.Pages> shards) {
     List<Cut.Pages> unfinished = new ArrayList<>(shards);
     return report(step, unfinished)
-        .thenCompose(
-            reported ->
-                steps.repeat(
-                    () ->
-                        copyPages(step, unfinished)
-                            .thenCompose(copied -> awaitRoom(endNanos))
-                            .thenApply(room -> !unfinished.isEmpty() && !hasPassed(endNanos))))
+        .thenCompose(reported ->
+            steps.repeat(() ->
+                copyPages(step, unfinished)
+                    .thenCompose(copied -> awaitRoom(endNanos))
+                    .thenApply(room -> !unfinished.isEmpty() && !hasPassed(endNanos))))
         .thenApply(ended -> unfinished.isEmpty());
   }
 
@@ -95,11 +93,10 @@ final class PageCopy {
   private CompletionStage<Void> copyPages(String step, List<Cut.Pages> unfinished) {
     return Stages.all(unfinished.stream().limit(SHARDS_AT_ONCE).map(Cut.Pages::next))
         .thenCompose(pages -> steps.blocking(() -> add(pages)))
-        .thenCompose(
-            added ->
-                unfinished.removeIf(shard -> !shard.hasNext())
-                    ? report(step, unfinished)
-                    : CompletableFuture.completedStage(null));
+        .thenCompose(added ->
+            unfinished.removeIf(shard -> !shard.hasNext())
+                ? report(step, unfinished)
+                : CompletableFuture.completedStage(null));
   }
 
   private boolean add(List<List<BackupRecord>> pages) throws IOException {
@@ -123,16 +120,15 @@ final class PageCopy {
 
   /** Ends the cut, and stores the rest with the manifest. */
   CompletionStage<Outcome> complete() {
-    return afterUploads(
-        () -> {
-          try {
-            return new Outcome(Optional.of(writer.complete(from.moment())), false);
-          } finally {
-            if (writer.mayBeComplete()) {
-              job.beginChanges(); // pieces without a manifest are no backup
-            }
-          }
-        });
+    return afterUploads(() -> {
+      try {
+        return new Outcome(Optional.of(writer.complete(from.moment())), false);
+      } finally {
+        if (writer.mayBeComplete()) {
+          job.beginChanges(); // pieces without a manifest are no backup
+        }
+      }
+    });
   }
 
   private <T> CompletionStage<T> afterUploads(Callable<T> code) {
@@ -142,15 +138,14 @@ final class PageCopy {
 
   /** Has a failure of some work delete the pieces that no checkpoint has. */
   <T> CompletionStage<T> abandonIfFailed(CompletionStage<T> work) {
-    return work.exceptionallyCompose(
-        failure -> {
-          from.cut().close();
-          return uploads
-              .all()
-              .handle((all, anyFailure) -> true)
-              .thenCompose(ended -> steps.blocking(this::abandon))
-              .thenCompose(abandoned -> CompletableFuture.failedStage(failure));
-        });
+    return work.exceptionallyCompose(failure -> {
+      from.cut().close();
+      return uploads
+          .all()
+          .handle((all, anyFailure) -> true)
+          .thenCompose(ended -> steps.blocking(this::abandon))
+          .thenCompose(abandoned -> CompletableFuture.failedStage(failure));
+    });
   }
 
   private boolean abandon() {

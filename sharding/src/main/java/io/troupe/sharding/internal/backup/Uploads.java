@@ -27,11 +27,10 @@ final class Uploads implements BackupWriter.Uploader {
   @Override
   public synchronized void start(BackupWriter.Upload upload) {
     CompletionStage<Boolean> stored =
-        steps.blocking(
-            () -> {
-              upload.run();
-              return true;
-            });
+        steps.blocking(() -> {
+          upload.run();
+          return true;
+        });
     begun.add(stored.toCompletableFuture());
   }
 

@@ -56,12 +56,11 @@ public final class FailingEntities {
     List<String> types =
         counts().entrySet().stream()
             .filter(count -> count.getValue() > 0)
-            .map(
-                count ->
-                    (count.getValue() == FailingEntity.MAX_OF_TYPE ? "at least " : "")
-                        + count.getValue()
-                        + " of type "
-                        + Printable.of(count.getKey()))
+            .map(count ->
+                (count.getValue() == FailingEntity.MAX_OF_TYPE ? "at least " : "")
+                    + count.getValue()
+                    + " of type "
+                    + Printable.of(count.getKey()))
             .toList();
     return types.isEmpty()
         ? List.of()

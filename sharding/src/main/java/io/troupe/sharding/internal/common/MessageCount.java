@@ -43,9 +43,8 @@ public final class MessageCount {
   /** Returns what was counted in so much time. */
   public synchronized BusyEntities result(long nanos) {
     List<Counted> counted = new ArrayList<>();
-    entities.forEach(
-        (key, count) ->
-            counted.add(new Counted(key.type(), key.id(), key.shard(), count.messages)));
+    entities.forEach((key, count) ->
+        counted.add(new Counted(key.type(), key.id(), key.shard(), count.messages)));
     counted.sort(Comparator.comparingLong(Counted::messages).reversed());
     return new BusyEntities(nanos, shards, counted, maxError);
   }

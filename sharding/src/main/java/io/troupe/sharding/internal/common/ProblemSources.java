@@ -25,16 +25,15 @@ public final class ProblemSources {
   /** Returns the problems of all sources, in the order of their names. */
   public List<Finding> now() {
     List<Finding> problems = new ArrayList<>();
-    sources.forEach(
-        (name, source) -> {
-          try {
-            problems.addAll(source.get());
-          } catch (RuntimeException e) {
-            problems.add(
-                FindingCode.OTHER.of(
-                    "the check of " + name + " has failed: " + e, "report this as a bug"));
-          }
-        });
+    sources.forEach((name, source) -> {
+      try {
+        problems.addAll(source.get());
+      } catch (RuntimeException e) {
+        problems.add(
+            FindingCode.OTHER.of(
+                "the check of " + name + " has failed: " + e, "report this as a bug"));
+      }
+    });
     return problems;
   }
 }

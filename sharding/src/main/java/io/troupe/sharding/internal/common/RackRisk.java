@@ -11,15 +11,12 @@ public final class RackRisk {
   /** Five replicas in three racks share racks, and still survive the loss of any rack. */
   public static List<Finding> in(PlacementReport report) {
     return report.findings().stream()
-        .filter(
-            it ->
-                it instanceof PlacementReport.TooFewRacks few
-                    && 2 * few.replicasPerRack() >= few.replicas())
-        .map(
-            it ->
-                FindingCode.TOO_FEW_RACKS.of(
-                    it.toString(),
-                    "run nodes in three racks, and name each in troupe.sharding.rack"))
+        .filter(it ->
+            it instanceof PlacementReport.TooFewRacks few
+                && 2 * few.replicasPerRack() >= few.replicas())
+        .map(it ->
+            FindingCode.TOO_FEW_RACKS.of(
+                it.toString(), "run nodes in three racks, and name each in troupe.sharding.rack"))
         .toList();
   }
 }

@@ -240,12 +240,11 @@ public final class StateComparison {
   /** An entry whose key has no equal in the other map needs an entry that is the same there. */
   private Optional<String> compareMaps(String path, Map<?, ?> a, Map<?, ?> b) {
     List<Map.Entry<?, ?>> unmatched = new ArrayList<>();
-    b.forEach(
-        (key, value) -> {
-          if (!a.containsKey(key)) {
-            unmatched.add(new SimpleEntry<>(key, value));
-          }
-        });
+    b.forEach((key, value) -> {
+      if (!a.containsKey(key)) {
+        unmatched.add(new SimpleEntry<>(key, value));
+      }
+    });
     for (Map.Entry<?, ?> entry : a.entrySet()) {
       Object key = entry.getKey();
       Optional<String> difference =

@@ -58,11 +58,10 @@ public record Steps(
     CompletableFuture<Boolean> ended = new CompletableFuture<>();
     try {
       Cancellable timer = scheduler.scheduleOnce(limit, () -> ended.complete(false), executor);
-      stage.whenComplete(
-          (value, failure) -> {
-            timer.cancel();
-            ended.complete(true);
-          });
+      stage.whenComplete((value, failure) -> {
+        timer.cancel();
+        ended.complete(true);
+      });
     } catch (IllegalStateException systemHasEnded) {
       return CompletableFuture.failedFuture(systemHasEnded);
     }
@@ -109,15 +108,14 @@ public record Steps(
     CompletionStage<Supplier<CompletionStage<Boolean>>> next =
         CompletableFuture.completedStage(step);
     next.thenComposeAsync(Supplier::get, executor)
-        .whenComplete(
-            (goesOn, failure) -> {
-              if (failure != null) {
-                end.completeExceptionally(failure);
-              } else if (goesOn) {
-                repeat(step, end);
-              } else {
-                end.complete(false);
-              }
-            });
+        .whenComplete((goesOn, failure) -> {
+          if (failure != null) {
+            end.completeExceptionally(failure);
+          } else if (goesOn) {
+            repeat(step, end);
+          } else {
+            end.complete(false);
+          }
+        });
   }
 }

@@ -55,18 +55,17 @@ public final class UsedTypes {
   /** Returns the types in use. Call it often: a message counts from the next call. */
   public synchronized List<Use> at(long nowNanos) {
     List<Use> uses = new ArrayList<>();
-    types.forEach(
-        (name, type) -> {
-          if (type.hasNewMessage) {
-            type.hasNewMessage = false;
-            type.askedUntilNanos = nowNanos + MEMORY.toNanos();
-          }
-          boolean isAsked = nowNanos < type.askedUntilNanos;
-          Set<Integer> shards = type.runsIn;
-          if (isAsked || shards != null) {
-            uses.add(new Use(name, isAsked, shards == null ? Set.of() : shards));
-          }
-        });
+    types.forEach((name, type) -> {
+      if (type.hasNewMessage) {
+        type.hasNewMessage = false;
+        type.askedUntilNanos = nowNanos + MEMORY.toNanos();
+      }
+      boolean isAsked = nowNanos < type.askedUntilNanos;
+      Set<Integer> shards = type.runsIn;
+      if (isAsked || shards != null) {
+        uses.add(new Use(name, isAsked, shards == null ? Set.of() : shards));
+      }
+    });
     return uses;
   }
 }

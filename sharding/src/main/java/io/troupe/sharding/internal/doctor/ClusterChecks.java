@@ -74,16 +74,14 @@ public final class ClusterChecks {
   private static List<Finding> joined(
       SortedMap<NodeId, Examination> answers, Function<Examination, List<Examination.Line>> lines) {
     Map<Examination.Line, List<NodeId>> nodes = new LinkedHashMap<>();
-    answers.forEach(
-        (node, answer) ->
-            lines
-                .apply(answer)
-                .forEach(line -> nodes.computeIfAbsent(line, any -> new ArrayList<>()).add(node)));
+    answers.forEach((node, answer) ->
+        lines
+            .apply(answer)
+            .forEach(line -> nodes.computeIfAbsent(line, any -> new ArrayList<>()).add(node)));
     List<Finding> findings = new ArrayList<>();
-    nodes.forEach(
-        (line, all) ->
-            findings.add(
-                new Finding(line.code(), line.severity(), all, line.summary(), line.remedy())));
+    nodes.forEach((line, all) ->
+        findings.add(
+            new Finding(line.code(), line.severity(), all, line.summary(), line.remedy())));
     return findings;
   }
 
@@ -106,36 +104,29 @@ public final class ClusterChecks {
 
   private static void compareSettings(SortedMap<NodeId, Examination> answers, Results results) {
     Map<String, SortedMap<NodeId, SettingChecks.Value>> byKey = new TreeMap<>();
-    answers.forEach(
-        (node, answer) ->
-            answer
-                .settings()
-                .forEach(
-                    (key, value) ->
-                        byKey.computeIfAbsent(key, any -> new TreeMap<>()).put(node, value)));
-    byKey.forEach(
-        (key, values) -> {
-          Map<Integer, List<NodeId>> alike = new LinkedHashMap<>();
-          values.forEach(
-              (node, value) ->
-                  alike.computeIfAbsent(value.meaning(), any -> new ArrayList<>()).add(node));
-          if (alike.size() > 1) {
-            String each =
-                alike.values().stream()
-                    .map(
-                        nodes ->
-                            Objects.requireNonNull(values.get(nodes.get(0))).written()
-                                + " on "
-                                + nodes)
-                    .collect(Collectors.joining(", but "));
-            results
-                .findings()
-                .add(
-                    FindingCode.SETTINGS_DIFFER.of(
-                        List.copyOf(values.keySet()),
-                        key + " is " + each,
-                        "give `" + key + "` one value on all nodes"));
-          }
-        });
+    answers.forEach((node, answer) ->
+        answer
+            .settings()
+            .forEach((key, value) ->
+                byKey.computeIfAbsent(key, any -> new TreeMap<>()).put(node, value)));
+    byKey.forEach((key, values) -> {
+      Map<Integer, List<NodeId>> alike = new LinkedHashMap<>();
+      values.forEach((node, value) ->
+          alike.computeIfAbsent(value.meaning(), any -> new ArrayList<>()).add(node));
+      if (alike.size() > 1) {
+        String each =
+            alike.values().stream()
+                .map(nodes ->
+                    Objects.requireNonNull(values.get(nodes.get(0))).written() + " on " + nodes)
+                .collect(Collectors.joining(", but "));
+        results
+            .findings()
+            .add(
+                FindingCode.SETTINGS_DIFFER.of(
+                    List.copyOf(values.keySet()),
+                    key + " is " + each,
+                    "give `" + key + "` one value on all nodes"));
+      }
+    });
   }
 }

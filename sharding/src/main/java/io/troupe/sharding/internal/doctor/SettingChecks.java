@@ -89,11 +89,10 @@ public final class SettingChecks {
     }
     if (NodePorts.areOnNetwork(config, host)) {
       NodePorts.missingProtection(config)
-          .map(
-              fix ->
-                  FindingCode.NODE_PORTS_UNPROTECTED.of(
-                      "whoever reaches the ports between the nodes can act as a node",
-                      "set `" + fix + "`"))
+          .map(fix ->
+              FindingCode.NODE_PORTS_UNPROTECTED.of(
+                  "whoever reaches the ports between the nodes can act as a node",
+                  "set `" + fix + "`"))
           .ifPresent(results.findings()::add);
     }
   }

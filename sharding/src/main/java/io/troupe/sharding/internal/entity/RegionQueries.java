@@ -55,23 +55,22 @@ final class RegionQueries {
 
   /** Returns an actor that passes the typed queries on to the region of their type, if any. */
   static Behavior<ClusterShardingQuery> typed(Function<String, Optional<ActorRef>> regions) {
-    return Behaviors.receiveMessage(
-        query -> {
-          if (query instanceof GetShardRegionState get) {
-            passOn(
-                regions.apply(get.entityTypeKey().name()),
-                ShardRegion.getShardRegionStateInstance(),
-                new CurrentShardRegionState(immutable(List.of())),
-                Adapter.toClassic(get.replyTo()));
-          } else if (query instanceof GetClusterShardingStats get) {
-            passOn(
-                regions.apply(get.entityTypeKey().name()),
-                new ShardRegion.GetClusterShardingStats(get.timeout()),
-                new ClusterShardingStats(immutable(Map.of())),
-                Adapter.toClassic(get.replyTo()));
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(query -> {
+      if (query instanceof GetShardRegionState get) {
+        passOn(
+            regions.apply(get.entityTypeKey().name()),
+            ShardRegion.getShardRegionStateInstance(),
+            new CurrentShardRegionState(immutable(List.of())),
+            Adapter.toClassic(get.replyTo()));
+      } else if (query instanceof GetClusterShardingStats get) {
+        passOn(
+            regions.apply(get.entityTypeKey().name()),
+            new ShardRegion.GetClusterShardingStats(get.timeout()),
+            new ClusterShardingStats(immutable(Map.of())),
+            Adapter.toClassic(get.replyTo()));
+      }
+      return Behaviors.same();
+    });
   }
 
   private static void passOn(
@@ -126,12 +125,11 @@ final class RegionQueries {
     Map<Address, CompletableFuture<ShardRegionStats>> asked = new HashMap<>();
     nodes().forEach(node -> asked.put(node, askStats(node, timeout).toCompletableFuture()));
     return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            all -> {
-              Map<Address, ShardRegionStats> stats = new HashMap<>();
-              asked.forEach((node, answer) -> stats.put(node, answer.join()));
-              return new ClusterShardingStats(immutable(stats));
-            });
+        .thenApply(all -> {
+          Map<Address, ShardRegionStats> stats = new HashMap<>();
+          asked.forEach((node, answer) -> stats.put(node, answer.join()));
+          return new ClusterShardingStats(immutable(stats));
+        });
   }
 
   private CompletionStage<ShardRegionStats> askStats(Address node, Duration timeout) {

@@ -176,13 +176,12 @@ public final class Regions implements Extension {
         : access
             .hosted()
             .termOf(type + "|" + entityId)
-            .map(
-                term ->
-                    region
-                        .actor()
-                        .path()
-                        .child(term.hostName())
-                        .child(URLEncoder.encode(entityId, UTF_8)));
+            .map(term ->
+                region
+                    .actor()
+                    .path()
+                    .child(term.hostName())
+                    .child(URLEncoder.encode(entityId, UTF_8)));
   }
 
   static String actorName(String type) {
@@ -242,21 +241,19 @@ public final class Regions implements Extension {
       differences.checkDataCenter(
           entity
               .dataCenter()
-              .or(
-                  () ->
-                      entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
+              .or(() ->
+                  entity.settings().flatMap(own -> OptionConverters.toJava(own.dataCenter()))));
       effects.ifPresent(calls::add);
       effects.ifPresent(it -> declared.put(name, it));
       behaviors.put(name, id -> withoutHost(entity, id));
       publish(name, startHosting(type, extractorOf(entity)), !hasRole);
       type.once().ifPresent(once -> views.add(once.views(), id -> withoutHost(entity, id)));
       type.once()
-          .ifPresent(
-              once ->
-                  StoreNode.get(system)
-                      .health()
-                      .problems()
-                      .add("the views of " + name, once::problems));
+          .ifPresent(once ->
+              StoreNode.get(system)
+                  .health()
+                  .problems()
+                  .add("the views of " + name, once::problems));
       (effects.isPresent() ? withEffects : withoutEffects).add(name);
       if (effects.isPresent() && withEffects.size() == 1) {
         startDeliveries();

@@ -107,15 +107,14 @@ final class WarmUp {
         .thenComposeAsync(
             real -> new WarmUp(system, transport, real.keys(), usesKeys.getAsBoolean()).run(),
             system.dispatchers().lookup(ShardingDispatcher.IO))
-        .handle(
-            (done, failure) -> {
-              if (failure == null) {
-                LOG.debug("The warm-up has ended");
-              } else {
-                LOG.info("The warm-up has ended early: {}", Stages.causeOf(failure).toString());
-              }
-              return failure == null;
-            });
+        .handle((done, failure) -> {
+          if (failure == null) {
+            LOG.debug("The warm-up has ended");
+          } else {
+            LOG.info("The warm-up has ended early: {}", Stages.causeOf(failure).toString());
+          }
+          return failure == null;
+        });
   }
 
   private CompletionStage<?> run() {
@@ -148,15 +147,14 @@ final class WarmUp {
                 .withSettings(ClusterShardingSettings.create(system).withRememberEntities(false)),
             system,
             Optional.ofNullable(askKeys)
-                .map(
-                    keys ->
-                        new OnceType(
-                            system,
-                            none,
-                            settings.keyRetention(),
-                            (kind, request) -> Optional.empty(),
-                            store.plugins(),
-                            store.config().withFallback(system.settings().config()))));
+                .map(keys ->
+                    new OnceType(
+                        system,
+                        none,
+                        settings.keyRetention(),
+                        (kind, request) -> Optional.empty(),
+                        store.plugins(),
+                        store.config().withFallback(system.settings().config()))));
     region.tell(
         new RegionActor.StartHosting(type, HostSettings.of(type, settings), Extractor.typed(TYPE)));
   }
@@ -165,11 +163,10 @@ final class WarmUp {
   private Behavior<ActorRef<Object>> behavior(String entityId) {
     return isPersistent
         ? WarmUpEntity.create(TYPE, entityId, store)
-        : Behaviors.receiveMessage(
-            replyTo -> {
-              replyTo.tell(entityId);
-              return Behaviors.same();
-            });
+        : Behaviors.receiveMessage(replyTo -> {
+          replyTo.tell(entityId);
+          return Behaviors.same();
+        });
   }
 
   private CompletionStage<Object> ask(String entityId, boolean hasKey) {

@@ -151,23 +151,19 @@ public final class LeaseOwner {
       StoredLease lease, CompletableFuture<Boolean> mine, int writesLeft) {
     return lease
         .read()
-        .thenCompose(
-            found -> {
-              if (!mayTake(lease, found) || mine.isDone() || writesLeft == 0) {
-                return completedStage(false);
-              }
-              ChangeState change = lease.replacing(found.revision(), own);
-              long sentNanos = run.clock().getAsLong();
-              return lease
-                  .write(change)
-                  .thenCompose(
-                      isStored ->
-                          isStored
-                              ? lease
-                                  .read()
-                                  .thenApply(now -> hold(lease, mine, change, sentNanos, now))
-                              : take(lease, mine, writesLeft - 1));
-            });
+        .thenCompose(found -> {
+          if (!mayTake(lease, found) || mine.isDone() || writesLeft == 0) {
+            return completedStage(false);
+          }
+          ChangeState change = lease.replacing(found.revision(), own);
+          long sentNanos = run.clock().getAsLong();
+          return lease
+              .write(change)
+              .thenCompose(isStored ->
+                  isStored
+                      ? lease.read().thenApply(now -> hold(lease, mine, change, sentNanos, now))
+                      : take(lease, mine, writesLeft - 1));
+        });
   }
 
   /**
@@ -209,19 +205,17 @@ public final class LeaseOwner {
   private CompletionStage<Boolean> free(StoredLease lease, long last, int writesLeft) {
     return lease
         .read()
-        .thenCompose(
-            found -> {
-              if (found.lease().getHolder() != own.getHolder() || !isLatest(last)) {
-                return completedStage(true);
-              } else if (writesLeft == 0) {
-                return completedStage(false);
-              }
-              return lease
-                  .write(lease.replacing(found.revision(), StoredLease.FREE))
-                  .thenCompose(
-                      isStored ->
-                          isStored ? completedStage(true) : free(lease, last, writesLeft - 1));
-            });
+        .thenCompose(found -> {
+          if (found.lease().getHolder() != own.getHolder() || !isLatest(last)) {
+            return completedStage(true);
+          } else if (writesLeft == 0) {
+            return completedStage(false);
+          }
+          return lease
+              .write(lease.replacing(found.revision(), StoredLease.FREE))
+              .thenCompose(
+                  isStored -> isStored ? completedStage(true) : free(lease, last, writesLeft - 1));
+        });
   }
 
   private synchronized boolean isLatest(long number) {

@@ -46,15 +46,13 @@ record StoredLease(Shard shard, String id, NodeRun run) {
     return shard
         .await(Feature.LEASES, "leases need")
         .thenCompose(reached -> shard.read(query))
-        .thenApply(
-            page ->
-                page.getItemsCount() == 0
-                    ? StateRecord.getDefaultInstance()
-                    : StateStorage.parse(page.getItems(0)))
-        .thenApply(
-            state ->
-                new Reading(
-                    state.getRevision(), state.getChange(), state.getOffset(), decode(id, state)));
+        .thenApply(page ->
+            page.getItemsCount() == 0
+                ? StateRecord.getDefaultInstance()
+                : StateStorage.parse(page.getItems(0)))
+        .thenApply(state ->
+            new Reading(
+                state.getRevision(), state.getChange(), state.getOffset(), decode(id, state)));
   }
 
   /** Returns whether this node's replica, if it has one, knows that a write has expired. */

@@ -49,35 +49,30 @@ record BackedUpEntities(Backup backup, Map<String, SavedEntity> byId) {
     Steps steps = setup.steps();
     return steps
         .blocking(() -> catalog.chainTo(ofStore(store, choice.in(catalog, Optional.empty()))))
-        .thenCompose(
-            chain -> {
-              BackedUpEntities entities =
-                  new BackedUpEntities(Manifests.describe(chain.get(chain.size() - 1)), byId);
-              Queue<Callable<Boolean>> pieces = new ArrayDeque<>();
-              for (Manifest manifest : chain) {
-                IntStream.range(0, manifest.getPiecesCount())
-                    .forEach(
-                        index ->
-                            pieces.add(
-                                () -> {
-                                  entities.add(catalog.records(manifest, index));
-                                  return true;
-                                }));
-              }
-              long total = pieces.size();
-              return steps
-                  .repeat(
-                      () ->
-                          job.reportAsync(
-                                  new Progress(
-                                      "reading pieces of the backup", total - pieces.size(), total))
-                              .thenCompose(
-                                  reported ->
-                                      pieces.isEmpty()
-                                          ? completedStage(false)
-                                          : steps.blocking(pieces.remove())))
-                  .thenApply(all -> entities);
-            });
+        .thenCompose(chain -> {
+          BackedUpEntities entities =
+              new BackedUpEntities(Manifests.describe(chain.get(chain.size() - 1)), byId);
+          Queue<Callable<Boolean>> pieces = new ArrayDeque<>();
+          for (Manifest manifest : chain) {
+            IntStream.range(0, manifest.getPiecesCount())
+                .forEach(index ->
+                    pieces.add(() -> {
+                      entities.add(catalog.records(manifest, index));
+                      return true;
+                    }));
+          }
+          long total = pieces.size();
+          return steps
+              .repeat(() ->
+                  job.reportAsync(
+                          new Progress(
+                              "reading pieces of the backup", total - pieces.size(), total))
+                      .thenCompose(reported ->
+                          pieces.isEmpty()
+                              ? completedStage(false)
+                              : steps.blocking(pieces.remove())))
+              .thenApply(all -> entities);
+        });
   }
 
   private static Manifest ofStore(long store, Manifest backup) {

@@ -78,28 +78,25 @@ public final class EntityHistory {
     Steps steps = Steps.of(system);
     return steps
         .blocking(() -> ScratchSpace.read(system.settings().config()).newFile("troupe-state-"))
-        .thenCompose(
-            overflow -> {
-              TrialStates.Setup setup =
-                  new TrialStates.Setup(
-                      system,
-                      steps,
-                      system.dispatchers().lookup(ShardingDispatcher.USERS_CODE),
-                      new PayloadCodec(system.classicSystem()),
-                      overflow);
-              CompletionStage<Recovered> state =
-                  StoredEntity.read(shard, id)
-                      .thenApply(
-                          stored ->
-                              new EntityHistory(
-                                  new TrialStates(setup, stored, Optional.of(behavior))))
-                      .thenCompose(which);
-              var unused =
-                  steps
-                      .atMost(limit, state)
-                      .whenCompleteAsync((ended, failure) -> close(overflow), steps.io());
-              return state;
-            });
+        .thenCompose(overflow -> {
+          TrialStates.Setup setup =
+              new TrialStates.Setup(
+                  system,
+                  steps,
+                  system.dispatchers().lookup(ShardingDispatcher.USERS_CODE),
+                  new PayloadCodec(system.classicSystem()),
+                  overflow);
+          CompletionStage<Recovered> state =
+              StoredEntity.read(shard, id)
+                  .thenApply(stored ->
+                      new EntityHistory(new TrialStates(setup, stored, Optional.of(behavior))))
+                  .thenCompose(which);
+          var unused =
+              steps
+                  .atMost(limit, state)
+                  .whenCompleteAsync((ended, failure) -> close(overflow), steps.io());
+          return state;
+        });
   }
 
   private static void close(ScratchFile overflow) {
@@ -132,15 +129,13 @@ public final class EntityHistory {
   public CompletionStage<Recovered> after(long event) {
     boolean isMendedThere = stored.mends().upTo(event).end() == event;
     return replay(event, event - 1, event)
-        .exceptionallyCompose(
-            failure ->
-                stored
-                    .snapshot(event, Long.MAX_VALUE)
-                    .thenCompose(
-                        snapshot ->
-                            snapshot.getSequenceNr() == event && !isMendedThere
-                                ? replay(event, event, event)
-                                : CompletableFuture.failedStage(failure)));
+        .exceptionallyCompose(failure ->
+            stored
+                .snapshot(event, Long.MAX_VALUE)
+                .thenCompose(snapshot ->
+                    snapshot.getSequenceNr() == event && !isMendedThere
+                        ? replay(event, event, event)
+                        : CompletableFuture.failedStage(failure)));
   }
 
   private CompletionStage<Recovered> replay(long event, long latestStart, long to) {
@@ -151,22 +146,21 @@ public final class EntityHistory {
     MendList mends = stored.mends().upTo(event - 1);
     return trials
         .startOfReplay(latestStart, Long.MAX_VALUE, mends)
-        .thenCompose(
-            start -> {
-              long from = start.getSequenceNr();
-              long deletedTo = stored.status().getDeletedTo();
-              if (from < Math.min(to, deletedTo)) {
-                throw new Refusal(
-                    "its events %d to %d are deleted: choose a later event"
-                        .formatted(from + 1, deletedTo));
-              } else if (from < mends.lastUnknown()) {
-                throw new Refusal(
-                    "its data does not tell which events the mend at event %d has taken back: choose a later event"
-                        .formatted(mends.lastUnknown()));
-              }
-              requireShort(start, to);
-              return trials.load(start, from, to, mends);
-            })
+        .thenCompose(start -> {
+          long from = start.getSequenceNr();
+          long deletedTo = stored.status().getDeletedTo();
+          if (from < Math.min(to, deletedTo)) {
+            throw new Refusal(
+                "its events %d to %d are deleted: choose a later event"
+                    .formatted(from + 1, deletedTo));
+          } else if (from < mends.lastUnknown()) {
+            throw new Refusal(
+                "its data does not tell which events the mend at event %d has taken back: choose a later event"
+                    .formatted(mends.lastUnknown()));
+          }
+          requireShort(start, to);
+          return trials.load(start, from, to, mends);
+        })
         .thenCompose(trials::of)
         .thenApply(EntityHistory::orRefuse);
   }

@@ -95,11 +95,10 @@ final class EntityPlan {
       return repeatedOr(repeated(), () -> decide(present));
     }
     return decide(present) // the entity may have new wrong snapshots
-        .exceptionallyCompose(
-            failure ->
-                Stages.causeOf(failure) instanceof Refusal
-                    ? repeatedOr(repeated(), () -> CompletableFuture.failedStage(failure))
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(failure ->
+            Stages.causeOf(failure) instanceof Refusal
+                ? repeatedOr(repeated(), () -> CompletableFuture.failedStage(failure))
+                : CompletableFuture.failedStage(failure));
   }
 
   /** A repeat has nothing to do only while the entity recovers with its mend. */
@@ -107,11 +106,10 @@ final class EntityPlan {
       Outcome same, Supplier<CompletionStage<Outcome>> otherwise) {
     return trials
         .present()
-        .thenCompose(
-            state ->
-                state.hasFailed() || stored.newestSnapshot().getMendedAt() < stored.mendedAt()
-                    ? otherwise.get()
-                    : completedStage(same));
+        .thenCompose(state ->
+            state.hasFailed() || stored.newestSnapshot().getMendedAt() < stored.mendedAt()
+                ? otherwise.get()
+                : completedStage(same));
   }
 
   private boolean isRepeat() {
@@ -196,11 +194,10 @@ final class EntityPlan {
     long mendedAt = present.getMendedAt();
     return stored
         .snapshot(present.getSequenceNr(), lastMillisBefore(since))
-        .thenCompose(
-            older ->
-                older.getMendedAt() < mendedAt
-                    ? stored.snapshot(mendedAt, Long.MAX_VALUE)
-                    : completedStage(older));
+        .thenCompose(older ->
+            older.getMendedAt() < mendedAt
+                ? stored.snapshot(mendedAt, Long.MAX_VALUE)
+                : completedStage(older));
   }
 
   private static long lastMillisBefore(Instant time) {
@@ -222,34 +219,32 @@ final class EntityPlan {
         "its snapshots from event %d on are dropped; its mends stay in force"
             .formatted(mends.end());
     return stateFrom(trials.startOfReplay(last, lastMillisBefore(since), mends), mends)
-        .thenCompose(
-            state -> {
-              Snapshot next = snapshotOf(state, mends);
-              requireEvents(next, stored.newest());
-              return replaceSnapshot(changeTo(next), present, next, note);
-            })
+        .thenCompose(state -> {
+          Snapshot next = snapshotOf(state, mends);
+          requireEvents(next, stored.newest());
+          return replaceSnapshot(changeTo(next), present, next, note);
+        })
         .thenApply(Outcome.class::cast);
   }
 
   private CompletionStage<Outcome> dropSnapshots(Snapshot present, Instant since) {
     return keptBy(present, since)
-        .thenCompose(
-            kept -> {
-              if (kept.equals(present)) {
-                return keepSnapshotOfMend(present);
-              }
-              if (kept.getMendedAt() < mends.end()) {
-                return mendAgain(present, since);
-              }
-              requireEvents(kept, stored.newest());
-              long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
-              String note =
-                  kept.hasState()
-                      ? "its snapshots after event %d are dropped".formatted(from - 1)
-                      : "all its snapshots are dropped";
-              return replaceSnapshot(MendEntity.newBuilder().setDropFrom(from), present, kept, note)
-                  .thenApply(Outcome.class::cast);
-            })
+        .thenCompose(kept -> {
+          if (kept.equals(present)) {
+            return keepSnapshotOfMend(present);
+          }
+          if (kept.getMendedAt() < mends.end()) {
+            return mendAgain(present, since);
+          }
+          requireEvents(kept, stored.newest());
+          long from = kept.hasState() ? kept.getSequenceNr() + 1 : 0;
+          String note =
+              kept.hasState()
+                  ? "its snapshots after event %d are dropped".formatted(from - 1)
+                  : "all its snapshots are dropped";
+          return replaceSnapshot(MendEntity.newBuilder().setDropFrom(from), present, kept, note)
+              .thenApply(Outcome.class::cast);
+        })
         .thenApplyAsync(
             outcome ->
                 outcome instanceof Planned it && trials.areSame(it.before(), it.after())
@@ -261,15 +256,14 @@ final class EntityPlan {
   private CompletionStage<Outcome> keepSnapshotOfMend(Snapshot present) {
     return trials
         .reads(present)
-        .thenApply(
-            isRead -> {
-              if (!isRead) {
-                throw new Refusal(
-                    "it cannot read the snapshot of its mend at event %d: repeat that mend, which `troupe entity TYPE ID` shows"
-                        .formatted(present.getMendedAt()));
-              }
-              return new Unchanged("its newest snapshot is that of a mend");
-            });
+        .thenApply(isRead -> {
+          if (!isRead) {
+            throw new Refusal(
+                "it cannot read the snapshot of its mend at event %d: repeat that mend, which `troupe entity TYPE ID` shows"
+                    .formatted(present.getMendedAt()));
+          }
+          return new Unchanged("its newest snapshot is that of a mend");
+        });
   }
 
   /**
@@ -284,11 +278,10 @@ final class EntityPlan {
     MendList earlier =
         rewind
             .backedUp()
-            .map(
-                it ->
-                    it.snapshot(SnapshotSelectionCriteria.latest())
-                        .map(MendList::of)
-                        .orElse(MendList.NONE))
+            .map(it ->
+                it.snapshot(SnapshotSelectionCriteria.latest())
+                    .map(MendList::of)
+                    .orElse(MendList.NONE))
             .orElseGet(() -> mends.upTo(rewind.to()));
     // The backup of the last mend tells what that mend has taken back.
     boolean isToldByBackup =
@@ -307,19 +300,18 @@ final class EntityPlan {
     }
     return trials
         .reads(present)
-        .thenCompose(
-            isRead -> {
-              if (!isRead || present.getMendedAt() < all.end()) {
-                return saveSnapshot(present, rewind, all.after(earlier, rewind.to()), true);
-              }
-              return wereMendsMadeAgain()
-                  ? repeatedOr(
-                      new Unchanged(
-                          "its last mend has made this one again. To go back once more, mend it to"
-                              + " the last event that this one has taken back"),
-                      anew)
-                  : anew.get();
-            });
+        .thenCompose(isRead -> {
+          if (!isRead || present.getMendedAt() < all.end()) {
+            return saveSnapshot(present, rewind, all.after(earlier, rewind.to()), true);
+          }
+          return wereMendsMadeAgain()
+              ? repeatedOr(
+                  new Unchanged(
+                      "its last mend has made this one again. To go back once more, mend it to"
+                          + " the last event that this one has taken back"),
+                  anew)
+              : anew.get();
+        });
   }
 
   private boolean wereMendsMadeAgain() {
@@ -348,23 +340,21 @@ final class EntityPlan {
             : trials
                 .of(rewind.backedUp().get())
                 .thenApplyAsync(trials::asSnapshot, usersCode)
-                .thenApply(
-                    state ->
-                        Snapshot.newBuilder().setSequenceNr(rewind.to()).setState(state).build());
+                .thenApply(state ->
+                    Snapshot.newBuilder().setSequenceNr(rewind.to()).setState(state).build());
     return stateFrom(first, list);
   }
 
   private CompletionStage<Serialized> stateFrom(CompletionStage<Snapshot> first, MendList list) {
     long last = list.lastCounted(list.end());
     return first
-        .thenCompose(
-            start -> {
-              if (start.getSequenceNr() < list.lastUnknown()) {
-                refuseFor(list.all().get(0));
-              }
-              requireEvents(start, last);
-              return trials.load(start, start.getSequenceNr(), last, list);
-            })
+        .thenCompose(start -> {
+          if (start.getSequenceNr() < list.lastUnknown()) {
+            refuseFor(list.all().get(0));
+          }
+          requireEvents(start, last);
+          return trials.load(start, start.getSequenceNr(), last, list);
+        })
         .thenCompose(trials::of)
         .thenApplyAsync(trials::asSnapshot, trials.setup().usersCode());
   }
@@ -419,11 +409,10 @@ final class EntityPlan {
             + (list.all().size() > 1 ? "; its earlier mends stay in force" : "")
             + (isAgain ? "; this replaces its lost mend, and later events count" : "");
     return stateWith(list, rewind)
-        .thenCompose(
-            state -> {
-              Snapshot next = snapshotOf(state, list);
-              return replaceSnapshot(changeTo(next), present, next, note);
-            })
+        .thenCompose(state -> {
+          Snapshot next = snapshotOf(state, list);
+          return replaceSnapshot(changeTo(next), present, next, note);
+        })
         .thenApply(planned -> isAgain ? planned : planned.as(rewind));
   }
 
@@ -446,11 +435,10 @@ final class EntityPlan {
       MendEntity.Builder change, Snapshot present, Snapshot next, String note) {
     return trials
         .of(present, stored.newest())
-        .thenCompose(
-            before ->
-                trials
-                    .of(next, stored.newest())
-                    .thenApply(after -> planned(change, before, after, note)));
+        .thenCompose(before ->
+            trials
+                .of(next, stored.newest())
+                .thenApply(after -> planned(change, before, after, note)));
   }
 
   /** Only an undo may leave an entity that cannot recover. */

@@ -94,11 +94,10 @@ public final class FailureSearch {
     this.behaviors =
         regions
             .flatMap(it -> it.behaviorsOf(type))
-            .orElseThrow(
-                () ->
-                    new Refusal(
-                        "this node has started no typed entities of type %s: check the name, or ask a node that has. Classic actors cannot be tried"
-                            .formatted(Printable.of(type))));
+            .orElseThrow(() ->
+                new Refusal(
+                    "this node has started no typed entities of type %s: check the name, or ask a node that has. Classic actors cannot be tried"
+                        .formatted(Printable.of(type))));
     this.lists = regions.orElseThrow().views().reads();
     this.system = system;
     this.job = job;
@@ -116,11 +115,8 @@ public final class FailureSearch {
   public CompletionStage<Mend.Findings> run(Optional<String> after) {
     next = after.orElse(null);
     return steps
-        .repeat(
-            () ->
-                lists
-                    .entities(type, IDS_IN_PAGE, Optional.ofNullable(next))
-                    .thenCompose(this::tryAll))
+        .repeat(() ->
+            lists.entities(type, IDS_IN_PAGE, Optional.ofNullable(next)).thenCompose(this::tryAll))
         .thenCompose(
             all -> tried.get() == 0 && after.isEmpty() ? requireVisible() : completedStage(true))
         .thenApply(all -> new Mend.Findings(tried.get(), failing, Optional.ofNullable(next)));
@@ -163,13 +159,9 @@ public final class FailureSearch {
     next = page.next().orElse(null);
     return Stages.all(
             page.ids().stream()
-                .map(
-                    id ->
-                        limit.take(
-                            () ->
-                                steps
-                                    .pace()
-                                    .runSmall(BackgroundWork.SEARCHES, () -> tryTwice(id)))))
+                .map(id ->
+                    limit.take(
+                        () -> steps.pace().runSmall(BackgroundWork.SEARCHES, () -> tryTwice(id)))))
         .thenCompose(
             all -> job.reportAsync(new Progress("trying entities", tried.addAndGet(all.size()), 0)))
         .thenApply(reported -> page.next().isPresent() && failing.size() < MAX_FOUND);
@@ -218,11 +210,10 @@ public final class FailureSearch {
       throw new Refusal("the store has failed a recovery: see `troupe status`, and search again");
     }
     return position
-        .map(
-            it ->
-                it.step() == FailedRecovery.Step.STATE
-                    ? "revision " + it.number()
-                    : it.step() + " " + it.number())
+        .map(it ->
+            it.step() == FailedRecovery.Step.STATE
+                ? "revision " + it.number()
+                : it.step() + " " + it.number())
         .map(where -> "at " + where + ": " + cause)
         .orElse(cause);
   }

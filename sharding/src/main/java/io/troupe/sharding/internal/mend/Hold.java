@@ -42,11 +42,10 @@ final class Hold {
   /** Returns the entity's status when it has finished its commands, or has had the time to. */
   CompletionStage<MendStatus> begin() {
     return send(HoldEntity.Step.BEGIN)
-        .thenCompose(
-            begun -> {
-              beginNanos = steps.nowNanos();
-              return awaitStop(FIRST_PAUSE);
-            });
+        .thenCompose(begun -> {
+          beginNanos = steps.nowNanos();
+          return awaitStop(FIRST_PAUSE);
+        });
   }
 
   private CompletionStage<MendStatus> awaitStop(Duration pause) {
@@ -54,11 +53,8 @@ final class Hold {
     return steps
         .pause(pause)
         .thenCompose(paused -> StoredEntity.statusOf(shard, id))
-        .thenCompose(
-            status ->
-                hasStopped(status) || hasLasted(STOP_TIME)
-                    ? completedStage(status)
-                    : awaitStop(next));
+        .thenCompose(status ->
+            hasStopped(status) || hasLasted(STOP_TIME) ? completedStage(status) : awaitStop(next));
   }
 
   /** Returns whether the entity's actor has ended for this hold. */

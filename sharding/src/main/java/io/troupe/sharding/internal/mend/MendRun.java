@@ -177,22 +177,20 @@ public final class MendRun {
             (decision, again) -> {
               check.accept(decision);
               return writeAtRest(decision, again, check)
-                  .thenAccept(
-                      isWritten -> {
-                        if (isWritten) {
-                          mended.add(decision.entityId());
-                        }
-                      });
+                  .thenAccept(isWritten -> {
+                    if (isWritten) {
+                      mended.add(decision.entityId());
+                    }
+                  });
             })
-        .thenApply(
-            all -> {
-              LOG.info(
-                  "an operator has mended {} entities of type {}: {}",
-                  mended.size(),
-                  Printable.of(type),
-                  Printable.of(request.text()));
-              return new Mend.Result(List.copyOf(mended), unchanged, refused);
-            });
+        .thenApply(all -> {
+          LOG.info(
+              "an operator has mended {} entities of type {}: {}",
+              mended.size(),
+              Printable.of(type),
+              Printable.of(request.text()));
+          return new Mend.Result(List.copyOf(mended), unchanged, refused);
+        });
   }
 
   private static void requireSeen(String version, String seen, boolean takesWrites) {
@@ -218,24 +216,22 @@ public final class MendRun {
     }
     Hold hold = new Hold(stored, store.run().newRequest() | 1, steps);
     return hold.begin()
-        .thenCompose(
-            status -> {
-              CompletionStage<Optional<Decision>> plan =
-                  status.getVersion() == stored.status().getVersion()
-                      ? completedStage(Optional.of(first))
-                      : again.get();
-              return writeWithRetries(
-                  plan,
-                  again,
-                  check.andThen(checked -> hold.requireLasts()),
-                  hold.hasStopped(status) ? MAX_LATE_WRITES : 0);
-            })
-        .whenComplete(
-            (isWritten, failure) -> {
-              if (failure != null || !isWritten) {
-                hold.end();
-              }
-            });
+        .thenCompose(status -> {
+          CompletionStage<Optional<Decision>> plan =
+              status.getVersion() == stored.status().getVersion()
+                  ? completedStage(Optional.of(first))
+                  : again.get();
+          return writeWithRetries(
+              plan,
+              again,
+              check.andThen(checked -> hold.requireLasts()),
+              hold.hasStopped(status) ? MAX_LATE_WRITES : 0);
+        })
+        .whenComplete((isWritten, failure) -> {
+          if (failure != null || !isWritten) {
+            hold.end();
+          }
+        });
   }
 
   /** Plans again if the entity's records have changed between the plan and its write. */
@@ -244,23 +240,21 @@ public final class MendRun {
       Supplier<CompletionStage<Optional<Decision>>> again,
       Consumer<Decision> check,
       int retries) {
-    return plan.thenCompose(
-        decision -> {
-          if (decision.isEmpty()) {
-            return completedStage(false);
-          }
-          check.accept(decision.get());
-          return write(decision.get())
-              .thenCompose(
-                  reply -> {
-                    if (!reply.hasRefused()) {
-                      return completedStage(true);
-                    } else if (retries == 0) {
-                      throw new Refusal("it has written during the mend: repeat the mend");
-                    }
-                    return writeWithRetries(again.get(), again, check, retries - 1);
-                  });
-        });
+    return plan.thenCompose(decision -> {
+      if (decision.isEmpty()) {
+        return completedStage(false);
+      }
+      check.accept(decision.get());
+      return write(decision.get())
+          .thenCompose(reply -> {
+            if (!reply.hasRefused()) {
+              return completedStage(true);
+            } else if (retries == 0) {
+              throw new Refusal("it has written during the mend: repeat the mend");
+            }
+            return writeWithRetries(again.get(), again, check, retries - 1);
+          });
+    });
   }
 
   private CompletionStage<Reply> write(Decision decision) {
@@ -325,39 +319,37 @@ public final class MendRun {
       Callable<R> open, Function<R, CompletionStage<T>> use) {
     return steps
         .blocking(open)
-        .thenCompose(
-            resource ->
-                completedStage(resource)
-                    .thenCompose(use)
-                    .whenCompleteAsync(
-                        (result, failure) -> {
-                          try {
-                            resource.close();
-                          } catch (Exception e) {
-                            LOG.warn(
-                                "a mend could not close a file or a backup target: {}",
-                                Job.reasonOf(e));
-                          }
-                        },
-                        steps.io()));
+        .thenCompose(resource ->
+            completedStage(resource)
+                .thenCompose(use)
+                .whenCompleteAsync(
+                    (result, failure) -> {
+                      try {
+                        resource.close();
+                      } catch (Exception e) {
+                        LOG.warn(
+                            "a mend could not close a file or a backup target: {}",
+                            Job.reasonOf(e));
+                      }
+                    },
+                    steps.io()));
   }
 
   private CompletionStage<Boolean> forEach(
       String activity, List<String> ids, Function<String, CompletionStage<Boolean>> visit) {
     AtomicInteger next = new AtomicInteger();
     ConcurrencyLimit limit = new ConcurrencyLimit(ENTITIES_AT_ONCE, steps.executor());
-    return steps.repeat(
-        () -> {
-          int from = next.getAndAdd(ENTITIES_IN_STEP);
-          int to = Math.min(ids.size(), from + ENTITIES_IN_STEP);
-          return CompletableFuture.allOf(
-                  ids.subList(from, to).stream()
-                      .map(id -> limit.take(() -> visit.apply(id)))
-                      .map(CompletionStage::toCompletableFuture)
-                      .toArray(CompletableFuture<?>[]::new))
-              .thenCompose(all -> job.reportAsync(new Progress(activity, to, ids.size())))
-              .thenApply(reported -> to < ids.size());
-        });
+    return steps.repeat(() -> {
+      int from = next.getAndAdd(ENTITIES_IN_STEP);
+      int to = Math.min(ids.size(), from + ENTITIES_IN_STEP);
+      return CompletableFuture.allOf(
+              ids.subList(from, to).stream()
+                  .map(id -> limit.take(() -> visit.apply(id)))
+                  .map(CompletionStage::toCompletableFuture)
+                  .toArray(CompletableFuture<?>[]::new))
+          .thenCompose(all -> job.reportAsync(new Progress(activity, to, ids.size())))
+          .thenApply(reported -> to < ids.size());
+    });
   }
 
   /** A refusal concerns one entity. Any other failure, such as a silent shard, ends the job. */
@@ -365,19 +357,17 @@ public final class MendRun {
       String entityId, TrialStates.Setup setup, Optional<BackedUpEntities> backup, Step step) {
     Supplier<CompletionStage<Optional<Decision>>> plan = () -> decide(entityId, setup, backup);
     return plan.get()
-        .thenCompose(
-            decision ->
-                decision.isEmpty()
-                    ? completedStage(true)
-                    : step.take(decision.get(), plan).thenApply(taken -> true))
-        .exceptionally(
-            failure -> {
-              if (!(Stages.causeOf(failure) instanceof Refusal refusal)) {
-                throw new CompletionException(Stages.causeOf(failure));
-              }
-              refused.put(entityId, Job.reasonOf(refusal));
-              return false;
-            });
+        .thenCompose(decision ->
+            decision.isEmpty()
+                ? completedStage(true)
+                : step.take(decision.get(), plan).thenApply(taken -> true))
+        .exceptionally(failure -> {
+          if (!(Stages.causeOf(failure) instanceof Refusal refusal)) {
+            throw new CompletionException(Stages.causeOf(failure));
+          }
+          refused.put(entityId, Job.reasonOf(refusal));
+          return false;
+        });
   }
 
   private CompletionStage<Optional<Decision>> decide(
@@ -393,19 +383,18 @@ public final class MendRun {
                       Optional.ofNullable(behaviors).map(of -> () -> of.apply(entityId)));
               return new EntityPlan(trials, request, backup)
                   .decide()
-                  .thenApply(
-                      outcome -> {
-                        if (outcome instanceof EntityPlan.Unchanged same) {
-                          unchanged.put(entityId, same.why());
-                          return Optional.empty();
-                        }
-                        return Optional.of(
-                            new Decision(
-                                entityId,
-                                trials,
-                                requireFits((Planned) outcome),
-                                versionOf(stored.status(), backup)));
-                      });
+                  .thenApply(outcome -> {
+                    if (outcome instanceof EntityPlan.Unchanged same) {
+                      unchanged.put(entityId, same.why());
+                      return Optional.empty();
+                    }
+                    return Optional.of(
+                        new Decision(
+                            entityId,
+                            trials,
+                            requireFits((Planned) outcome),
+                            versionOf(stored.status(), backup)));
+                  });
             },
             steps.executor());
   }

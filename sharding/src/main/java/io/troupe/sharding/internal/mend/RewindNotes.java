@@ -97,12 +97,11 @@ final class RewindNotes {
     }
     return trials
         .load(Snapshot.getDefaultInstance(), 0, rewind.to(), stored.mends())
-        .thenCompose(
-            entity ->
-                trials.of(
-                    entity,
-                    new ReplayedEffects(
-                        effects.handler(), entityId, entity, this::addEarlier, event -> {})));
+        .thenCompose(entity ->
+            trials.of(
+                entity,
+                new ReplayedEffects(
+                    effects.handler(), entityId, entity, this::addEarlier, event -> {})));
   }
 
   private void addEarlier(Rows rows, long event) {
@@ -137,23 +136,21 @@ final class RewindNotes {
             : Snapshot.newBuilder().setSequenceNr(after).setState(state).build();
     return trials
         .load(start, after, stored.newest())
-        .thenCompose(
-            entity -> {
-              ReplayedEffects replay =
-                  new ReplayedEffects(
-                      effects.handler(), entityId, entity, this::addRewound, this::addUnknown);
-              return trials
-                  .of(entity, replay)
-                  .thenCompose(
-                      end -> {
-                        if (!end.hasFailed()) {
-                          return completedStage(true);
-                        }
-                        long unreadable = Math.max(after, replay.last()) + 1;
-                        addUnknown(unreadable);
-                        return replayRewound(state, unreadable);
-                      });
-            });
+        .thenCompose(entity -> {
+          ReplayedEffects replay =
+              new ReplayedEffects(
+                  effects.handler(), entityId, entity, this::addRewound, this::addUnknown);
+          return trials
+              .of(entity, replay)
+              .thenCompose(end -> {
+                if (!end.hasFailed()) {
+                  return completedStage(true);
+                }
+                long unreadable = Math.max(after, replay.last()) + 1;
+                addUnknown(unreadable);
+                return replayRewound(state, unreadable);
+              });
+        });
   }
 
   private void addUnknown(long event) {
@@ -232,26 +229,22 @@ final class RewindNotes {
         .filter(it -> it.hasTimer() && !waiting.calls().containsKey(it.getNumber()))
         .forEach(timer -> now.put(timer.getTimer(), timer.getNumber()));
     Map<String, String> byName = new LinkedHashMap<>();
-    changedTimers.forEach(
-        (name, change) ->
-            byName.put(
-                name,
-                change.isSet()
-                    ? "event %d has set its timer %s, which %s"
-                        .formatted(
-                            change.event(),
-                            name,
-                            now.containsKey(name) ? "still waits" : "has fired")
-                    : "event %d has cancelled its timer %s, and the mend does not set it again"
-                        .formatted(change.event(), name)));
+    changedTimers.forEach((name, change) ->
+        byName.put(
+            name,
+            change.isSet()
+                ? "event %d has set its timer %s, which %s"
+                    .formatted(
+                        change.event(), name, now.containsKey(name) ? "still waits" : "has fired")
+                : "event %d has cancelled its timer %s, and the mend does not set it again"
+                    .formatted(change.event(), name)));
     earlierTimers.keySet().stream()
         .filter(name -> !now.containsKey(name))
-        .forEach(
-            name ->
-                byName.putIfAbsent(
-                    name,
-                    "its timer %s was due after event %d, and has fired: the mend does not set it again"
-                        .formatted(name, rewind.to())));
+        .forEach(name ->
+            byName.putIfAbsent(
+                name,
+                "its timer %s was due after event %d, and has fired: the mend does not set it again"
+                    .formatted(name, rewind.to())));
     rewind.backedUp().ifPresent(entity -> compareTimers(entity, now, byName));
     hasMore |= byName.size() > MAX_NOTES;
     return byName.values().stream().limit(MAX_NOTES).toList();
@@ -260,23 +253,20 @@ final class RewindNotes {
   private static void compareTimers(
       SavedEntity backedUp, Map<String, Long> now, Map<String, String> byName) {
     Map<String, Long> younger = new LinkedHashMap<>(now);
-    backedUp.forEachDelivery(
-        timer -> {
-          String name = timer.getId().getTimer();
-          younger.remove(name, timer.getId().getNumber());
-          if (!timer.hasCall() && !now.containsKey(name)) {
-            byName.putIfAbsent(
-                name,
-                "its timer %s has fired or was cancelled since the backup: the mend does not set it again"
-                    .formatted(name));
-          }
-        });
+    backedUp.forEachDelivery(timer -> {
+      String name = timer.getId().getTimer();
+      younger.remove(name, timer.getId().getNumber());
+      if (!timer.hasCall() && !now.containsKey(name)) {
+        byName.putIfAbsent(
+            name,
+            "its timer %s has fired or was cancelled since the backup: the mend does not set it again"
+                .formatted(name));
+      }
+    });
     younger
         .keySet()
-        .forEach(
-            name ->
-                byName.putIfAbsent(
-                    name,
-                    "its timer %s was set after the backup, and still waits".formatted(name)));
+        .forEach(name ->
+            byName.putIfAbsent(
+                name, "its timer %s was set after the backup, and still waits".formatted(name)));
   }
 }

@@ -124,19 +124,17 @@ final class RewoundCalls {
       Map<Long, Delivery> waiting,
       Map<Long, Delivery> unnamed,
       List<String> notes) {
-    backedUp.forEachDelivery(
-        call -> {
-          unnamed.remove(call.getId().getNumber());
-          if (call.hasCall() && !waiting.containsKey(call.getId().getNumber())) {
-            notes.add(
-                "its call %s has ended since the backup, and its outcome does not come again"
-                    .formatted(call.getCall().getKind()));
-          }
-        });
-    unnamed.forEach(
-        (number, call) ->
-            notes.add(
-                "its call %s is younger than the backup, and still waits, with the number %d"
-                    .formatted(call.getCall().getKind(), number)));
+    backedUp.forEachDelivery(call -> {
+      unnamed.remove(call.getId().getNumber());
+      if (call.hasCall() && !waiting.containsKey(call.getId().getNumber())) {
+        notes.add(
+            "its call %s has ended since the backup, and its outcome does not come again"
+                .formatted(call.getCall().getKind()));
+      }
+    });
+    unnamed.forEach((number, call) ->
+        notes.add(
+            "its call %s is younger than the backup, and still waits, with the number %d"
+                .formatted(call.getCall().getKind(), number)));
   }
 }

@@ -51,10 +51,9 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
       List<String> notes = new ArrayList<>();
       ids.stream()
           .limit(MAX_SHOWN_DELIVERIES)
-          .forEach(
-              it ->
-                  notes.add(
-                      "%s still waits, with the number %d".formatted(nameOf(it), it.getNumber())));
+          .forEach(it ->
+              notes.add(
+                  "%s still waits, with the number %d".formatted(nameOf(it), it.getNumber())));
       if (!isComplete || ids.size() > notes.size()) {
         notes.add("more sends or timers wait: `troupe entity TYPE ID` lists them");
       }
@@ -72,10 +71,9 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
 
   static CompletionStage<StoredEntity> read(Shard shard, String id) {
     return statusOf(shard, id)
-        .thenCompose(
-            status ->
-                new StoredEntity(shard, id, status, Snapshot.getDefaultInstance())
-                    .withNewestSnapshot());
+        .thenCompose(status ->
+            new StoredEntity(shard, id, status, Snapshot.getDefaultInstance())
+                .withNewestSnapshot());
   }
 
   static CompletionStage<MendStatus> statusOf(Shard shard, String id) {
@@ -96,23 +94,21 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
    */
   private CompletionStage<StoredEntity> withNewestSnapshot() {
     return snapshot(Long.MAX_VALUE, Long.MAX_VALUE)
-        .thenCompose(
-            top ->
-                top.getSequenceNr() <= newest()
-                    ? completedStage(new StoredEntity(shard, id, status, top))
-                    : shard
-                        .newest(id, 0)
-                        .thenApply(
-                            reply -> {
-                              long now = reply.getDone().getNewest();
-                              if (top.getSequenceNr() > now) {
-                                throw new Refusal(
-                                    "its snapshot at %d is beyond its last event, so its events are not all in this store"
-                                        .formatted(top.getSequenceNr()));
-                              }
-                              return new StoredEntity(
-                                  shard, id, status.toBuilder().setNewest(now).build(), top);
-                            }));
+        .thenCompose(top ->
+            top.getSequenceNr() <= newest()
+                ? completedStage(new StoredEntity(shard, id, status, top))
+                : shard
+                    .newest(id, 0)
+                    .thenApply(reply -> {
+                      long now = reply.getDone().getNewest();
+                      if (top.getSequenceNr() > now) {
+                        throw new Refusal(
+                            "its snapshot at %d is beyond its last event, so its events are not all in this store"
+                                .formatted(top.getSequenceNr()));
+                      }
+                      return new StoredEntity(
+                          shard, id, status.toBuilder().setNewest(now).build(), top);
+                    }));
   }
 
   /** Returns the sequence number of the mend on which its state must rest; 0 if there is none. */
@@ -155,11 +151,10 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
             Query.newBuilder()
                 .setSnapshot(ReadSnapshot.newBuilder().setPersistenceId(id).setCriteria(criteria))
                 .build())
-        .thenApply(
-            page ->
-                page.getItemsCount() == 0
-                    ? Snapshot.getDefaultInstance()
-                    : parse(page.getItems(0), Snapshot.parser()));
+        .thenApply(page ->
+            page.getItemsCount() == 0
+                ? Snapshot.getDefaultInstance()
+                : parse(page.getItems(0), Snapshot.parser()));
   }
 
   /** Returns a page of the events in a range. It has no event if there are no more. */
@@ -168,14 +163,13 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
         ReadEvents.newBuilder().setPersistenceId(id).setFrom(after + 1).setTo(to);
     return shard
         .read(Query.newBuilder().setEvents(range).build())
-        .thenApply(
-            page -> {
-              History.Builder history = History.newBuilder().setPersistenceId(id);
-              for (Item item : page.getItemsList()) {
-                history.addEvents(parse(item, EventRecord.parser())).setHighest(item.getNumber());
-              }
-              return history.build();
-            });
+        .thenApply(page -> {
+          History.Builder history = History.newBuilder().setPersistenceId(id);
+          for (Item item : page.getItemsList()) {
+            history.addEvents(parse(item, EventRecord.parser())).setHighest(item.getNumber());
+          }
+          return history.build();
+        });
   }
 
   /** Returns the sends and timers that wait, from at most so many pages. */
@@ -186,23 +180,21 @@ record StoredEntity(Shard shard, String id, MendStatus status, Snapshot newestSn
     AtomicBoolean isComplete = new AtomicBoolean();
     ReadDeliveries.Builder next = ReadDeliveries.newBuilder().setPersistenceId(id);
     return steps
-        .repeat(
-            () ->
-                shard
-                    .readRows(Query.newBuilder().setDeliveries(next))
-                    .thenApply(
-                        reply -> {
-                          Deliveries page = reply.getDeliveries();
-                          for (Delivery delivery : page.getDeliveriesList()) {
-                            ids.add(delivery.getId());
-                            if (delivery.hasCall()) {
-                              calls.put(delivery.getId().getNumber(), delivery);
-                            }
-                            next.setAfter(delivery.getId().toBuilder().clearPersistenceId());
-                          }
-                          isComplete.set(page.getIsEnd());
-                          return !page.getIsEnd() && pages.incrementAndGet() < maxPages;
-                        }))
+        .repeat(() ->
+            shard
+                .readRows(Query.newBuilder().setDeliveries(next))
+                .thenApply(reply -> {
+                  Deliveries page = reply.getDeliveries();
+                  for (Delivery delivery : page.getDeliveriesList()) {
+                    ids.add(delivery.getId());
+                    if (delivery.hasCall()) {
+                      calls.put(delivery.getId().getNumber(), delivery);
+                    }
+                    next.setAfter(delivery.getId().toBuilder().clearPersistenceId());
+                  }
+                  isComplete.set(page.getIsEnd());
+                  return !page.getIsEnd() && pages.incrementAndGet() < maxPages;
+                }))
         .thenApply(all -> new Waiting(ids, calls, isComplete.get()));
   }
 

@@ -76,18 +76,17 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
       return completedStage(false);
     }
     return of(empty())
-        .thenApply(
-            state -> {
-              Storage storage =
-                  Objects.requireNonNull(state.orRefuse().recovered()).storage().orElseThrow();
-              storage.plugins().forEach(this::requireReplicated);
-              if (needsSnapshots && !storage.readsNewest()) {
-                throw new Refusal(
-                    "its behavior ignores some or all snapshots: deploy it with Pekko's default"
-                        + " recovery");
-              }
-              return storage.plugins().containsKey("state");
-            });
+        .thenApply(state -> {
+          Storage storage =
+              Objects.requireNonNull(state.orRefuse().recovered()).storage().orElseThrow();
+          storage.plugins().forEach(this::requireReplicated);
+          if (needsSnapshots && !storage.readsNewest()) {
+            throw new Refusal(
+                "its behavior ignores some or all snapshots: deploy it with Pekko's default"
+                    + " recovery");
+          }
+          return storage.plugins().containsKey("state");
+        });
   }
 
   private void requireReplicated(String kind, TrialRecovery.Plugin plugin) {
@@ -113,16 +112,14 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
     }
     return load(snapshot, snapshot.getSequenceNr(), to)
         .thenCompose(this::of)
-        .thenCompose(
-            state ->
-                state.hasFailed() && snapshot.hasState() && snapshot.getMendedAt() == 0
-                    ? reads(snapshot)
-                        .thenCompose(
-                            isRead ->
-                                isRead
-                                    ? completedStage(state)
-                                    : load(snapshot, 0, to).thenCompose(this::of))
-                    : completedStage(state));
+        .thenCompose(state ->
+            state.hasFailed() && snapshot.hasState() && snapshot.getMendedAt() == 0
+                ? reads(snapshot)
+                    .thenCompose(isRead ->
+                        isRead
+                            ? completedStage(state)
+                            : load(snapshot, 0, to).thenCompose(this::of))
+                : completedStage(state));
   }
 
   /** Returns the state that the entity recovers without a mend. */
@@ -139,15 +136,12 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
   CompletionStage<Snapshot> startOfReplay(long upTo, long maxMillis, MendList list) {
     return stored
         .snapshot(upTo, maxMillis)
-        .thenCompose(
-            start ->
-                list.firstMissingIn(MendList.of(start), start.getSequenceNr())
-                    .map(missing -> startOfReplay(missing.getTo(), maxMillis, list))
-                    .orElseGet(
-                        () ->
-                            reads(start)
-                                .thenApply(
-                                    isRead -> isRead ? start : Snapshot.getDefaultInstance())));
+        .thenCompose(start ->
+            list.firstMissingIn(MendList.of(start), start.getSequenceNr())
+                .map(missing -> startOfReplay(missing.getTo(), maxMillis, list))
+                .orElseGet(() ->
+                    reads(start)
+                        .thenApply(isRead -> isRead ? start : Snapshot.getDefaultInstance())));
   }
 
   /** Returns whether the behavior takes its state from a snapshot. */
@@ -185,13 +179,12 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
         ? completedStage(false)
         : stored
             .events(loaded.get(), to)
-            .thenCompose(
-                page -> {
-                  loaded.set(page.getHighest());
-                  return page.getEventsCount() == 0
-                      ? completedStage(false)
-                      : add(entity, BackupRecord.newBuilder().setHistory(counted(page, mends)));
-                });
+            .thenCompose(page -> {
+              loaded.set(page.getHighest());
+              return page.getEventsCount() == 0
+                  ? completedStage(false)
+                  : add(entity, BackupRecord.newBuilder().setHistory(counted(page, mends)));
+            });
   }
 
   /** An event that names a missing one before it would pass for the end of deleted events. */
@@ -238,13 +231,12 @@ record TrialStates(Setup setup, StoredEntity stored, Optional<Supplier<Behavior<
   private CompletionStage<Boolean> add(SavedEntity entity, BackupRecord.Builder record) {
     return setup
         .steps()
-        .blocking(
-            () -> {
-              synchronized (setup.overflow()) {
-                entity.apply(record.build());
-              }
-              return true;
-            });
+        .blocking(() -> {
+          synchronized (setup.overflow()) {
+            entity.apply(record.build());
+          }
+          return true;
+        });
   }
 
   private String describe(Snapshot snapshot, long to) {

@@ -51,22 +51,21 @@ final class ForwardCopy {
         more.map(ids -> database.plugins().onlyChanges().withIds(ids)).orElse(database.plugins());
     Copied copied = copies.copyFrom(source, database.tables(), record.shards(), job);
     unordered.noteCopied();
-    record.endRound(
-        now -> {
-          List<String> warnings =
-              Stream.concat(
-                      now.getWarningsList().stream(),
-                      copied.warnings().stream().filter(any -> more.isEmpty()))
-                  .map(OldDatabase::withUsersIds)
-                  .distinct()
-                  .limit(MAX_WARNINGS)
-                  .toList();
-          now.setCurrentAt(beganMillis)
-              .clearRefused()
-              .putAllRefused(copied.refused())
-              .clearWarnings()
-              .addAllWarnings(warnings);
-        });
+    record.endRound(now -> {
+      List<String> warnings =
+          Stream.concat(
+                  now.getWarningsList().stream(),
+                  copied.warnings().stream().filter(any -> more.isEmpty()))
+              .map(OldDatabase::withUsersIds)
+              .distinct()
+              .limit(MAX_WARNINGS)
+              .toList();
+      now.setCurrentAt(beganMillis)
+          .clearRefused()
+          .putAllRefused(copied.refused())
+          .clearWarnings()
+          .addAllWarnings(warnings);
+    });
     return copied.events() + copied.snapshots() + copied.states() > 0;
   }
 

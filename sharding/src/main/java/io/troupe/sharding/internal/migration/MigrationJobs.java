@@ -229,19 +229,18 @@ public final class MigrationJobs {
         options,
         progress -> {},
         (records, job) -> {
-          records.update(
-              now -> {
-                requirePhase(now, Set.of(Phase.CUT_OVER), Set.of(Phase.COMPLETE));
-                requireNoRequest(now);
-                MigrationWorker.requireNoneRefused(now.build(), options::contains);
-                job.beginChanges();
-                MigrationRecord done =
-                    MigrationRecord.newBuilder()
-                        .setStore(now.getStore())
-                        .setPhase(Phase.COMPLETE)
-                        .build();
-                now.clear().mergeFrom(done);
-              });
+          records.update(now -> {
+            requirePhase(now, Set.of(Phase.CUT_OVER), Set.of(Phase.COMPLETE));
+            requireNoRequest(now);
+            MigrationWorker.requireNoneRefused(now.build(), options::contains);
+            job.beginChanges();
+            MigrationRecord done =
+                MigrationRecord.newBuilder()
+                    .setStore(now.getStore())
+                    .setPhase(Phase.COMPLETE)
+                    .build();
+            now.clear().mergeFrom(done);
+          });
         });
   }
 
@@ -261,14 +260,13 @@ public final class MigrationJobs {
           awaitLevel(shards);
           MigrationStore records = new MigrationStore(gate, shards, store.run());
           boolean isEmpty = isEmpty(records);
-          records.update(
-              now -> {
-                if (now.getPhase() != Phase.WAITING || !isEmpty) {
-                  throw refusalIn(now.getPhase() == Phase.WAITING ? Phase.NONE : now.getPhase());
-                }
-                job.beginChanges();
-                now.setPhase(Phase.NONE);
-              });
+          records.update(now -> {
+            if (now.getPhase() != Phase.WAITING || !isEmpty) {
+              throw refusalIn(now.getPhase() == Phase.WAITING ? Phase.NONE : now.getPhase());
+            }
+            job.beginChanges();
+            now.setPhase(Phase.NONE);
+          });
           return store.ring().placement().orElseThrow();
         });
   }
@@ -345,16 +343,15 @@ public final class MigrationJobs {
             .build();
     MigrationRecord now =
         records
-            .update(
-                next -> {
-                  check.accept(next);
-                  MigrationRequest last = next.getRequest();
-                  if (!last.getIsOpen() || last.getVerb() != verb) {
-                    requireNoRequest(next);
-                    next.setRequest(own);
-                  }
-                  job.beginChanges();
-                })
+            .update(next -> {
+              check.accept(next);
+              MigrationRequest last = next.getRequest();
+              if (!last.getIsOpen() || last.getVerb() != verb) {
+                requireNoRequest(next);
+                next.setRequest(own);
+              }
+              job.beginChanges();
+            })
             .record();
     long number = now.getRequest().getNumber();
     for (;

@@ -192,13 +192,12 @@ final class MigrationWorker implements Runnable {
   }
 
   private void answer(Consumer<MigrationRecord.Builder> change) {
-    record.update(
-        next -> {
-          if (isStillAsked(next.getRequest())) {
-            change.accept(next.clearStep());
-            next.getRequestBuilder().setIsOpen(false);
-          }
-        });
+    record.update(next -> {
+      if (isStillAsked(next.getRequest())) {
+        change.accept(next.clearStep());
+        next.getRequestBuilder().setIsOpen(false);
+      }
+    });
   }
 
   /**
@@ -217,17 +216,16 @@ final class MigrationWorker implements Runnable {
     if (now.getPhase() == Phase.ROLLING_BACK) {
       seal(/* isSealed= */ false);
     }
-    record.update(
-        next -> {
-          next.clearStep();
-          if (!(failure instanceof Refusal && request.getIsOpen())) {
-            next.setProblem(why);
-          }
-          if (isStillAsked(next.getRequest())) {
-            next.setPhase(next.getPhase() == Phase.ROLLING_BACK ? Phase.CUT_OVER : next.getPhase());
-            next.getRequestBuilder().setIsOpen(false).setFailure(why);
-          }
-        });
+    record.update(next -> {
+      next.clearStep();
+      if (!(failure instanceof Refusal && request.getIsOpen())) {
+        next.setProblem(why);
+      }
+      if (isStillAsked(next.getRequest())) {
+        next.setPhase(next.getPhase() == Phase.ROLLING_BACK ? Phase.CUT_OVER : next.getPhase());
+        next.getRequestBuilder().setIsOpen(false).setFailure(why);
+      }
+    });
   }
 
   /** The rounds go on beside the comparison, which may take hours. */
@@ -289,18 +287,15 @@ final class MigrationWorker implements Runnable {
         follows
             ? Optional.of(ReverseCopy.takeBase(system, record.shards(), record.read()))
             : Optional.empty();
-    answer(
-        next -> {
-          next.setPhase(Phase.CUT_OVER)
-              .setDatabaseFollows(follows)
-              .setAtCutover(position)
-              .setCutoverMillis(record.nowMillis())
-              .setChecked(position);
-          next.clearWarnings()
-              .addAllWarnings(warnings)
-              .setCurrentAt(follows ? record.nowMillis() : 0);
-          base.ifPresent(next::setBase);
-        });
+    answer(next -> {
+      next.setPhase(Phase.CUT_OVER)
+          .setDatabaseFollows(follows)
+          .setAtCutover(position)
+          .setCutoverMillis(record.nowMillis())
+          .setChecked(position);
+      next.clearWarnings().addAllWarnings(warnings).setCurrentAt(follows ? record.nowMillis() : 0);
+      base.ifPresent(next::setBase);
+    });
   }
 
   private void rollBack(MigrationRecord now, Predicate<Option> allows)
@@ -323,14 +318,13 @@ final class MigrationWorker implements Runnable {
                 projections.warnings().stream(),
                 way.behind().stream().map(it -> it + ": set its offset yourself"))
             .toList();
-    answer(
-        next -> {
-          next.setPhase(Phase.ROLLED_BACK)
-              .addAllStatements(way.statements())
-              .clearWarnings()
-              .addAllWarnings(warnings);
-          ends.forEach((tag, end) -> next.putOffsets(tag, textOf(end)));
-        });
+    answer(next -> {
+      next.setPhase(Phase.ROLLED_BACK)
+          .addAllStatements(way.statements())
+          .clearWarnings()
+          .addAllWarnings(warnings);
+      ends.forEach((tag, end) -> next.putOffsets(tag, textOf(end)));
+    });
     LOG.warn("The migration is rolled back, and the store takes no more writes: stop all nodes");
   }
 
@@ -345,10 +339,8 @@ final class MigrationWorker implements Runnable {
         record.shards().all().stream()
             .flatMap(shard -> Stream.of(shard.readRows(any), shard.readRows(calls)));
     if (Blocking.await(Stages.all(asked)).stream()
-        .anyMatch(
-            reply ->
-                reply.getDeliveries().getDeliveriesCount() > 0
-                    || reply.getCalls().getWaiting() > 0)) {
+        .anyMatch(reply ->
+            reply.getDeliveries().getDeliveriesCount() > 0 || reply.getCalls().getWaiting() > 0)) {
       throw new Refusal(
           "sends, timers or calls wait, which a database cannot hold: `troupe deliveries --all`"
               + " lists them. Let them take effect, or leave them behind with"

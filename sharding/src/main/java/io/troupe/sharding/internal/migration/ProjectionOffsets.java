@@ -57,10 +57,9 @@ record ProjectionOffsets(ActorSystem system, OldDatabase database, StoreRecords 
   List<String> ofEarlierStore() {
     return workers().stream()
         .filter(worker -> worker.offset() >= CopiedOffsets.LEAST_OWN_OFFSET)
-        .map(
-            worker ->
-                "%s has the offset %d of an earlier store of Troupe"
-                    .formatted(nameOf(worker), worker.offset()))
+        .map(worker ->
+            "%s has the offset %d of an earlier store of Troupe"
+                .formatted(nameOf(worker), worker.offset()))
         .toList();
   }
 

@@ -146,11 +146,10 @@ public final class ReplacedPlugins {
               .flatMap(family -> Stream.ofNullable(family.get(id)))
               .findFirst()
               .or(() -> kindOf(config, id, loader))
-              .orElseThrow(
-                  () ->
-                      wrong(
-                          "the class of %s is missing, or is no journal, snapshot store, state store or read journal: %s"
-                              .formatted(id, config.getAnyRef(id + ".class")))));
+              .orElseThrow(() ->
+                  wrong(
+                      "the class of %s is missing, or is no journal, snapshot store, state store or read journal: %s"
+                          .formatted(id, config.getAnyRef(id + ".class")))));
     }
     List<String> readJournals =
         sectionsWithClass(config)
@@ -165,10 +164,9 @@ public final class ReplacedPlugins {
   private static Stream<String> sectionsWithClass(Config config) {
     return config.entrySet().stream()
         .filter(entry -> entry.getKey().endsWith(".class"))
-        .filter(
-            entry ->
-                entry.getValue().unwrapped() instanceof String name
-                    && !name.startsWith("io.troupe.sharding."))
+        .filter(entry ->
+            entry.getValue().unwrapped() instanceof String name
+                && !name.startsWith("io.troupe.sharding."))
         .map(entry -> entry.getKey().replaceFirst("[.]class$", ""))
         .sorted();
   }
@@ -186,19 +184,18 @@ public final class ReplacedPlugins {
 
   private static Map<String, String> sourcesOf(Config config, Map<String, Kind> plugins) {
     Map<String, String> sources = new HashMap<>();
-    plugins.forEach(
-        (id, kind) -> {
-          if (config.hasPath(id + ".class")
-              && !DerivedPlugins.isReplicated(config, id)
-              && OtherPlugins.knowsItsDatabase(config, id)) {
-            String earlier = sources.putIfAbsent(kind.name(), REAL + id);
-            if (earlier != null && kind != Kind.READ_JOURNAL) {
-              throw wrong(
-                  "%s and %s are of one kind, and a cluster has one store. Name one of them, and bring the other's data with `troupe copy`"
-                      .formatted(earlier.substring(REAL.length()), id));
-            }
-          }
-        });
+    plugins.forEach((id, kind) -> {
+      if (config.hasPath(id + ".class")
+          && !DerivedPlugins.isReplicated(config, id)
+          && OtherPlugins.knowsItsDatabase(config, id)) {
+        String earlier = sources.putIfAbsent(kind.name(), REAL + id);
+        if (earlier != null && kind != Kind.READ_JOURNAL) {
+          throw wrong(
+              "%s and %s are of one kind, and a cluster has one store. Name one of them, and bring the other's data with `troupe copy`"
+                  .formatted(earlier.substring(REAL.length()), id));
+        }
+      }
+    });
     return sources;
   }
 
@@ -271,13 +268,12 @@ public final class ReplacedPlugins {
       return List.of();
     }
     return otherPlugins(config, loader, Set.of(Kind.JOURNAL))
-        .map(
-            id ->
-                ("The events in %1$s are left behind: entities recover from Troupe, without the"
-                        + " event adapters of %1$s, and its read journal gets no new event. To keep"
-                        + " them, set %2$s = %3$s, and run `troupe migrate start` on new nodes."
-                        + " Otherwise set %2$s = nothing")
-                    .formatted(id, KEY, nameOf(id)))
+        .map(id ->
+            ("The events in %1$s are left behind: entities recover from Troupe, without the"
+                    + " event adapters of %1$s, and its read journal gets no new event. To keep"
+                    + " them, set %2$s = %3$s, and run `troupe migrate start` on new nodes."
+                    + " Otherwise set %2$s = nothing")
+                .formatted(id, KEY, nameOf(id)))
         .toList();
   }
 

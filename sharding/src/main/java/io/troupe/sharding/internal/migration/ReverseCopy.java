@@ -123,15 +123,14 @@ final class ReverseCopy implements AutoCloseable {
       database
           .tables()
           .orderedEvents()
-          .ifPresent(
-              table ->
-                  table.scan(
-                      checked.getEvent(),
-                      (id, number, tag, offset) -> {
-                        if (((Sequence) offset).value() <= end.getEvent()) {
-                          refusals.unlessRefused(id, () -> changes.requireOwnEvent(id, number));
-                        }
-                      }));
+          .ifPresent(table ->
+              table.scan(
+                  checked.getEvent(),
+                  (id, number, tag, offset) -> {
+                    if (((Sequence) offset).value() <= end.getEvent()) {
+                      refusals.unlessRefused(id, () -> changes.requireOwnEvent(id, number));
+                    }
+                  }));
       checkStates(before, end.getState(), refusals);
     } catch (RuntimeException failure) {
       record.update(now -> now.putAllRefused(refusals.all())); // also if they are too many
@@ -150,14 +149,12 @@ final class ReverseCopy implements AutoCloseable {
     Set<Long> announced = Set.copyOf(before.getAnnouncedList());
     database
         .orderedStates(system.settings().config())
-        .ifPresent(
-            table ->
-                table.listChanges(
-                    before.getChecked().getState(),
-                    end,
-                    (id, row) ->
-                        refusals.unlessRefused(
-                            id, () -> states.requireOwn(id, row, announced, end))));
+        .ifPresent(table ->
+            table.listChanges(
+                before.getChecked().getState(),
+                end,
+                (id, row) ->
+                    refusals.unlessRefused(id, () -> states.requireOwn(id, row, announced, end))));
   }
 
   private AnnouncedStates.Batches batchesFor(Destination others, Refusals refusals) {
@@ -170,13 +167,12 @@ final class ReverseCopy implements AutoCloseable {
     checkStates(before, end, refusals);
     List<Long> all =
         Stream.concat(before.getAnnouncedList().stream(), fingerprints.stream()).toList();
-    record.update(
-        next -> {
-          next.clearAnnounced()
-              .addAllAnnounced(all.subList(Math.max(0, all.size() - MAX_ANNOUNCED), all.size()))
-              .putAllRefused(refusals.all());
-          next.getCheckedBuilder().setState(end);
-        });
+    record.update(next -> {
+      next.clearAnnounced()
+          .addAllAnnounced(all.subList(Math.max(0, all.size() - MAX_ANNOUNCED), all.size()))
+          .putAllRefused(refusals.all());
+      next.getCheckedBuilder().setState(end);
+    });
     return end;
   }
 
@@ -208,12 +204,11 @@ final class ReverseCopy implements AutoCloseable {
       copy.check();
       copy.write();
       batches.flush();
-      record.endRound(
-          next ->
-              next.setBase(position)
-                  .setCurrentAt(beganMillis)
-                  .putAllRefused(refusals.all())
-                  .setHasErasures(next.getHasErasures() || erasures > 0));
+      record.endRound(next ->
+          next.setBase(position)
+              .setCurrentAt(beganMillis)
+              .putAllRefused(refusals.all())
+              .setHasErasures(next.getHasErasures() || erasures > 0));
       return true;
     }
   }
@@ -260,18 +255,13 @@ final class ReverseCopy implements AutoCloseable {
     batches.flush();
     // The copy does not look at an id that only the database has.
     now.getRefusedMap()
-        .forEach(
-            (id, why) -> {
-              if (changes.hasEventsBeyondStore(id)) {
-                refusals.add(id, why);
-              }
-            });
-    record.endRound(
-        next ->
-            next.setBase(base)
-                .setCurrentAt(beganMillis)
-                .clearRefused()
-                .putAllRefused(refusals.all()));
+        .forEach((id, why) -> {
+          if (changes.hasEventsBeyondStore(id)) {
+            refusals.add(id, why);
+          }
+        });
+    record.endRound(next ->
+        next.setBase(base).setCurrentAt(beganMillis).clearRefused().putAllRefused(refusals.all()));
   }
 
   private static List<ShardSummary> summariesOf(Cut cut, Optional<CutPosition> base) {

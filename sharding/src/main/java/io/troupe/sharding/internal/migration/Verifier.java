@@ -73,13 +73,11 @@ record Verifier(ActorSystem<?> system) {
     Map<String, Function<String, Behavior<?>>> behaviors = new HashMap<>();
     Regions.ifStarted(system)
         .filter(any -> StoreContract.DURABLE_EFFECTS.fits(system.classicSystem()))
-        .ifPresent(
-            regions ->
-                regions
-                    .typeNames()
-                    .forEach(
-                        type ->
-                            regions.behaviorsOf(type).ifPresent(it -> behaviors.put(type, it))));
+        .ifPresent(regions ->
+            regions
+                .typeNames()
+                .forEach(
+                    type -> regions.behaviorsOf(type).ifPresent(it -> behaviors.put(type, it))));
     return behaviors;
   }
 
@@ -95,9 +93,8 @@ record Verifier(ActorSystem<?> system) {
     result.findings().entrySet().stream()
         .filter(finding -> !RehearsalRun.saysBehind(finding.getValue()))
         .limit(MAX_FINDINGS)
-        .forEach(
-            finding ->
-                found.putFindings(finding.getKey(), OldDatabase.withUsersIds(finding.getValue())));
+        .forEach(finding ->
+            found.putFindings(finding.getKey(), OldDatabase.withUsersIds(finding.getValue())));
     return found;
   }
 }

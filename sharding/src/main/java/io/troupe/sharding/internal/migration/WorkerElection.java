@@ -80,11 +80,8 @@ final class WorkerElection {
         || (!host.isReachable(named)
             && shards.of(OwnStates.MIGRATION).leader().equals(Optional.of(self)))) {
       thread =
-          Blocking.newThread(
-              () ->
-                  work(
-                      new MigrationStore(store.shards().migrationGate(), shards, store.run()),
-                      named));
+          Blocking.newThread(() ->
+              work(new MigrationStore(store.shards().migrationGate(), shards, store.run()), named));
       thread.start();
     }
   }
@@ -93,10 +90,8 @@ final class WorkerElection {
     NodeId self = store.run().self();
     try {
       if (!before.equals(self)) {
-        records.update(
-            now ->
-                now.setWorker(
-                    now.getWorker().equals(before.value()) ? self.value() : now.getWorker()));
+        records.update(now ->
+            now.setWorker(now.getWorker().equals(before.value()) ? self.value() : now.getWorker()));
         LOG.info("Node {} is not reachable, so this node goes on with the migration", before);
       }
       MigrationWorker next = new MigrationWorker(system, records);

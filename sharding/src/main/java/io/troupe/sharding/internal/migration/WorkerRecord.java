@@ -43,11 +43,10 @@ final class WorkerRecord {
   }
 
   Stored update(Consumer<MigrationRecord.Builder> change) {
-    return store.update(
-        now -> {
-          requireOwn(now.build());
-          change.accept(now);
-        });
+    return store.update(now -> {
+      requireOwn(now.build());
+      change.accept(now);
+    });
   }
 
   /** Stores the result of a round that has succeeded. */
@@ -81,13 +80,12 @@ final class WorkerRecord {
 
   /** Stores the progress. */
   void show(Progress progress) {
-    update(
-        now ->
-            now.setStep(
-                MigrationStep.newBuilder()
-                    .setName(progress.step())
-                    .setDone(progress.done())
-                    .setTotal(progress.total())));
+    update(now ->
+        now.setStep(
+            MigrationStep.newBuilder()
+                .setName(progress.step())
+                .setDone(progress.done())
+                .setTotal(progress.total())));
   }
 
   private MigrationRecord requireOwn(MigrationRecord record) {

@@ -78,14 +78,13 @@ public final class BackgroundRecoveries {
   public CompletionStage<Integer> admit(CompletionStage<List<Start>> batch) {
     CompletableFuture<Integer> admitted = new CompletableFuture<>();
     synchronized (this) {
-      waiting.add(
-          () ->
-              pace.run(
-                  BackgroundWork.REMEMBERED_ENTITIES,
-                  () -> {
-                    admitted.complete(batchSize);
-                    return follow(batch.toCompletableFuture());
-                  }));
+      waiting.add(() ->
+          pace.run(
+              BackgroundWork.REMEMBERED_ENTITIES,
+              () -> {
+                admitted.complete(batchSize);
+                return follow(batch.toCompletableFuture());
+              }));
     }
     release(0);
     return admitted;
@@ -99,18 +98,14 @@ public final class BackgroundRecoveries {
     return steps
         .atMost(SLOW_START, batch.thenCompose(all -> allOf(all.stream().map(Start::whenCreated))))
         .thenCompose(created -> permits.whenQueueIsServed(SLOW_START))
-        .thenCompose(
-            served -> {
-              List<Start> all = batch.getNow(List.of());
-              release(batchSize - all.size());
-              return allOf(
-                  all.stream()
-                      .map(
-                          it ->
-                              steps
-                                  .atMost(SLOW_START, it.whenRecovered())
-                                  .thenRun(() -> release(1))));
-            });
+        .thenCompose(served -> {
+          List<Start> all = batch.getNow(List.of());
+          release(batchSize - all.size());
+          return allOf(
+              all.stream()
+                  .map(it ->
+                      steps.atMost(SLOW_START, it.whenRecovered()).thenRun(() -> release(1))));
+        });
   }
 
   private static CompletionStage<Void> allOf(Stream<? extends CompletionStage<?>> stages) {

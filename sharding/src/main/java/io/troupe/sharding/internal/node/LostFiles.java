@@ -78,12 +78,11 @@ final class LostFiles {
       dueNanos = began + Math.min(pause, MAX_PAUSE_NANOS);
     }
     return Optional.ofNullable(lost)
-        .map(
-            file ->
-                FindingCode.FILES_LOST.of(
-                    file + " was deleted or emptied, and this node needs it for its next start",
-                    "do not stop the node. Run `troupe backup create TARGET --full` now, and keep"
-                        + " clean-up jobs away from the data directory"));
+        .map(file ->
+            FindingCode.FILES_LOST.of(
+                file + " was deleted or emptied, and this node needs it for its next start",
+                "do not stop the node. Run `troupe backup create TARGET --full` now, and keep"
+                    + " clean-up jobs away from the data directory"));
   }
 
   private Optional<Path> firstMissing() throws IOException {

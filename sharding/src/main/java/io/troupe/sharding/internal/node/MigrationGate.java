@@ -145,15 +145,14 @@ public final class MigrationGate {
     if (!isEnabled) {
       return CompletableFuture.completedStage(true);
     }
-    io.execute(
-        () ->
-            inFile()
-                .ifPresentOrElse(
-                    record -> note(new Stored(Long.MAX_VALUE, record)),
-                    () -> {
-                      shards.all().forEach(this::askForData);
-                      poll(shards, 0);
-                    }));
+    io.execute(() ->
+        inFile()
+            .ifPresentOrElse(
+                record -> note(new Stored(Long.MAX_VALUE, record)),
+                () -> {
+                  shards.all().forEach(this::askForData);
+                  poll(shards, 0);
+                }));
     return opened;
   }
 
@@ -165,29 +164,27 @@ public final class MigrationGate {
       askForData(shards.all().get(turn));
     }
     read(shards)
-        .whenComplete(
-            (stored, failure) -> {
-              try {
-                shards
-                    .all()
-                    .get(0)
-                    .schedule(INTERVAL, () -> poll(shards, (turn + 1) % shards.all().size()));
-              } catch (IllegalStateException e) {
-                // The ActorSystem has ended.
-              }
-            });
+        .whenComplete((stored, failure) -> {
+          try {
+            shards
+                .all()
+                .get(0)
+                .schedule(INTERVAL, () -> poll(shards, (turn + 1) % shards.all().size()));
+          } catch (IllegalStateException e) {
+            // The ActorSystem has ended.
+          }
+        });
   }
 
   private void askForData(Shard shard) {
     shard
         .loadStatus()
-        .thenAccept(
-            status -> {
-              if (status.getStage() == LoadStatus.Stage.IN_USE
-                  || status.getStage() == LoadStatus.Stage.RESTORED) {
-                hasData = true;
-              }
-            });
+        .thenAccept(status -> {
+          if (status.getStage() == LoadStatus.Stage.IN_USE
+              || status.getStage() == LoadStatus.Stage.RESTORED) {
+            hasData = true;
+          }
+        });
   }
 
   /** Reads the newest record. Without one, the phase is {@code WAITING} or {@code NONE}. */
@@ -199,11 +196,8 @@ public final class MigrationGate {
     return shards
         .of(OwnStates.MIGRATION)
         .read(Query.newBuilder().setState(state).build())
-        .thenApply(
-            page ->
-                page.getItemsCount() == 0
-                    ? new Stored(0, in(withoutRecord))
-                    : parse(page.getItems(0)))
+        .thenApply(page ->
+            page.getItemsCount() == 0 ? new Stored(0, in(withoutRecord)) : parse(page.getItems(0)))
         .thenApply(this::note);
   }
 

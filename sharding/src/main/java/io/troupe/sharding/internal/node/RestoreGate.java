@@ -130,19 +130,18 @@ public final class RestoreGate {
     shard
         .loadStatus()
         .thenCompose(status -> openIfLeftClosed(shard, status))
-        .whenComplete(
-            (status, failure) -> {
-              if (failure == null) {
-                note(status);
-              }
-              if (failure == null && status.getStage() == LoadStatus.Stage.RESTORED) {
-                if (notOpen.decrementAndGet() == 0) {
-                  onAllOpen.run();
-                }
-              } else {
-                toAsk.add(shard);
-              }
-            });
+        .whenComplete((status, failure) -> {
+          if (failure == null) {
+            note(status);
+          }
+          if (failure == null && status.getStage() == LoadStatus.Stage.RESTORED) {
+            if (notOpen.decrementAndGet() == 0) {
+              onAllOpen.run();
+            }
+          } else {
+            toAsk.add(shard);
+          }
+        });
   }
 
   private CompletionStage<LoadStatus> openIfLeftClosed(Shard shard, LoadStatus status) {

@@ -77,12 +77,11 @@ public final class ShardAccess {
     this.promises = real.promises;
     this.leaderWork = real.leaderWork;
     this.recoveries = real.recoveries;
-    shards.thenAccept(
-        known -> {
-          placed.complete(known);
-          restored.complete(known);
-          open.complete(known);
-        });
+    shards.thenAccept(known -> {
+      placed.complete(known);
+      restored.complete(known);
+      open.complete(known);
+    });
   }
 
   /** Returns the access for reads that take no id over, which a migration does not keep out. */
@@ -99,9 +98,8 @@ public final class ShardAccess {
     ReplicaLink link = new ReplicaLink(largeItems, own.offsetClock(), own.clock());
     List<Shard> shards =
         IntStream.range(0, keys.shards())
-            .mapToObj(
-                number ->
-                    new Shard(number, group, List.of(own.self()), link, BeginRecords.NONE, own))
+            .mapToObj(number ->
+                new Shard(number, group, List.of(own.self()), link, BeginRecords.NONE, own))
             .toList();
     return new ShardAccess(this, own, CompletableFuture.completedStage(new Shards(keys, shards)));
   }

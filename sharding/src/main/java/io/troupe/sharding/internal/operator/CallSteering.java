@@ -66,19 +66,18 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
     PauseCalls.Builder pause = PauseCalls.newBuilder().setKind(kind.orElse("")).setResumes(resumes);
     Command command = Command.newBuilder().setPauseCalls(pause).build();
     return Stages.all(shards.all().stream().map(shard -> shard.write(command)))
-        .thenApply(
-            replies -> {
-              if (replies.stream().anyMatch(Reply::hasRefused)) {
-                throw new IllegalStateException(
-                    "at most %d kinds of call can differ from the others: pause or resume all"
-                        .formatted(RowLimits.MAX_KINDS_OF_CALL));
-              }
-              LOG.info(
-                  "an operator has {} {}",
-                  resumes ? "resumed" : "paused",
-                  kind.map(name -> "the calls of the kind " + name).orElse("all calls"));
-              return Done.getInstance();
-            });
+        .thenApply(replies -> {
+          if (replies.stream().anyMatch(Reply::hasRefused)) {
+            throw new IllegalStateException(
+                "at most %d kinds of call can differ from the others: pause or resume all"
+                    .formatted(RowLimits.MAX_KINDS_OF_CALL));
+          }
+          LOG.info(
+              "an operator has {} {}",
+              resumes ? "resumed" : "paused",
+              kind.map(name -> "the calls of the kind " + name).orElse("all calls"));
+          return Done.getInstance();
+        });
   }
 
   /**
@@ -96,16 +95,15 @@ record CallSteering(ActorSystem<?> system, Job job, Shards shards) {
       return completedStage(Done.getInstance());
     }
     return storedCalls()
-        .thenApply(
-            stored -> {
-              stored.stream().flatMap(CallSteering::kindsIn).forEach(known::add);
-              if (!known.contains(kind)) {
-                throw new Refusal(
-                    "no node serves this kind of call, and none of it waits. "
-                        + (known.isEmpty() ? "No kind is known" : "The kinds are " + known));
-              }
-              return Done.getInstance();
-            });
+        .thenApply(stored -> {
+          stored.stream().flatMap(CallSteering::kindsIn).forEach(known::add);
+          if (!known.contains(kind)) {
+            throw new Refusal(
+                "no node serves this kind of call, and none of it waits. "
+                    + (known.isEmpty() ? "No kind is known" : "The kinds are " + known));
+          }
+          return Done.getInstance();
+        });
   }
 
   private CompletionStage<List<StoredCalls>> storedCalls() {

@@ -39,15 +39,14 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
     DropDelivery drop = commandFor(type + "|" + entityId, number);
     begin();
     return write(drop)
-        .thenApply(
-            isDropped ->
-                isDropped
-                    ? new AdminResult.Done<>(Done.getInstance())
-                    : new AdminResult.Refused<>(
-                        ("this entity has no send or timer with the number %d. It may have been"
-                                + " delivered, cancelled or dropped. A send belongs to its sender;"
-                                + " `troupe entity TYPE ID` lists those that wait")
-                            .formatted(number)));
+        .thenApply(isDropped ->
+            isDropped
+                ? new AdminResult.Done<>(Done.getInstance())
+                : new AdminResult.Refused<>(
+                    ("this entity has no send or timer with the number %d. It may have been"
+                            + " delivered, cancelled or dropped. A send belongs to its sender;"
+                            + " `troupe entity TYPE ID` lists those that wait")
+                        .formatted(number)));
   }
 
   /**
@@ -89,14 +88,13 @@ public record DeliveryDrop(Job job, Shards shards, DropDelivery.Action action) {
       writes.add(write);
     }
     return CompletableFuture.allOf(writes.toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            all ->
-                resultOf(
-                    IntStream.range(0, names.size())
-                        .filter(i -> writes.get(i).join())
-                        .mapToObj(names::get)
-                        .toList(),
-                    names));
+        .thenApply(all ->
+            resultOf(
+                IntStream.range(0, names.size())
+                    .filter(i -> writes.get(i).join())
+                    .mapToObj(names::get)
+                    .toList(),
+                names));
   }
 
   private AdminResult<List<DeliveryName>> resultOf(

@@ -77,20 +77,16 @@ final class Erasure {
     }
     job.beginChanges(); // if a shard does not answer, the erasure is unknown and must be repeated
     return job.reportAsync(new Progress("erasing", 0, 0))
-        .thenCompose(
-            reported ->
-                persistenceIds.contains(key)
-                    ? CompletableFuture.completedStage(false)
-                    : hasData(key))
-        .thenCompose(
-            wouldStay -> {
-              if (wouldStay) {
-                throw new Refusal(
-                    "the entity also has data under the persistence id TYPE|ID, which would stay:"
-                        + " name that one, too");
-              }
-              return erase(type, entityId, persistenceIds);
-            });
+        .thenCompose(reported ->
+            persistenceIds.contains(key) ? CompletableFuture.completedStage(false) : hasData(key))
+        .thenCompose(wouldStay -> {
+          if (wouldStay) {
+            throw new Refusal(
+                "the entity also has data under the persistence id TYPE|ID, which would stay:"
+                    + " name that one, too");
+          }
+          return erase(type, entityId, persistenceIds);
+        });
   }
 
   /** Returns whether a persistence id has, or had, events or a durable state. */
@@ -118,21 +114,19 @@ final class Erasure {
     Supplier<CompletionStage<Reply>> stop =
         () -> write(shards.of(key), Command.newBuilder().setEraseEntity(entity));
     return anyHasData(ids)
-        .thenCompose(
-            hasData ->
-                hasData
-                    ? stop.get().thenCompose(done -> eraseAll(ids)).thenApply(known -> true)
-                    : eraseAll(ids))
-        .thenCompose(
-            known -> {
-              if (!known && !ids.isEmpty()) {
-                throw new Refusal(
-                    "nothing is stored under this persistence id. Check type and id; if the"
-                        + " entity's persistence id is not TYPE|ID, name it; if it has none, give"
-                        + " --not-persistent, or an empty list");
-              }
-              return stop.get();
-            })
+        .thenCompose(hasData ->
+            hasData
+                ? stop.get().thenCompose(done -> eraseAll(ids)).thenApply(known -> true)
+                : eraseAll(ids))
+        .thenCompose(known -> {
+          if (!known && !ids.isEmpty()) {
+            throw new Refusal(
+                "nothing is stored under this persistence id. Check type and id; if the"
+                    + " entity's persistence id is not TYPE|ID, name it; if it has none, give"
+                    + " --not-persistent, or an empty list");
+          }
+          return stop.get();
+        })
         .thenCompose(done -> steps.pause(LAST_WRITES))
         .thenCompose(paused -> eraseAll(ids))
         .thenCompose(known -> scrub());
@@ -171,33 +165,31 @@ final class Erasure {
     steps
         .pace()
         .run(BackgroundWork.PURGES, () -> write(shard, shard.erasureOf(id)))
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure != null) {
-                wasKnown.completeExceptionally(failure);
-              } else if (!reply.getDone().getHasMoreRows()) {
-                wasKnown.complete(reply.getDone().getNewest() == 1);
-              } else if (steps.nowNanos() - deadlineNanos < 0) {
-                erase(id, wasKnown);
-              } else {
-                wasKnown.completeExceptionally(
-                    new IllegalStateException(
-                        "not all of the entity's data is erased yet: ask for the erasure again"));
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure != null) {
+            wasKnown.completeExceptionally(failure);
+          } else if (!reply.getDone().getHasMoreRows()) {
+            wasKnown.complete(reply.getDone().getNewest() == 1);
+          } else if (steps.nowNanos() - deadlineNanos < 0) {
+            erase(id, wasKnown);
+          } else {
+            wasKnown.completeExceptionally(
+                new IllegalStateException(
+                    "not all of the entity's data is erased yet: ask for the erasure again"));
+          }
+        });
   }
 
   private CompletionStage<Reply> write(Shard shard, Command.Builder command) {
     changed.add(shard.number());
     return shard
         .write(command.build())
-        .thenApply(
-            reply -> {
-              if (reply.hasRefused()) {
-                throw new IllegalStateException(Printable.of(reply.getRefused().getMessage()));
-              }
-              return reply;
-            });
+        .thenApply(reply -> {
+          if (reply.hasRefused()) {
+            throw new IllegalStateException(Printable.of(reply.getRefused().getMessage()));
+          }
+          return reply;
+        });
   }
 
   /** Has the ring group ask all nodes to rewrite the files of the changed shards. */

@@ -37,24 +37,20 @@ record FailureCheck(ActorSystem<?> system, Shards shards) {
   private CompletionStage<Boolean> check(String id, Set<Long> numbers) {
     Steps steps = Steps.of(system);
     ReadDeliveries.Builder query = ReadDeliveries.newBuilder().setPersistenceId(id);
-    return steps.repeat(
-        () ->
-            shards
-                .of(id)
-                .readRows(Query.newBuilder().setDeliveries(query))
-                .thenCompose(
-                    reply ->
-                        steps.blocking(
-                            () -> {
-                              for (Delivery delivery : reply.getDeliveries().getDeliveriesList()) {
-                                query.setAfter(delivery.getId());
-                                if (numbers.remove(delivery.getId().getNumber())
-                                    && CallRows.isOpen(delivery)) {
-                                  check(delivery);
-                                }
-                              }
-                              return !numbers.isEmpty() && !reply.getDeliveries().getIsEnd();
-                            })));
+    return steps.repeat(() ->
+        shards
+            .of(id)
+            .readRows(Query.newBuilder().setDeliveries(query))
+            .thenCompose(reply ->
+                steps.blocking(() -> {
+                  for (Delivery delivery : reply.getDeliveries().getDeliveriesList()) {
+                    query.setAfter(delivery.getId());
+                    if (numbers.remove(delivery.getId().getNumber()) && CallRows.isOpen(delivery)) {
+                      check(delivery);
+                    }
+                  }
+                  return !numbers.isEmpty() && !reply.getDeliveries().getIsEnd();
+                })));
   }
 
   private void check(Delivery call) {

@@ -47,12 +47,11 @@ record LeavingOut(String view, String type, String entityId) {
       throw new Refusal(Feature.VIEWS_OF_ALL_IDS.refusal("that needs"));
     }
     return marked(shard, entityId, 1)
-        .thenCompose(
-            marked ->
-                marked.stream().anyMatch(it -> it.getKey().toStringUtf8().equals(entityId))
-                    ? leaveOut(job, shard, persistenceId)
-                    : findShortened(shards, persistenceId)
-                        .thenCompose(whole -> leaveOut(job, shards.of(whole), whole)));
+        .thenCompose(marked ->
+            marked.stream().anyMatch(it -> it.getKey().toStringUtf8().equals(entityId))
+                ? leaveOut(job, shard, persistenceId)
+                : findShortened(shards, persistenceId)
+                    .thenCompose(whole -> leaveOut(job, shards.of(whole), whole)));
   }
 
   private CompletionStage<List<KeyedValue>> marked(Shard shard, String from, int limit) {
@@ -69,15 +68,14 @@ record LeavingOut(String view, String type, String entityId) {
   private CompletionStage<String> findShortened(Shards shards, String shown) {
     List<Shard> asked = entityId.endsWith(ViewLimits.ELLIPSIS) ? shards.all() : List.of();
     return Stages.all(asked.stream().map(shard -> marked(shard, beginning(), MAX_ALIKE)))
-        .thenApply(
-            marked ->
-                marked.stream()
-                    .flatMap(List::stream)
-                    .sorted(Comparator.comparing(KeyedValue::getIsLeftOut))
-                    .map(it -> type + "|" + it.getKey().toStringUtf8())
-                    .filter(id -> ViewLimits.shortened(id).equals(shown))
-                    .findFirst()
-                    .orElseThrow(() -> new Refusal(NOT_AWAITED)));
+        .thenApply(marked ->
+            marked.stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(KeyedValue::getIsLeftOut))
+                .map(it -> type + "|" + it.getKey().toStringUtf8())
+                .filter(id -> ViewLimits.shortened(id).equals(shown))
+                .findFirst()
+                .orElseThrow(() -> new Refusal(NOT_AWAITED)));
   }
 
   private String beginning() {
@@ -88,10 +86,8 @@ record LeavingOut(String view, String type, String entityId) {
     return kept.getViewsList().stream()
         .filter(it -> !it.getIsDropped() && it.getName().equals(view) && it.getType().equals(type))
         .findAny()
-        .orElseThrow(
-            () ->
-                new Refusal(
-                    "no view with this name has this type: `troupe views` lists the views"));
+        .orElseThrow(() ->
+            new Refusal("no view with this name has this type: `troupe views` lists the views"));
   }
 
   private CompletionStage<AdminResult<Done>> leaveOut(Job job, Shard shard, String persistenceId) {
@@ -108,13 +104,12 @@ record LeavingOut(String view, String type, String entityId) {
     return shard
         .write(Command.newBuilder().setRebuildRows(rows).build())
         .thenApply(Results::done)
-        .thenApply(
-            done -> {
-              LOG.warn(
-                  "an operator has left an entity of type {} out of the view {}",
-                  Printable.of(type),
-                  view);
-              return new AdminResult.Done<>(done);
-            });
+        .thenApply(done -> {
+          LOG.warn(
+              "an operator has left an entity of type {} out of the view {}",
+              Printable.of(type),
+              view);
+          return new AdminResult.Done<>(done);
+        });
   }
 }

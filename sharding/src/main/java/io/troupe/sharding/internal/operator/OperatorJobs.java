@@ -178,11 +178,9 @@ public final class OperatorJobs {
   /** Has a job pause all calls once it has passed its checks, so that a refusal pauses nothing. */
   private Job pausingCalls(boolean isWanted, Job job, Shards shards) {
     if (isWanted) {
-      job.beforeChanges(
-          () ->
-              Blocking.await(
-                  new CallSteering(system, job, shards)
-                      .pause(Optional.empty(), /* resumes= */ false)));
+      job.beforeChanges(() ->
+          Blocking.await(
+              new CallSteering(system, job, shards).pause(Optional.empty(), /* resumes= */ false)));
     }
     return job;
   }
@@ -300,10 +298,9 @@ public final class OperatorJobs {
     requireNoRestore();
     store.shards().migrationGate().problems().stream()
         .findFirst()
-        .ifPresent(
-            closed -> {
-              throw new Refusal(closed.line());
-            });
+        .ifPresent(closed -> {
+          throw new Refusal(closed.line());
+        });
   }
 
   public CompletionStage<AdminResult<Backup>> restore(
@@ -328,12 +325,11 @@ public final class OperatorJobs {
       return CompletableFuture.completedStage(true);
     }
     return steps
-        .blocking(
-            () -> {
-              try (BackupTarget target = BackupModule.open(source, system.settings().config())) {
-                return choice.choose(new Catalog(target), Optional.empty());
-              }
-            })
+        .blocking(() -> {
+          try (BackupTarget target = BackupModule.open(source, system.settings().config())) {
+            return choice.choose(new Catalog(target), Optional.empty());
+          }
+        })
         .thenCompose(found -> runner.beginStore(job, /* isForRestore= */ true));
   }
 

@@ -157,14 +157,13 @@ public final class StuckSearch {
     }
     return shard
         .readRows(Query.newBuilder().setCalls(ReadCalls.getDefaultInstance()))
-        .thenCompose(
-            reply -> {
-              PausedCalls now = reply.getCalls().getPaused();
-              if (now.getAll() || now.getExceptionsCount() > 0) {
-                paused.put(shard, now);
-              }
-              return Stages.all(indexes.stream().map(it -> read(it, from, limit)));
-            });
+        .thenCompose(reply -> {
+          PausedCalls now = reply.getCalls().getPaused();
+          if (now.getAll() || now.getExceptionsCount() > 0) {
+            paused.put(shard, now);
+          }
+          return Stages.all(indexes.stream().map(it -> read(it, from, limit)));
+        });
   }
 
   private boolean isStuck(Source source, Delivery delivery) {

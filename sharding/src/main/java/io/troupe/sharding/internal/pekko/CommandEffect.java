@@ -75,11 +75,10 @@ public final class CommandEffect {
     this.kind =
         classes
             .kindOf(core)
-            .orElseThrow(
-                () ->
-                    new IllegalStateException(
-                        "a type with DurableEffects cannot use the effect "
-                            + core.getClass().getName()));
+            .orElseThrow(() ->
+                new IllegalStateException(
+                    "a type with DurableEffects cannot use the effect "
+                        + core.getClass().getName()));
   }
 
   public Kind kind() {
@@ -108,11 +107,10 @@ public final class CommandEffect {
           && replyTo.path().equals(asker.path())) {
         sideEffects.set(
             i,
-            classes.sideEffect(
-                state -> {
-                  instead.run();
-                  return BoxedUnit.UNIT;
-                }));
+            classes.sideEffect(state -> {
+              instead.run();
+              return BoxedUnit.UNIT;
+            }));
         Object function = Objects.requireNonNull(read(fields.function(), closure));
         return Optional.of(state -> apply(function, state));
       }

@@ -52,9 +52,8 @@ public final class InnerBehavior {
     }
     return InterceptedBehavior.of(inner)
         .flatMap(layer -> alone(layer.nested(), context, replace))
-        .or(
-            () ->
-                StartedBehavior.in(inner).map(it -> it.replacedBy(replace.apply(it.persistent()))));
+        .or(() ->
+            StartedBehavior.in(inner).map(it -> it.replacedBy(replace.apply(it.persistent()))));
   }
 
   /** Returns a behavior with the same supervisors and interceptors, and with changes. */
@@ -96,15 +95,14 @@ public final class InnerBehavior {
       return Behaviors.intercept(() -> changes.interceptor(interceptor), nested);
     }
     return InterceptedBehavior.supervisedLike(interceptor, nested)
-        .orElseGet(
-            () ->
-                changes.other(
-                    Behavior.start(Behaviors.intercept(() -> interceptor, layer.nested()), context),
-                    ("its interceptor %s would not see commands with a key, sends and timers. If it"
-                            + " need not, write Behaviors.intercept(interceptor,"
-                            + " DurableEffects.around(behavior)); else move its work into the"
-                            + " command handler")
-                        .formatted(interceptor.getClass().getName())));
+        .orElseGet(() ->
+            changes.other(
+                Behavior.start(Behaviors.intercept(() -> interceptor, layer.nested()), context),
+                ("its interceptor %s would not see commands with a key, sends and timers. If it"
+                        + " need not, write Behaviors.intercept(interceptor,"
+                        + " DurableEffects.around(behavior)); else move its work into the"
+                        + " command handler")
+                    .formatted(interceptor.getClass().getName())));
   }
 
   private static Behavior<Object> afterSetups(

@@ -83,10 +83,8 @@ public final class LoggedRecoveries {
         && error.cause() != null
         && !error.cause().equals(Logging.noCause())) {
       FailedRecovery.positionOf(current.message())
-          .map(
-              it ->
-                  new FailedRecovery(
-                      actor.persistenceId(), it, FailedRecovery.describe(error.cause())))
+          .map(it ->
+              new FailedRecovery(actor.persistenceId(), it, FailedRecovery.describe(error.cause())))
           .ifPresent(failure -> listener.accept(cell.self().path(), failure));
     }
   }

@@ -107,11 +107,10 @@ public final class RecoveringActor {
                 : Adapter.toTyped(system.deadLetters());
     AtomicBoolean isFound = new AtomicBoolean();
     Future<Object> read =
-        new DeferredRead<>(
-            actor -> {
-              isFound.set(actor.isPresent());
-              return Promise.apply().future();
-            });
+        new DeferredRead<>(actor -> {
+          isFound.set(actor.isPresent());
+          return Promise.apply().future();
+        });
     ((ActorContextImpl<Object>)
             Proxy.newProxyInstance(loader, new Class<?>[] {ActorContextImpl.class}, onlyPipes))
         .pipeToSelf(read, result -> result);

@@ -37,20 +37,18 @@ public final class SnapshotClient {
   /** Returns the state in the newest snapshot with this sequence number. */
   public CompletionStage<Optional<Object>> load(String id, long number) {
     return newest(id, number)
-        .thenApply(
-            newest ->
-                newest
-                    .filter(found -> found.metadata().sequenceNr() == number)
-                    .map(SelectedSnapshot::snapshot));
+        .thenApply(newest ->
+            newest
+                .filter(found -> found.metadata().sequenceNr() == number)
+                .map(SelectedSnapshot::snapshot));
   }
 
   /** Returns the snapshot that a recovery up to this sequence number gets. */
   public CompletionStage<Optional<SelectedSnapshot>> newest(String id, long upTo) {
     SnapshotSelectionCriteria upToIt = SnapshotSelectionCriteria.create(upTo, Long.MAX_VALUE);
     return ask(new SnapshotProtocol.LoadSnapshot(id, upToIt, upTo))
-        .thenApply(
-            answer ->
-                OptionConverters.toJava(((SnapshotProtocol.LoadSnapshotResult) answer).snapshot()));
+        .thenApply(answer ->
+            OptionConverters.toJava(((SnapshotProtocol.LoadSnapshotResult) answer).snapshot()));
   }
 
   /** Deletes the snapshot with this metadata. Some plugins ignore the lower bounds of criteria. */

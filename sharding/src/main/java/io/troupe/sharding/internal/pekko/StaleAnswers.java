@@ -50,11 +50,10 @@ final class StaleAnswers {
 
   private static <T> void removeFrom(StashBuffer<T> stash) {
     List<T> messages = new ArrayList<>();
-    stash.foreach(
-        message -> {
-          messages.add(message);
-          return BoxedUnit.UNIT;
-        });
+    stash.foreach(message -> {
+      messages.add(message);
+      return BoxedUnit.UNIT;
+    });
     if (messages.removeIf(it -> isAnswer(it.getClass()))) {
       stash.clear();
       messages.forEach(stash::stash);

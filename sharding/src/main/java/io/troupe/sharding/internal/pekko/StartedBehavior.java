@@ -68,18 +68,16 @@ record StartedBehavior(Behavior<Object> persistent, int stashCapacity, boolean h
     return CapturedValues.of(interceptor, BehaviorSetup.class)
         .flatMap(
             it -> of(it, EventSourcedBehaviorImpl.class, it.settings().stashCapacity(), hasLayers))
-        .or(
-            () ->
-                CapturedValues.of(
-                        interceptor,
-                        org.apache.pekko.persistence.typed.state.internal.BehaviorSetup.class)
-                    .flatMap(
-                        it ->
-                            of(
-                                it,
-                                DurableStateBehaviorImpl.class,
-                                it.settings().stashCapacity(),
-                                hasLayers)));
+        .or(() ->
+            CapturedValues.of(
+                    interceptor,
+                    org.apache.pekko.persistence.typed.state.internal.BehaviorSetup.class)
+                .flatMap(it ->
+                    of(
+                        it,
+                        DurableStateBehaviorImpl.class,
+                        it.settings().stashCapacity(),
+                        hasLayers)));
   }
 
   /** The function that makes the logger is the only way back from the settings to the behavior. */

@@ -52,11 +52,10 @@ public final class StateInMemory {
     CompletableFuture<Object> answer = new CompletableFuture<>();
     // Before the message is sent, so that it runs on the thread that answers.
     CompletionStage<Optional<T>> result =
-        answer.thenApply(
-            it ->
-                it instanceof ActorIdentity identity && identity.getActorRef().isPresent()
-                    ? stateOf(actor).map(view)
-                    : Optional.empty());
+        answer.thenApply(it ->
+            it instanceof ActorIdentity identity && identity.getActorRef().isPresent()
+                ? stateOf(actor).map(view)
+                : Optional.empty());
     actor.tell(
         new Identify(0), new Receiver((InternalActorRef) classic.provider().ignoreRef(), answer));
     return result;

@@ -155,10 +155,9 @@ public enum StoreContract {
               + " pekko-persistence-typed");
     }
     refusal(system)
-        .ifPresent(
-            why -> {
-              throw new TroupeConfigurationException(why);
-            });
+        .ifPresent(why -> {
+          throw new TroupeConfigurationException(why);
+        });
   }
 
   /** Without its artifact, a feature meets none of the internals. */

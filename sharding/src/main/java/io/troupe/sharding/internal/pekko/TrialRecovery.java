@@ -182,21 +182,19 @@ public final class TrialRecovery {
                     trial.result.completeExceptionally(
                         new TimeoutException("no end after " + MAX_TIME.toMinutes() + " minutes")),
                 system.executionContext());
-    return trial.result.whenComplete(
-        (recovered, failure) -> {
-          timeout.cancel();
-          system.classicSystem().stop(Adapter.toClassic(actor));
-        });
+    return trial.result.whenComplete((recovered, failure) -> {
+      timeout.cancel();
+      system.classicSystem().stop(Adapter.toClassic(actor));
+    });
   }
 
   private Behavior<Object> start(Behavior<?> outer, ActorContext<Object> context) {
     return InnerBehavior.alone(outer, context, found -> recover(found, context))
-        .orElseThrow(
-            () ->
-                new UnfitBehaviorException(
-                    "its behavior is not persistent: return the EventSourcedBehavior or"
-                        + " DurableStateBehavior at once and without start, as in"
-                        + " Behaviors.setup(context -> new Account(id))"));
+        .orElseThrow(() ->
+            new UnfitBehaviorException(
+                "its behavior is not persistent: return the EventSourcedBehavior or"
+                    + " DurableStateBehavior at once and without start, as in"
+                    + " Behaviors.setup(context -> new Account(id))"));
   }
 
   @SuppressWarnings({"unchecked", "rawtypes"}) // Java cannot write Scala's variance
@@ -253,11 +251,10 @@ public final class TrialRecovery {
             .withSnapshotPluginConfig(OptionConverters.toScala(snapshots.config()))
             .receiveSignal(
                 new PFBuilder<Tuple2<Object, Signal>, BoxedUnit>()
-                    .matchAny(
-                        it -> {
-                          onSignal(it._1(), it._2(), context);
-                          return BoxedUnit.UNIT;
-                        })
+                    .matchAny(it -> {
+                      onSignal(it._1(), it._2(), context);
+                      return BoxedUnit.UNIT;
+                    })
                     .build());
   }
 
@@ -286,17 +283,15 @@ public final class TrialRecovery {
             own.snapshotAdapter()::toJournal,
             own.snapshotAdapter()::fromJournal,
             true);
-    return Behaviors.setup(
-        context -> {
-          context.pipeToSelf(stores.state(id), Read::new);
-          return Behaviors.receiveMessage(
-              message -> {
-                if (message instanceof Read read) {
-                  end(own, read);
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.setup(context -> {
+      context.pipeToSelf(stores.state(id), Read::new);
+      return Behaviors.receiveMessage(message -> {
+        if (message instanceof Read read) {
+          end(own, read);
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   private record Read(@Nullable GetObjectResult<Object> stored, @Nullable Throwable failure)

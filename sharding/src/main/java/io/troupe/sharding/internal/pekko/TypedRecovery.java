@@ -125,10 +125,8 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
       onRecovered();
     } else if (!hasRecovered) {
       positionOf(message)
-          .map(
-              it ->
-                  new FailedRecovery(
-                      persistenceId(), it, FailedRecovery.describe(unwrapped(thrown))))
+          .map(it ->
+              new FailedRecovery(persistenceId(), it, FailedRecovery.describe(unwrapped(thrown))))
           .ifPresentOrElse(listener::failed, listener::unwatched);
     }
   }
@@ -152,10 +150,8 @@ final class TypedRecovery extends BehaviorInterceptor<Object, Object> {
   private String persistenceId() {
     return CapturedValues.of(inner, org.apache.pekko.persistence.typed.internal.BehaviorSetup.class)
         .map(setup -> setup.persistenceId().id())
-        .or(
-            () ->
-                CapturedValues.of(inner, BehaviorSetup.class)
-                    .map(setup -> setup.persistenceId().id()))
+        .or(() ->
+            CapturedValues.of(inner, BehaviorSetup.class).map(setup -> setup.persistenceId().id()))
         .orElse("");
   }
 }

@@ -13,10 +13,9 @@ public final class UnpublishedEvents {
 
   /** Returns the same event sourced behavior, which publishes no event. */
   public static <C> Behavior<C> of(Behavior<C> eventSourced) {
-    return Behaviors.<Object>setup(
-            context ->
-                InnerBehavior.alone(eventSourced, context, UnpublishedEvents::withoutPublishing)
-                    .orElseThrow())
+    return Behaviors.<Object>setup(context ->
+            InnerBehavior.alone(eventSourced, context, UnpublishedEvents::withoutPublishing)
+                .orElseThrow())
         .unsafeCast();
   }
 

@@ -128,12 +128,9 @@ final class Findings {
 
   List<Finding> all() {
     List<Finding> all = new ArrayList<>();
-    kinds.forEach(
-        (kind, groups) ->
-            groups.forEach(
-                (key, it) ->
-                    all.add(
-                        new Finding(kind, key.type(), it.cause, it.count, List.copyOf(it.ids)))));
+    kinds.forEach((kind, groups) ->
+        groups.forEach((key, it) ->
+            all.add(new Finding(kind, key.type(), it.cause, it.count, List.copyOf(it.ids)))));
     all.sort(Comparator.comparing(Finding::kind).thenComparingLong(it -> -it.count()));
     return all;
   }

@@ -70,11 +70,8 @@ public record Release(
     }
     BiFunction<ActorSystem<?>, String, Behavior<?>> behavior =
         (system, id) ->
-            Behaviors.<M>setup(
-                actor ->
-                    entity
-                        .createBehavior()
-                        .apply(new EntityContext<>(type, id, system.ignoreRef())));
+            Behaviors.<M>setup(actor ->
+                entity.createBehavior().apply(new EntityContext<>(type, id, system.ignoreRef())));
     return with(type.name() + "|", Optional.of(new Code(behavior, Optional.of(type), effects)));
   }
 

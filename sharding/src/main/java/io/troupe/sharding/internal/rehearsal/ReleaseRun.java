@@ -132,29 +132,27 @@ public final class ReleaseRun {
 
   private Report check(ChainReader chain, SavedEntities saved)
       throws IOException, InterruptedException {
-    chain.readInto(
-        (id, record, isOfFullBackup) -> {
-          if (record.hasSnapshot()) {
-            states.note(record.getSnapshot());
-          }
-          if (record.hasReceipt()) {
-            rows.check(record.getReceipt());
-          } else if (!OwnStates.include(id) && !id.startsWith("/sharding/")) {
-            saved.add(record);
-          }
-        });
+    chain.readInto((id, record, isOfFullBackup) -> {
+      if (record.hasSnapshot()) {
+        states.note(record.getSnapshot());
+      }
+      if (record.hasReceipt()) {
+        rows.check(record.getReceipt());
+      } else if (!OwnStates.include(id) && !id.startsWith("/sharding/")) {
+        saved.add(record);
+      }
+    });
     long total = saved.records();
     long step =
         Math.min(Math.max(total / USUAL_REPORTS, MIN_RECORDS_IN_REPORT), MAX_RECORDS_IN_REPORT);
     report(total);
-    saved.drain(
-        entity -> {
-          if (done - reported >= step) {
-            report(total);
-          }
-          visit(entity);
-          done += entity.records();
-        });
+    saved.drain(entity -> {
+      if (done - reported >= step) {
+        report(total);
+      }
+      visit(entity);
+      done += entity.records();
+    });
     long tried = entities.end();
     report(total);
     return new Report(

@@ -95,10 +95,9 @@ final class RowChecks {
     String what = id.hasTimer() ? "the timer " + id.getTimer() : "a send to " + id.getReceiver();
     read(kind, owner, "the command of " + what, delivery.getCommand())
         .filter(command -> !expected.isInstance(command))
-        .map(
-            command ->
-                "its command is a %s, and the type %s takes only %s"
-                    .formatted(command.getClass().getName(), type, expected.getName()))
+        .map(command ->
+            "its command is a %s, and the type %s takes only %s"
+                .formatted(command.getClass().getName(), type, expected.getName()))
         .ifPresent(cause -> findings.add(kind, owner, cause));
   }
 
@@ -125,13 +124,11 @@ final class RowChecks {
     }
     takers.stream()
         .map(DurableCall::requestClass)
-        .flatMap(
-            expected ->
-                request.filter(it -> !expected.isInstance(it)).stream()
-                    .map(
-                        it ->
-                            "the request of the call %s is a %s, and the release takes only %s"
-                                .formatted(name, it.getClass().getName(), expected.getName())))
+        .flatMap(expected ->
+            request.filter(it -> !expected.isInstance(it)).stream()
+                .map(it ->
+                    "the request of the call %s is a %s, and the release takes only %s"
+                        .formatted(name, it.getClass().getName(), expected.getName())))
         .distinct()
         .forEach(cause -> findings.add(Kind.TIMER, owner, cause));
   }

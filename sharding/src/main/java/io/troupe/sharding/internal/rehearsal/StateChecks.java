@@ -139,11 +139,10 @@ final class StateChecks {
 
   List<String> warnings() {
     return doubts.entrySet().stream()
-        .map(
-            it ->
-                Printable.of(
-                    "%s: %s, such as %s"
-                        .formatted(it.getKey(), it.getValue().count(), it.getValue().example())))
+        .map(it ->
+            Printable.of(
+                "%s: %s, such as %s"
+                    .formatted(it.getKey(), it.getValue().count(), it.getValue().example())))
         .toList();
   }
 }

@@ -67,17 +67,16 @@ final class WaitingSingletons extends ClusterSingleton {
 
   private static Behavior<Object> waiting(
       StashBuffer<Object> early, Behavior<Object> own, Optional<?> stop) {
-    return Behaviors.receiveMessage(
-        message -> {
-          if (message instanceof Opened) {
-            return early.unstashAll(own);
-          } else if (stop.filter(message::equals).isPresent()) {
-            return Behaviors.stopped();
-          } else if (early.isFull()) {
-            return Behaviors.unhandled();
-          }
-          early.stash(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      if (message instanceof Opened) {
+        return early.unstashAll(own);
+      } else if (stop.filter(message::equals).isPresent()) {
+        return Behaviors.stopped();
+      } else if (early.isFull()) {
+        return Behaviors.unhandled();
+      }
+      early.stash(message);
+      return Behaviors.same();
+    });
   }
 }

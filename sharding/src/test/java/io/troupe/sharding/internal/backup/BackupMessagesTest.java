@@ -71,11 +71,8 @@ class BackupMessagesTest {
     List<String> lines =
         messages
             .map(MessageLite.Builder::build)
-            .map(
-                it ->
-                    it.getClass().getSimpleName()
-                        + " "
-                        + HexFormat.of().formatHex(it.toByteArray()))
+            .map(it ->
+                it.getClass().getSimpleName() + " " + HexFormat.of().formatHex(it.toByteArray()))
             .toList();
     Path file = Path.of("src/test/resources/golden", name);
     if (Boolean.getBoolean("tests.golden.write") && !Files.exists(file)) {

@@ -82,23 +82,21 @@ class DoctorChecksTest {
     assertThat(codes(it -> it.limits = LIMITS.formatted("unlimited"))).isEmpty();
     assertThat(codes(it -> it.limits = LIMITS.formatted("8192"))).isEmpty();
     assertThat(
-            codes(
-                it -> {
-                  it.limits = LIMITS.formatted("8192");
-                  it.storedBytes = 200L << 30;
-                }))
+            codes(it -> {
+              it.limits = LIMITS.formatted("8192");
+              it.storedBytes = 200L << 30;
+            }))
         .containsExactly("too-few-open-files");
   }
 
   @Test
   void a_check_that_cannot_look_says_so() {
     Results results =
-        check(
-            it -> {
-              it.limits = null;
-              it.fileSystem = null;
-              it.collectors = List.of();
-            });
+        check(it -> {
+          it.limits = null;
+          it.fileSystem = null;
+          it.collectors = List.of();
+        });
 
     assertThat(results.findings()).isEmpty();
     assertThat(results.unchecked())
@@ -112,11 +110,10 @@ class DoctorChecksTest {
 
     assertThat(codes(it -> it.collectors = serial)).containsExactly("serial-collector");
     assertThat(
-            codes(
-                it -> {
-                  it.collectors = serial;
-                  it.heapBytes = 128 << 20;
-                }))
+            codes(it -> {
+              it.collectors = serial;
+              it.heapBytes = 128 << 20;
+            }))
         .isEmpty();
   }
 
@@ -124,22 +121,20 @@ class DoctorChecksTest {
   void a_common_pool_of_one_thread_matters_before_java_25() {
     assertThat(codes(it -> it.commonPool = 1)).containsExactly("common-pool-too-small");
     assertThat(
-            codes(
-                it -> {
-                  it.commonPool = 1;
-                  it.java = 25;
-                }))
+            codes(it -> {
+              it.commonPool = 1;
+              it.java = 25;
+            }))
         .isEmpty();
   }
 
   @Test
   void only_a_container_that_sees_all_cores_of_a_large_host_has_too_many() {
     assertThat(
-            codes(
-                it -> {
-                  it.cores = 96;
-                  it.coresOfHost = OptionalLong.of(96);
-                }))
+            codes(it -> {
+              it.cores = 96;
+              it.coresOfHost = OptionalLong.of(96);
+            }))
         .containsExactly("too-many-cores");
     assertThat(codes(it -> it.coresOfHost = OptionalLong.of(96))).isEmpty();
     assertThat(codes(it -> it.coresOfHost = OptionalLong.of(4))).isEmpty();

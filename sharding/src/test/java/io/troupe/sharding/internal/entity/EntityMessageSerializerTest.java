@@ -169,11 +169,10 @@ class EntityMessageSerializerTest {
 
       assertThat(
               messages.stream()
-                  .map(
-                      it ->
-                          serializer.manifest(it)
-                              + " "
-                              + HexFormat.of().formatHex(serializer.toBinary(it))))
+                  .map(it ->
+                      serializer.manifest(it)
+                          + " "
+                          + HexFormat.of().formatHex(serializer.toBinary(it))))
           .containsExactlyElementsOf(new String(golden.readAllBytes(), UTF_8).lines().toList());
       for (Object message : messages) {
         assertThat(

@@ -140,9 +140,8 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
     CompletableFuture<Outcome<R>> result = new CompletableFuture<>();
     callers
         .admit(0, result::complete)
-        .ifPresent(
-            caller ->
-                callers.tell(new ClientCommand.LocalRead(query, replyTo(caller), mayAskLeader)));
+        .ifPresent(caller ->
+            callers.tell(new ClientCommand.LocalRead(query, replyTo(caller), mayAskLeader)));
     return result;
   }
 
@@ -274,31 +273,29 @@ public final class GroupHandle<C, Q, R> implements HostedGroup<C, Q, R> {
       return change(voters, Optional.empty(), before);
     }
     return membersOfLeader()
-        .thenCompose(
-            members -> {
-              if (!members.next().equals(before)) {
-                throw new MembersChangeException.Refused(
-                    "group %s: the change starts from %s, but the members are %s; repeat it with those"
-                        .formatted(id(), before, members));
-              }
-              return isNoChange ? CompletableFuture.completedStage(members) : changeMembers(voters);
-            });
+        .thenCompose(members -> {
+          if (!members.next().equals(before)) {
+            throw new MembersChangeException.Refused(
+                "group %s: the change starts from %s, but the members are %s; repeat it with those"
+                    .formatted(id(), before, members));
+          }
+          return isNoChange ? CompletableFuture.completedStage(members) : changeMembers(voters);
+        });
   }
 
   /** Returns the members as the leader has them; a follower may not have heard of a change. */
   private CompletionStage<Members> membersOfLeader() {
     return status()
         .handle((own, noReplica) -> Optional.ofNullable(own))
-        .thenCompose(
-            own -> {
-              if (own.isPresent() && own.get().role() == RoleKind.LEADER) {
-                return CompletableFuture.completedStage(own.get().members());
-              }
-              CompletableFuture<Members> told = new CompletableFuture<>();
-              callers.tell(
-                  new Request.ReadIndex(new MembersReply(id(), told), surroundings.nanoTime()));
-              return told;
-            });
+        .thenCompose(own -> {
+          if (own.isPresent() && own.get().role() == RoleKind.LEADER) {
+            return CompletableFuture.completedStage(own.get().members());
+          }
+          CompletableFuture<Members> told = new CompletableFuture<>();
+          callers.tell(
+              new Request.ReadIndex(new MembersReply(id(), told), surroundings.nanoTime()));
+          return told;
+        });
   }
 
   @Override

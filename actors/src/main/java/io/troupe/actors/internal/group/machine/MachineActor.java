@@ -70,32 +70,30 @@ final class MachineActor {
       ActorRef<SnapshotCommand> files,
       LongSupplier nanoTime,
       LongConsumer done) {
-    return Behaviors.setup(
-        actor ->
-            Behaviors.withStash(
-                MAX_STASHED,
-                stash -> {
-                  try {
-                    return new MachineActor(
-                            group, skippedIndexes, replica, files, nanoTime, done, actor, stash)
-                        .running();
-                  } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
-                    return fail(replica, MachineFailure.ofDisk("opening its state", thrown));
-                  }
-                }));
+    return Behaviors.setup(actor ->
+        Behaviors.withStash(
+            MAX_STASHED,
+            stash -> {
+              try {
+                return new MachineActor(
+                        group, skippedIndexes, replica, files, nanoTime, done, actor, stash)
+                    .running();
+              } catch (JournalException.Unavailable | JournalException.Damaged thrown) {
+                return fail(replica, MachineFailure.ofDisk("opening its state", thrown));
+              }
+            }));
   }
 
   private Behavior<MachineCommand> running() {
-    return Behaviors.receiveMessage(
-        command -> {
-          long startedNanos = nanoTime.getAsLong();
-          Behavior<MachineCommand> next = handle(command);
-          if (isBatch(command)) {
-            slowness.batchTook(Duration.ofNanos(nanoTime.getAsLong() - startedNanos));
-            done.accept(runner.writePauseNanos());
-          }
-          return next;
-        });
+    return Behaviors.receiveMessage(command -> {
+      long startedNanos = nanoTime.getAsLong();
+      Behavior<MachineCommand> next = handle(command);
+      if (isBatch(command)) {
+        slowness.batchTook(Duration.ofNanos(nanoTime.getAsLong() - startedNanos));
+        done.accept(runner.writePauseNanos());
+      }
+      return next;
+    });
   }
 
   private static boolean isBatch(MachineCommand command) {
@@ -154,11 +152,10 @@ final class MachineActor {
         .onMessage(
             MachineCommand.RestoreFailed.class,
             failed -> stash.unstashAll(fail(replica, snapshots.failure(failed))))
-        .onAnyMessage(
-            other -> {
-              stash.stash(other);
-              return Behaviors.same();
-            })
+        .onAnyMessage(other -> {
+          stash.stash(other);
+          return Behaviors.same();
+        })
         .onSignal(
             PostStop.class,
             stop -> {
@@ -187,10 +184,9 @@ final class MachineActor {
   private static Behavior<MachineCommand> fail(
       ActorRef<ReplicaCommand> replica, MachineFailure failure) {
     replica.tell(failure.toReplica());
-    return Behaviors.receiveMessage(
-        late -> {
-          late.giveUp(MachineRunner.STOPPED);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(late -> {
+      late.giveUp(MachineRunner.STOPPED);
+      return Behaviors.same();
+    });
   }
 }

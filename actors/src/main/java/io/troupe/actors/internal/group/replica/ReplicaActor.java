@@ -111,22 +111,21 @@ public final class ReplicaActor {
   }
 
   public static Behavior<ReplicaCommand> create(Setup setup) {
-    return Behaviors.setup(
-        actor -> {
-          if (setup.witness().isSetAside(setup.context().group())) {
-            return ReplicaBehavior.stopped(
-                actor, setup.neighbors().supervisor(), OldCopyGuard.setAside());
-          }
-          try {
-            BrokenReplicaException.requireNone(setup.brokenMark());
-          } catch (BrokenReplicaException broken) {
-            return ReplicaBehavior.stopped(
-                actor, setup.neighbors().supervisor(), ReplicaBehavior.failure(broken));
-          }
-          return Behaviors.withStash(
-              setup.context().settings().requests().maxRequests() + EXTRA_STASHED,
-              stash -> new ReplicaActor(actor, stash, setup).recovering());
-        });
+    return Behaviors.setup(actor -> {
+      if (setup.witness().isSetAside(setup.context().group())) {
+        return ReplicaBehavior.stopped(
+            actor, setup.neighbors().supervisor(), OldCopyGuard.setAside());
+      }
+      try {
+        BrokenReplicaException.requireNone(setup.brokenMark());
+      } catch (BrokenReplicaException broken) {
+        return ReplicaBehavior.stopped(
+            actor, setup.neighbors().supervisor(), ReplicaBehavior.failure(broken));
+      }
+      return Behaviors.withStash(
+          setup.context().settings().requests().maxRequests() + EXTRA_STASHED,
+          stash -> new ReplicaActor(actor, stash, setup).recovering());
+    });
   }
 
   /** The replica takes no part in its group before all of its children have said what they have. */

@@ -86,11 +86,10 @@ final class ReplicaBehavior extends AbstractBehavior<ReplicaCommand> {
   private Behavior<ReplicaCommand> retire(ClientCommand.Retire retire) {
     replica.stop();
     retire.done().complete(Done.getInstance());
-    return Behaviors.receiveMessage(
-        late -> {
-          late.giveUp("this node's replica is deleted");
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(late -> {
+      late.giveUp("this node's replica is deleted");
+      return Behaviors.same();
+    });
   }
 
   private Behavior<ReplicaCommand> fail(ReplicaCommand.Failed failure) {

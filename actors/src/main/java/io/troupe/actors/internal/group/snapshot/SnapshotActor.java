@@ -97,18 +97,17 @@ final class SnapshotActor extends AbstractBehavior<SnapshotCommand> {
 
   /** Makes an actor that prepares the directory, tells the replica, and stops. */
   static Behavior<Void> prepare(Setup setup) {
-    return Behaviors.setup(
-        context -> {
-          try {
-            SnapshotFiles files = new SnapshotFiles(setup.directory());
-            files.prepare();
-            setup.replica().tell(new SnapshotReply.Opened(files.newestBytes(), files.positions()));
-          } catch (IOException | RuntimeException failed) {
-            String what = setup.directory() + " cannot be used for snapshots";
-            setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
-          }
-          return Behaviors.stopped();
-        });
+    return Behaviors.setup(context -> {
+      try {
+        SnapshotFiles files = new SnapshotFiles(setup.directory());
+        files.prepare();
+        setup.replica().tell(new SnapshotReply.Opened(files.newestBytes(), files.positions()));
+      } catch (IOException | RuntimeException failed) {
+        String what = setup.directory() + " cannot be used for snapshots";
+        setup.replica().tell(new ReplicaCommand.Failed(what, failed, false));
+      }
+      return Behaviors.stopped();
+    });
   }
 
   @Override

@@ -38,17 +38,15 @@ public final class LearnerActor extends SynodRole {
    * @param learned takes the chosen value, once
    */
   public static Behavior<Object> create(SynodSetup setup, Consumer<Bytes> learned) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  LearnerActor learner =
-                      new LearnerActor(setup, learned, new Timed(setup.context(), timers));
-                  setup.context().mail().open(PaxosRole.LEARNER, context.getSelf());
-                  learner.wakeUp();
-                  return Behaviors.receiveMessage(
-                      message -> learner.stepOrStop(message, context.getSelf()));
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          LearnerActor learner =
+              new LearnerActor(setup, learned, new Timed(setup.context(), timers));
+          setup.context().mail().open(PaxosRole.LEARNER, context.getSelf());
+          learner.wakeUp();
+          return Behaviors.receiveMessage(
+              message -> learner.stepOrStop(message, context.getSelf()));
+        }));
   }
 
   private Behavior<Object> stepOrStop(Object message, ActorRef<Object> self) {

@@ -121,14 +121,13 @@ final class Dialer {
     locate(
         host,
         addresses ->
-            addresses.forEach(
-                address ->
-                    connect(
-                        host,
-                        new InetSocketAddress(address, port),
-                        new OutgoingEnd(host),
-                        channel -> after(answerMillis(), channel::close),
-                        why -> {})));
+            addresses.forEach(address ->
+                connect(
+                    host,
+                    new InetSocketAddress(address, port),
+                    new OutgoingEnd(host),
+                    channel -> after(answerMillis(), channel::close),
+                    why -> {})));
   }
 
   private int answerMillis() {
@@ -142,16 +141,15 @@ final class Dialer {
       Consumer<OutgoingChannel> onTrusted,
       Consumer<String> onEnded) {
     ChannelFuture attempt = bootstrap(host, to.getPort(), end).connect(to);
-    attempt.addListener(
-        done -> {
-          if (attempt.isSuccess()) {
-            OutgoingChannel channel = (OutgoingChannel) attempt.channel();
-            channel.closeFuture().addListener(closed -> onEnded.accept(end.whyEnded()));
-            whenTrusted(host, channel, () -> onTrusted.accept(channel));
-          } else {
-            onEnded.accept(attempt.cause().toString());
-          }
-        });
+    attempt.addListener(done -> {
+      if (attempt.isSuccess()) {
+        OutgoingChannel channel = (OutgoingChannel) attempt.channel();
+        channel.closeFuture().addListener(closed -> onEnded.accept(end.whyEnded()));
+        whenTrusted(host, channel, () -> onTrusted.accept(channel));
+      } else {
+        onEnded.accept(attempt.cause().toString());
+      }
+    });
   }
 
   private Bootstrap bootstrap(PeerHost host, int port, OutgoingEnd end) {
@@ -187,25 +185,23 @@ final class Dialer {
     } else if (client != null) { // otherwise the channel has closed
       client
           .handshakeFuture()
-          .addListener(
-              handshake -> {
-                if (handshake.isSuccess()) {
-                  checks
-                      .objectionToServer(host.name(), client.engine().getSession())
-                      .ifPresentOrElse(
-                          objection -> {
-                            host.onHandshakeFailed(objection);
-                            channel.close();
-                          },
-                          then);
-                } else {
-                  if (handshake.cause() instanceof SSLException failure
-                      && Tls.isRejection(failure)) {
-                    host.onHandshakeFailed(failure);
-                  }
-                  channel.close();
-                }
-              });
+          .addListener(handshake -> {
+            if (handshake.isSuccess()) {
+              checks
+                  .objectionToServer(host.name(), client.engine().getSession())
+                  .ifPresentOrElse(
+                      objection -> {
+                        host.onHandshakeFailed(objection);
+                        channel.close();
+                      },
+                      then);
+            } else {
+              if (handshake.cause() instanceof SSLException failure && Tls.isRejection(failure)) {
+                host.onHandshakeFailed(failure);
+              }
+              channel.close();
+            }
+          });
     }
   }
 
@@ -214,13 +210,12 @@ final class Dialer {
     ByteBuf frame = channel.alloc().ioBuffer(DirectPort.LENGTH_BYTES + Long.BYTES);
     channel
         .writeAndFlush(frame.writeInt(Long.BYTES).writeLong(token))
-        .addListener(
-            written -> {
-              if (written.isSuccess()) {
-                onReady.accept(channel);
-              } else {
-                channel.close();
-              }
-            });
+        .addListener(written -> {
+          if (written.isSuccess()) {
+            onReady.accept(channel);
+          } else {
+            channel.close();
+          }
+        });
   }
 }

@@ -27,12 +27,11 @@ public final class OwnCertificate {
   /** Does nothing without TLS. Call it at the node's start, when Artery reads its files too. */
   public static void watch(ActorSystem<?> system) {
     Tls.of((ExtendedActorSystem) system.classicSystem())
-        .ifPresent(
-            tls ->
-                TlsPorts.get(system)
-                    .watch(
-                        TlsPorts.BETWEEN_NODES,
-                        () -> new TlsPorts.State(chainOf(tls.engines()), whyUnusable(system))));
+        .ifPresent(tls ->
+            TlsPorts.get(system)
+                .watch(
+                    TlsPorts.BETWEEN_NODES,
+                    () -> new TlsPorts.State(chainOf(tls.engines()), whyUnusable(system))));
   }
 
   /** The files are also tried for a provider that will read them only at the next start. */

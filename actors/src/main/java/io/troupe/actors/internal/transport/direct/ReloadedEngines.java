@@ -112,10 +112,9 @@ public final class ReloadedEngines implements Extension {
     try {
       return failureOf(next, host)
           .filter(failure -> failureOf(engines, host).isEmpty())
-          .map(
-              failure ->
-                  "no handshake succeeds with the key store and the trust store of %s*: %s"
-                      .formatted(TlsCheck.SECTION, Tls.describe(failure)));
+          .map(failure ->
+              "no handshake succeeds with the key store and the trust store of %s*: %s"
+                  .formatted(TlsCheck.SECTION, Tls.describe(failure)));
     } catch (RuntimeException unusable) {
       return Optional.of(String.valueOf(unusable.getMessage()));
     }

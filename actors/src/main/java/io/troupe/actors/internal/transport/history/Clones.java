@@ -35,10 +35,8 @@ public final class Clones {
     RunHistory own =
         met.histories().stream()
             .findFirst()
-            .orElseGet(
-                () ->
-                    new RunHistory(
-                        met.node(), met.directory(), met.incarnation(), true, List.of(), 0));
+            .orElseGet(() ->
+                new RunHistory(met.node(), met.directory(), met.incarnation(), true, List.of(), 0));
     return Stream.concat(Stream.of(own.takingPart()), met.histories().stream().skip(1)).toList();
   }
 

@@ -308,13 +308,12 @@ public final class Witness implements OldCopies {
     isUrgent = true;
     CompletionStage<Boolean> stored = nextStore;
     storeIfDue();
-    return stored.thenApply(
-        isDurable -> {
-          if (!isDurable) {
-            throw new IllegalStateException(setup.file() + " cannot be written: check the disk");
-          }
-          return Optional.empty();
-        });
+    return stored.thenApply(isDurable -> {
+      if (!isDurable) {
+        throw new IllegalStateException(setup.file() + " cannot be written: check the disk");
+      }
+      return Optional.empty();
+    });
   }
 
   private Optional<String> whyNotReject(Predicate<NodeId> isReachable) {

@@ -152,13 +152,12 @@ final class GatewayCodec {
     }
     envelope
         .beat()
-        .ifPresent(
-            beat ->
-                builder.setBeat(
-                    GatewayProto.Beat.newBuilder()
-                        .setCount(beat.count())
-                        .setHeard(beat.heard())
-                        .setNumber(beat.number())));
+        .ifPresent(beat ->
+            builder.setBeat(
+                GatewayProto.Beat.newBuilder()
+                    .setCount(beat.count())
+                    .setHeard(beat.heard())
+                    .setNumber(beat.number())));
     SharedRound round = envelope.round();
     if (!round.isEmpty()) {
       builder.setRound(

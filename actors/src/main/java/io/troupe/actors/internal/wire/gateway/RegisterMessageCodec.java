@@ -59,10 +59,9 @@ final class RegisterMessageCodec {
         PaxosFields.decode(held.getHighest()),
         held.hasAfter() ? Optional.of(PaxosFields.key(held.getAfter())) : Optional.empty(),
         held.getAcceptedList().stream()
-            .map(
-                it ->
-                    new Holdings.Accepted(
-                        PaxosFields.key(it.getKey()), PaxosFields.decodeState(it.getProposal())))
+            .map(it ->
+                new Holdings.Accepted(
+                    PaxosFields.key(it.getKey()), PaxosFields.decodeState(it.getProposal())))
             .toList(),
         held.getLast());
   }

@@ -35,13 +35,12 @@ final class ReferenceDatabase implements StateDatabase {
 
   @Override
   public void write(Changes written) {
-    written.forEach(
-        (key, value) -> {
-          byte[] before = value.isPresent() ? entries.put(key, value.get()) : entries.remove(key);
-          if (!Arrays.equals(before, value.orElse(null))) {
-            changes.add(new Change(key, before, value.orElse(null)));
-          }
-        });
+    written.forEach((key, value) -> {
+      byte[] before = value.isPresent() ? entries.put(key, value.get()) : entries.remove(key);
+      if (!Arrays.equals(before, value.orElse(null))) {
+        changes.add(new Change(key, before, value.orElse(null)));
+      }
+    });
   }
 
   @Override

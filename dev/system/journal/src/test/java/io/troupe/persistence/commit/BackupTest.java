@@ -172,10 +172,8 @@ class BackupTest {
     Files.createDirectories(directory.resolve("full/of something"));
 
     assertThatExceptionOfType(DataDirectoryException.class)
-        .isThrownBy(
-            () ->
-                JournalFiles.backup(
-                    directory.resolve("journal"), directory.resolve("full"), UNSEEN))
+        .isThrownBy(() ->
+            JournalFiles.backup(directory.resolve("journal"), directory.resolve("full"), UNSEEN))
         .withMessageContaining("not empty");
     assertThatExceptionOfType(DataDirectoryException.class)
         .isThrownBy(

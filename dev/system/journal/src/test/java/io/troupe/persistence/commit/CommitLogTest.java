@@ -212,16 +212,14 @@ class CommitLogTest {
     AtomicInteger written = new AtomicInteger();
     try {
       reading =
-          CompletableFuture.runAsync(
-              () -> {
-                while (written.get() < 800) {
-                  int before = written.get();
-                  List<Long> read = numbersOrFail(store, "id");
-                  assertThat(read).hasSizeGreaterThanOrEqualTo(before);
-                  assertThat(read)
-                      .isEqualTo(LongStream.rangeClosed(1, read.size()).boxed().toList());
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            while (written.get() < 800) {
+              int before = written.get();
+              List<Long> read = numbersOrFail(store, "id");
+              assertThat(read).hasSizeGreaterThanOrEqualTo(before);
+              assertThat(read).isEqualTo(LongStream.rangeClosed(1, read.size()).boxed().toList());
+            }
+          });
       for (int i = AT_A_TIME; i <= 800; i += AT_A_TIME) {
         write(store, "id", i - AT_A_TIME + 1, i);
         written.set(i);
@@ -279,13 +277,12 @@ class CommitLogTest {
 
     AtomicInteger written = new AtomicInteger(100);
     assertThatExceptionOfType(JournalException.Unavailable.class)
-        .isThrownBy(
-            () -> {
-              while (written.get() < 10_000) {
-                write(store, "id", written.get() + 1, written.get() + 1);
-                written.incrementAndGet();
-              }
-            })
+        .isThrownBy(() -> {
+          while (written.get() < 10_000) {
+            write(store, "id", written.get() + 1, written.get() + 1);
+            written.incrementAndGet();
+          }
+        })
         .withMessageContaining("writing to LevelDB failed")
         .withMessageContaining("db/LOG");
     store.close();

@@ -41,9 +41,8 @@ class KillTest {
     kill(kills, 2_000);
 
     System.out.printf("%d kills in %d s, seed %d%n", kills, seconds(started), SEED);
-    ledgers.forEach(
-        (engine, ledger) ->
-            System.out.printf("  %s engine: %,d acknowledged events%n", engine, ledger.events()));
+    ledgers.forEach((engine, ledger) ->
+        System.out.printf("  %s engine: %,d acknowledged events%n", engine, ledger.events()));
   }
 
   private static long seconds(long sinceNanos) {
@@ -66,12 +65,11 @@ class KillTest {
   }
 
   private void note(String line) {
-    ledgers.forEach(
-        (engine, ledger) -> {
-          if (line.contains(" " + engine + "-")) {
-            ledger.note(line);
-          }
-        });
+    ledgers.forEach((engine, ledger) -> {
+      if (line.contains(" " + engine + "-")) {
+        ledger.note(line);
+      }
+    });
   }
 
   private void assertKept(String engine, String as) throws Exception {

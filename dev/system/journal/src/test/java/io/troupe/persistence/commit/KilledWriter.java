@@ -96,12 +96,11 @@ final class KilledWriter {
     AtomicBoolean late = new AtomicBoolean();
     CompletableFuture<Process> ended = writer.onExit().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     CompletableFuture<?> killed =
-        ended.exceptionally(
-            timeout -> {
-              late.set(true);
-              writer.toHandle().destroyForcibly();
-              return writer;
-            });
+        ended.exceptionally(timeout -> {
+          late.set(true);
+          writer.toHandle().destroyForcibly();
+          return writer;
+        });
     read(writer, Integer.MAX_VALUE, said);
     killed.join();
     return late.get() ? OptionalInt.empty() : OptionalInt.of(writer.exitValue());

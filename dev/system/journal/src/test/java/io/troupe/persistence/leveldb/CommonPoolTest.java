@@ -53,11 +53,10 @@ class CommonPoolTest {
       CountDownLatch blocked = new CountDownLatch(ForkJoinPool.getCommonPoolParallelism());
       for (int i = 0; i < ForkJoinPool.getCommonPoolParallelism(); i++) {
         ForkJoinPool.commonPool()
-            .execute(
-                () -> {
-                  blocked.countDown();
-                  new Semaphore(0).acquireUninterruptibly();
-                });
+            .execute(() -> {
+              blocked.countDown();
+              new Semaphore(0).acquireUninterruptibly();
+            });
       }
       blocked.await();
       try (JournalDriver journal =

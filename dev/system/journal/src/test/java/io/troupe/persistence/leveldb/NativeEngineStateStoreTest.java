@@ -86,12 +86,11 @@ class NativeEngineStateStoreTest extends DurableStateContract {
 
     List<String> states = new ArrayList<>();
     try (JournalReader imported = JournalReader.open(JournalSettings.of(copy))) {
-      imported.readStates(
-          (persistenceId, state) ->
-              states.add(
-                  String.format(
-                      "%s: revision %d, tag %s, %b",
-                      persistenceId, state.revision(), state.tag(), !state.state().isNone())));
+      imported.readStates((persistenceId, state) ->
+          states.add(
+              String.format(
+                  "%s: revision %d, tag %s, %b",
+                  persistenceId, state.revision(), state.tag(), !state.state().isNone())));
     }
     assertThat(states)
         .contains(id + ": revision 1, tag tag, true", id + "-gone: revision 2, tag , false");

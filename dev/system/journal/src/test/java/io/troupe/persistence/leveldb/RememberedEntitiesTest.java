@@ -116,18 +116,16 @@ class RememberedEntitiesTest {
 
   @Test
   void remembered_entities_start_with_the_node_and_have_their_state() {
-    onOneNode(
-        (sharding, observed) -> {
-          sharding.entityRefFor(KEY, "a").tell("al");
-          sharding.entityRefFor(KEY, "b").tell("be");
-          sharding.entityRefFor(KEY, "a").tell("pha");
-          assertThat(receive(observed, 5))
-              .contains("a recovered as ", "a is al", "a is alpha", "b recovered as ", "b is be");
-        });
+    onOneNode((sharding, observed) -> {
+      sharding.entityRefFor(KEY, "a").tell("al");
+      sharding.entityRefFor(KEY, "b").tell("be");
+      sharding.entityRefFor(KEY, "a").tell("pha");
+      assertThat(receive(observed, 5))
+          .contains("a recovered as ", "a is al", "a is alpha", "b recovered as ", "b is be");
+    });
 
-    onOneNode(
-        (sharding, observed) ->
-            assertThat(receive(observed, 2))
-                .containsExactlyInAnyOrder("a recovered as alpha", "b recovered as be"));
+    onOneNode((sharding, observed) ->
+        assertThat(receive(observed, 2))
+            .containsExactlyInAnyOrder("a recovered as alpha", "b recovered as be"));
   }
 }

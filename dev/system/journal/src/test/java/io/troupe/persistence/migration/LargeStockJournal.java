@@ -99,12 +99,11 @@ record LargeStockJournal(Path directory, int ids, int rounds) {
   private static AtomicWrite[] writes(int round, int fromId, int toId) {
     long first = (long) round * EVENTS_PER_ROUND + 1;
     return IntStream.range(fromId, toId)
-        .mapToObj(
-            id -> {
-              Object[] events = new Object[EVENTS_PER_ROUND];
-              Arrays.setAll(events, i -> tagged(id, first + i));
-              return JournalDriver.atomic(nameOf(id), StockJournal.WRITER, first, events);
-            })
+        .mapToObj(id -> {
+          Object[] events = new Object[EVENTS_PER_ROUND];
+          Arrays.setAll(events, i -> tagged(id, first + i));
+          return JournalDriver.atomic(nameOf(id), StockJournal.WRITER, first, events);
+        })
         .toArray(AtomicWrite[]::new);
   }
 

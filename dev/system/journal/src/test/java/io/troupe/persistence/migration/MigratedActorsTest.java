@@ -106,11 +106,10 @@ class MigratedActorsTest {
     Props props = Props.create(Classic.class, () -> new Classic(probe.getRef()));
     TestProbe<org.apache.pekko.actor.ActorRef> started = kit.createTestProbe();
     kit.spawn(
-        Behaviors.<Void>setup(
-            context -> {
-              started.getRef().tell(Adapter.actorOf(context, props));
-              return Behaviors.empty();
-            }));
+        Behaviors.<Void>setup(context -> {
+          started.getRef().tell(Adapter.actorOf(context, props));
+          return Behaviors.empty();
+        }));
     return started.receiveMessage();
   }
 

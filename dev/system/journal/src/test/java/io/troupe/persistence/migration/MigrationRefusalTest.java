@@ -165,14 +165,13 @@ class MigrationRefusalTest {
                 "a", StockJournal.WRITER, i, new Tagged("a-" + i, Set.of("red", "blue"))));
       }
     }
-    stock.alter(
-        db -> {
-          byte[] first = StockJournal.eventKey(StockJournal.idOf("$$$red", db), 1).encode();
-          byte[] second = StockJournal.eventKey(StockJournal.idOf("$$$red", db), 2).encode();
-          byte[] moved = db.get(first);
-          db.put(first, db.get(second));
-          db.put(second, moved);
-        });
+    stock.alter(db -> {
+      byte[] first = StockJournal.eventKey(StockJournal.idOf("$$$red", db), 1).encode();
+      byte[] second = StockJournal.eventKey(StockJournal.idOf("$$$red", db), 2).encode();
+      byte[] moved = db.get(first);
+      db.put(first, db.get(second));
+      db.put(second, moved);
+    });
 
     damaged("have the same events in different orders");
   }

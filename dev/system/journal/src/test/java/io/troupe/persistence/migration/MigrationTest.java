@@ -158,9 +158,8 @@ class MigrationTest {
     assertThat(done.events()).as("seed %d", seed).isEqualTo(200);
     assertThat(problems()).as("seed %d", seed).isEmpty();
     try (JournalDriver journal = stock.openMigrated()) {
-      byTag.forEach(
-          (tag, events) ->
-              assertThat(tagged(journal, tag, 0)).as("seed %d, %s", seed, tag).isEqualTo(events));
+      byTag.forEach((tag, events) ->
+          assertThat(tagged(journal, tag, 0)).as("seed %d, %s", seed, tag).isEqualTo(events));
     }
   }
 

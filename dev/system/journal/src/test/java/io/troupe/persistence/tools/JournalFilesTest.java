@@ -151,12 +151,11 @@ class JournalFilesTest {
     }
     IntStream.range(0, good.length)
         .filter(at -> at % 37 == 0)
-        .forEach(
-            at -> {
-              byte[] altered = good.clone();
-              altered[at] ^= 4;
-              refused(altered);
-            });
+        .forEach(at -> {
+          byte[] altered = good.clone();
+          altered[at] ^= 4;
+          refused(altered);
+        });
   }
 
   private void refused(byte[] export) {

@@ -140,13 +140,11 @@ class JournalFromFormat3Test {
   @Test
   void the_journal_tool_finishes_an_upgrade_that_was_interrupted_after_the_old_files_were_removed()
       throws Exception {
-    assertThatThrownBy(
-        () ->
-            upgrade(
-                (operation, name) ->
-                    Files.exists(journal.resolve("high-water"))
-                        ? Optional.empty()
-                        : Optional.of(new RecordedDisk.NoSpace())));
+    assertThatThrownBy(() ->
+        upgrade((operation, name) ->
+            Files.exists(journal.resolve("high-water"))
+                ? Optional.empty()
+                : Optional.of(new RecordedDisk.NoSpace())));
     assertThat(marker()).contains("removing the old files");
 
     JournalFiles.open(journal).close();
@@ -156,14 +154,11 @@ class JournalFromFormat3Test {
 
   @Test
   void a_full_disk_leaves_the_old_journal_and_the_next_start_upgrades_it() throws Exception {
-    assertThatThrownBy(
-            () ->
-                upgrade(
-                    (operation, name) ->
-                        operation instanceof DiskOp.Write
-                                && name.startsWith("journal/upgrade-from-3/log")
-                            ? Optional.of(new RecordedDisk.NoSpace())
-                            : Optional.empty()))
+    assertThatThrownBy(() ->
+            upgrade((operation, name) ->
+                operation instanceof DiskOp.Write && name.startsWith("journal/upgrade-from-3/log")
+                    ? Optional.of(new RecordedDisk.NoSpace())
+                    : Optional.empty()))
         .hasStackTraceContaining("the disk needs room for a copy");
 
     assertThat(marker()).isEqualTo("format=3\n");

@@ -84,9 +84,8 @@ class OldAccountsTest {
     ActorRef<AccountEvent> writer =
         kit.spawn(
             EventScript.<AccountEvent, AccountEvent, Book>from(saved)
-                .onCommand(
-                    (effect, book, event) ->
-                        effect.persist(event).thenReply(stored.ref(), it -> event))
+                .onCommand((effect, book, event) ->
+                    effect.persist(event).thenReply(stored.ref(), it -> event))
                 .snapshotWhen((event, sequenceNr) -> sequenceNr == 4)
                 .storedAs(Account.persistenceId(account)));
     List.of(events).forEach(writer::tell);

@@ -119,10 +119,9 @@ public final class Purse extends EventSourcedBehavior<Purse.Command, Purse.Event
       case THROW_IN_THEN_RUN ->
           Effect()
               .persist(event)
-              .thenRun(
-                  () -> {
-                    throw new IllegalStateException("as the test wishes");
-                  })
+              .thenRun(() -> {
+                throw new IllegalStateException("as the test wishes");
+              })
               .thenReply(command.asker(), now -> now);
       case UNHANDLED -> Effect().unhandled();
     };

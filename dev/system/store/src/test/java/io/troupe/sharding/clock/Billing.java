@@ -92,13 +92,11 @@ final class Billing {
                         range.min(),
                         range.max()),
                     () ->
-                        Handler.fromFunction(
-                            (EventEnvelope<Booked> it) -> {
-                              mails.add(
-                                  new Mail(
-                                      it.getEvent().day(), Instant.ofEpochMilli(it.timestamp())));
-                              return CompletableFuture.completedStage(Done.getInstance());
-                            })));
+                        Handler.fromFunction((EventEnvelope<Booked> it) -> {
+                          mails.add(
+                              new Mail(it.getEvent().day(), Instant.ofEpochMilli(it.timestamp())));
+                          return CompletableFuture.completedStage(Done.getInstance());
+                        })));
   }
 
   private static final class Subscription extends EventSourcedBehavior<Command, Renewed, Integer> {

@@ -309,10 +309,8 @@ class TimePassesTest {
                     ProjectionId.of("broken", "all"),
                     entries(),
                     () ->
-                        handler(
-                            it ->
-                                CompletableFuture.failedStage(
-                                    new ArithmeticException("planted")))));
+                        handler(it ->
+                            CompletableFuture.failedStage(new ArithmeticException("planted")))));
     ask("anna", new Note());
 
     assertGivesUp(

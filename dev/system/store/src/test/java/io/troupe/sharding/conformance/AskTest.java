@@ -30,15 +30,14 @@ class AskTest extends Cases {
         Entity.of(
             type,
             entity ->
-                Behaviors.receiveMessage(
-                    message -> {
-                      if (message instanceof Echo echo) {
-                        echo.replyTo().tell(echo.reply());
-                      } else if (message instanceof Refuse refuse) {
-                        refuse.replyTo().tell(StatusReply.error(refuse.why()));
-                      }
-                      return Behaviors.same();
-                    })));
+                Behaviors.receiveMessage(message -> {
+                  if (message instanceof Echo echo) {
+                    echo.replyTo().tell(echo.reply());
+                  } else if (message instanceof Refuse refuse) {
+                    refuse.replyTo().tell(StatusReply.error(refuse.why()));
+                  }
+                  return Behaviors.same();
+                })));
     return run.entity(type, id);
   }
 

@@ -35,12 +35,10 @@ abstract class Cases {
   List<DynamicTest> on_one_node() {
     return cases()
         .filter(method -> !method.getAnnotation(Case.class).soak())
-        .map(
-            method -> {
-              CompletableFuture<Object> compared =
-                  inThread(() -> compare(method, Variant.ONE_IDLE));
-              return DynamicTest.dynamicTest(method.getName(), () -> await(compared));
-            })
+        .map(method -> {
+          CompletableFuture<Object> compared = inThread(() -> compare(method, Variant.ONE_IDLE));
+          return DynamicTest.dynamicTest(method.getName(), () -> await(compared));
+        })
         .toList();
   }
 
@@ -55,10 +53,9 @@ abstract class Cases {
 
   final Stream<DynamicTest> casesIn(Variant variant) {
     return cases()
-        .map(
-            method ->
-                DynamicTest.dynamicTest(
-                    method.getName() + " " + variant, () -> compare(method, variant)));
+        .map(method ->
+            DynamicTest.dynamicTest(
+                method.getName() + " " + variant, () -> compare(method, variant)));
   }
 
   private Stream<Method> cases() {

@@ -31,14 +31,13 @@ class ClassicEntityTest extends Cases {
 
   private static ActorRef start(Run run, Props props, String... messages) {
     ActorRef region =
-        run.onEachNode(
-                system ->
-                    run.classic(system)
-                        .start(
-                            run.typeName(),
-                            props,
-                            ClusterShardingSettings.create(system.classicSystem()),
-                            EXTRACTOR))
+        run.onEachNode(system ->
+                run.classic(system)
+                    .start(
+                        run.typeName(),
+                        props,
+                        ClusterShardingSettings.create(system.classicSystem()),
+                        EXTRACTOR))
             .get(0);
     List.of(messages).forEach(message -> region.tell(message, ActorRef.noSender()));
     return region;

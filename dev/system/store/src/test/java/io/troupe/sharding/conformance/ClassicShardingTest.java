@@ -112,13 +112,11 @@ class ClassicShardingTest extends Cases {
   Object queries_show_the_regions_shards_and_entities_that_run(Run run) {
     List<ActorRef> regions = start(run, IGNORE);
     ActorRef region = regions.get(0);
-    untilAsserted(
-        () ->
-            assertThat(
-                    ((ShardRegion.CurrentRegions)
-                            ask(region, ShardRegion.getCurrentRegionsInstance()))
-                        .getRegions())
-                .containsExactlyInAnyOrderElementsOf(run.onEachNode(ActorSystem::address)));
+    untilAsserted(() ->
+        assertThat(
+                ((ShardRegion.CurrentRegions) ask(region, ShardRegion.getCurrentRegionsInstance()))
+                    .getRegions())
+            .containsExactlyInAnyOrderElementsOf(run.onEachNode(ActorSystem::address)));
     ask(region, new Envelope("a", "add"));
     ClusterShardingStats all =
         (ClusterShardingStats)
@@ -151,15 +149,12 @@ class ClassicShardingTest extends Cases {
                 """));
     Props props = Counter.props(run.typeName(), IGNORE);
     List<ActorRef> regions =
-        run.onEachNode(
-            system ->
-                run.classic(system).start(run.typeName(), props, settings, Counter.EXTRACTOR));
+        run.onEachNode(system ->
+            run.classic(system).start(run.typeName(), props, settings, Counter.EXTRACTOR));
     IntStream.range(0, 30).forEach(id -> ask(regions.get(0), new Envelope("c" + id, "get")));
     int before = entityIds(regions).size();
-    regions.forEach(
-        one ->
-            one.tell(
-                new ShardRegion.SetActiveEntityLimit(3 / regions.size()), ActorRef.noSender()));
+    regions.forEach(one ->
+        one.tell(new ShardRegion.SetActiveEntityLimit(3 / regions.size()), ActorRef.noSender()));
     untilAsserted(() -> assertThat(entityIds(regions)).hasSize(3));
     return before;
   }
@@ -195,14 +190,13 @@ class ClassicShardingTest extends Cases {
             .match(Envelope.class, all -> new Tuple2<>("a", Counter.EXTRACTOR.entityMessage(all)))
             .build();
     ActorRef region =
-        run.onEachNode(
-                system ->
-                    run.classic(system)
-                        .start(
-                            run.typeName(),
-                            Counter.props(run.typeName(), lifecycle.getRef()::tell),
-                            extract,
-                            message -> "0"))
+        run.onEachNode(system ->
+                run.classic(system)
+                    .start(
+                        run.typeName(),
+                        Counter.props(run.typeName(), lifecycle.getRef()::tell),
+                        extract,
+                        message -> "0"))
             .get(0);
     ActorRef proxy =
         run.classic(run.system()).startProxy(run.typeName(), Option.empty(), extract, any -> "0");
@@ -239,14 +233,13 @@ class ClassicShardingTest extends Cases {
           ClusterShardingSettings settings =
               ClusterShardingSettings.create(front.classicSystem()).withRole("back");
           List<ActorRef> regions =
-              own.onEachNode(
-                  system ->
-                      own.classic(system)
-                          .start(
-                              own.typeName(),
-                              Counter.props(own.typeName(), IGNORE),
-                              settings,
-                              Counter.EXTRACTOR));
+              own.onEachNode(system ->
+                  own.classic(system)
+                      .start(
+                          own.typeName(),
+                          Counter.props(own.typeName(), IGNORE),
+                          settings,
+                          Counter.EXTRACTOR));
           ActorRef proxy =
               own.classic(front).startProxy(own.typeName(), Optional.of("back"), Counter.EXTRACTOR);
           return List.of(

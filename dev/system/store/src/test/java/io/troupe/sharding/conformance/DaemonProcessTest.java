@@ -28,34 +28,32 @@ class DaemonProcessTest extends Cases {
   private record Event(int worker, String what, ActorRef<String> actor, Address node, long nanos) {}
 
   private static Behavior<String> worker(int number, TestProbe<Event> events) {
-    return Behaviors.setup(
-        context -> {
-          Consumer<String> report =
-              what ->
-                  events
-                      .getRef()
-                      .tell(
-                          new Event(
-                              number,
-                              what,
-                              context.getSelf(),
-                              context.getSystem().address(),
-                              System.nanoTime()));
-          report.accept("started");
-          return Behaviors.receive(String.class)
-              .onAnyMessage(
-                  message -> {
-                    report.accept(message);
-                    return Behaviors.stopped();
-                  })
-              .onSignal(
-                  PostStop.class,
-                  stop -> {
-                    report.accept("stopped");
-                    return Behaviors.same();
-                  })
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      Consumer<String> report =
+          what ->
+              events
+                  .getRef()
+                  .tell(
+                      new Event(
+                          number,
+                          what,
+                          context.getSelf(),
+                          context.getSystem().address(),
+                          System.nanoTime()));
+      report.accept("started");
+      return Behaviors.receive(String.class)
+          .onAnyMessage(message -> {
+            report.accept(message);
+            return Behaviors.stopped();
+          })
+          .onSignal(
+              PostStop.class,
+              stop -> {
+                report.accept("stopped");
+                return Behaviors.same();
+              })
+          .build();
+    });
   }
 
   private static TestProbe<Event> start(Run run, int workers, String sharding) {
@@ -128,9 +126,8 @@ class DaemonProcessTest extends Cases {
           List<Event> then = events.receiveSeveralMessages(3 * moving.size());
           assertThat(moving).isNotEmpty();
           return moving.stream()
-              .map(
-                  worker ->
-                      then.stream().filter(one -> one.worker() == worker).map(Event::what).toList())
+              .map(worker ->
+                  then.stream().filter(one -> one.worker() == worker).map(Event::what).toList())
               .distinct()
               .toList();
         });

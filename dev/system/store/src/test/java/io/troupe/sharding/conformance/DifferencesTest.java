@@ -293,9 +293,8 @@ class DifferencesTest extends Cases {
         own -> {
           String type = own.typeName();
           List<ActorRef> proxies =
-              own.onEachNode(
-                  system ->
-                      own.classic(system).startProxy(type, Optional.empty(), Counter.EXTRACTOR));
+              own.onEachNode(system ->
+                  own.classic(system).startProxy(type, Optional.empty(), Counter.EXTRACTOR));
           for (var system : own.systems().subList(0, 2)) {
             own.classic(system).start(type, Counter.props(type, event -> {}), Counter.EXTRACTOR);
           }

@@ -54,17 +54,16 @@ final class Entities {
   /** Does the same for the messages whose text matches a regular expression. */
   static Observations deadLetters(Run run, String messages) {
     Observations letters = new Observations();
-    run.onEachNode(
-        system -> {
-          ActorRef<AllDeadLetters> listener =
-              system.systemActorOf(
-                  Behaviors.receiveMessage(letter -> note(letter, run, messages, letters)),
-                  "letters-" + run.typeName(),
-                  Props.empty());
-          return Adapter.toClassic(system)
-              .getEventStream()
-              .subscribe(Adapter.toClassic(listener), AllDeadLetters.class);
-        });
+    run.onEachNode(system -> {
+      ActorRef<AllDeadLetters> listener =
+          system.systemActorOf(
+              Behaviors.receiveMessage(letter -> note(letter, run, messages, letters)),
+              "letters-" + run.typeName(),
+              Props.empty());
+      return Adapter.toClassic(system)
+          .getEventStream()
+          .subscribe(Adapter.toClassic(listener), AllDeadLetters.class);
+    });
     return letters;
   }
 

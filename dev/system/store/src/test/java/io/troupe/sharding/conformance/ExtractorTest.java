@@ -44,11 +44,10 @@ class ExtractorTest extends Cases {
             Entity.of(
                     run.typeKey(Echo.class),
                     entity ->
-                        Behaviors.<Echo>receiveMessage(
-                            echo -> {
-                              echo.replyTo().tell(echo.text());
-                              return Behaviors.same();
-                            }))
+                        Behaviors.<Echo>receiveMessage(echo -> {
+                          echo.replyTo().tell(echo.text());
+                          return Behaviors.same();
+                        }))
                 .withMessageExtractor(new Unfinished()));
     region.tell(new Echo("before", replies.getRef()));
     if (run.isTroupe()) {

@@ -40,18 +40,16 @@ class MailboxTest extends Cases {
     }
 
     private Behavior<Object> behavior() {
-      return Behaviors.setup(
-          context -> {
-            seen.add(context.getSelf());
-            return Behaviors.receiveMessage(
-                message -> {
-                  seen.add(message);
-                  if (message.equals("block")) {
-                    released.acquire();
-                  }
-                  return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
-                });
-          });
+      return Behaviors.setup(context -> {
+        seen.add(context.getSelf());
+        return Behaviors.receiveMessage(message -> {
+          seen.add(message);
+          if (message.equals("block")) {
+            released.acquire();
+          }
+          return message.equals("stop") ? Behaviors.stopped() : Behaviors.same();
+        });
+      });
     }
   }
 
@@ -118,21 +116,19 @@ class MailboxTest extends Cases {
     EntityRef<Object> entity =
         Entities.start(
             run,
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.withStash(
-                        100,
-                        stash -> {
-                          timers.startSingleTimer("open", Entities.AFTER_IDLING);
-                          return Behaviors.receiveMessage(
-                              message -> {
-                                if (message.equals("open")) {
-                                  return stash.unstashAll(Behaviors.receiveMessage(seen::add));
-                                }
-                                stash.stash(message);
-                                return Behaviors.same();
-                              });
-                        })));
+            Behaviors.withTimers(timers ->
+                Behaviors.withStash(
+                    100,
+                    stash -> {
+                      timers.startSingleTimer("open", Entities.AFTER_IDLING);
+                      return Behaviors.receiveMessage(message -> {
+                        if (message.equals("open")) {
+                          return stash.unstashAll(Behaviors.receiveMessage(seen::add));
+                        }
+                        stash.stash(message);
+                        return Behaviors.same();
+                      });
+                    })));
     IntStream.range(0, 20).forEach(entity::tell);
     run.pause();
     IntStream.range(20, 40).forEach(entity::tell);
@@ -164,12 +160,11 @@ class MailboxTest extends Cases {
   private static List<Object> dispatcherOf(Run run, Props props) {
     Observations seen = new Observations();
     Behavior<Object> behavior =
-        Behaviors.withTimers(
-            timers -> {
-              timers.startSingleTimer("timer", Entities.AFTER_IDLING);
-              return Behaviors.receiveMessage(
-                  message -> seen.add(Thread.currentThread().getName().replaceAll("-\\d+$", "")));
-            });
+        Behaviors.withTimers(timers -> {
+          timers.startSingleTimer("timer", Entities.AFTER_IDLING);
+          return Behaviors.receiveMessage(
+              message -> seen.add(Thread.currentThread().getName().replaceAll("-\\d+$", "")));
+        });
     Entities.start(run, context -> behavior, type -> type.withEntityProps(props)).tell("message");
     return seen.next(2);
   }

@@ -32,18 +32,16 @@ class PassivationTest extends Cases {
     return Entities.start(
         run,
         entity ->
-            Behaviors.setup(
-                context -> {
-                  seen.add("started");
-                  return Behaviors.receive(Object.class)
-                      .onAnyMessage(
-                          message -> {
-                            seen.add(message);
-                            return obey(entity, context, message);
-                          })
-                      .onSignal(PostStop.class, stop -> seen.add("stopped"))
-                      .build();
-                }),
+            Behaviors.setup(context -> {
+              seen.add("started");
+              return Behaviors.receive(Object.class)
+                  .onAnyMessage(message -> {
+                    seen.add(message);
+                    return obey(entity, context, message);
+                  })
+                  .onSignal(PostStop.class, stop -> seen.add("stopped"))
+                  .build();
+            }),
         type -> type.withStopMessage("bye").withSettings(run.settings(settings)));
   }
 
@@ -82,20 +80,18 @@ class PassivationTest extends Cases {
     Observations letters = Entities.deadLetters(run);
     Observations seen = new Observations();
     Behavior<Object> waitsForTheCase =
-        Behaviors.receive(
-            (context, message) ->
-                message.equals("stop")
-                    ? Behaviors.stopped()
-                    : seen.add(message.equals("bye") ? context.getSelf() : message));
+        Behaviors.receive((context, message) ->
+            message.equals("stop")
+                ? Behaviors.stopped()
+                : seen.add(message.equals("bye") ? context.getSelf() : message));
     EntityRef<Object> entity =
         Entities.start(
             run,
             context ->
-                Behaviors.setup(
-                    actor -> {
-                      context.getShard().tell(new Passivate<>(actor.getSelf()));
-                      return waitsForTheCase;
-                    }),
+                Behaviors.setup(actor -> {
+                  context.getShard().tell(new Passivate<>(actor.getSelf()));
+                  return waitsForTheCase;
+                }),
             type -> type.withStopMessage("bye").withSettings(run.settings("buffer-size = 10")));
     entity.tell("first");
     seen.until("first");
@@ -125,12 +121,11 @@ class PassivationTest extends Cases {
         Entities.start(
             run,
             context ->
-                Behaviors.setup(
-                    actor -> {
-                      List.of("b", "c").forEach(actor.getSelf()::tell);
-                      context.getShard().tell(new Passivate<>(actor.getSelf()));
-                      return Recorder.create(run, seen);
-                    }),
+                Behaviors.setup(actor -> {
+                  List.of("b", "c").forEach(actor.getSelf()::tell);
+                  context.getShard().tell(new Passivate<>(actor.getSelf()));
+                  return Recorder.create(run, seen);
+                }),
             type -> type);
     entity.tell("a");
     List<Object> all = seen.until("stopped");
@@ -154,14 +149,13 @@ class PassivationTest extends Cases {
   Object its_own_timers_do_not_keep_an_entity_active(Run run) {
     Observations seen = new Observations();
     Behavior<Object> ticking =
-        Behaviors.withTimers(
-            timers -> {
-              timers.startTimerWithFixedDelay("tick", Duration.ofMillis(50));
-              return Behaviors.receive(Object.class)
-                  .onAnyMessage(message -> Behaviors.same())
-                  .onSignal(PostStop.class, stop -> seen.add("stopped"))
-                  .build();
-            });
+        Behaviors.withTimers(timers -> {
+          timers.startTimerWithFixedDelay("tick", Duration.ofMillis(50));
+          return Behaviors.receive(Object.class)
+              .onAnyMessage(message -> Behaviors.same())
+              .onSignal(PostStop.class, stop -> seen.add("stopped"))
+              .build();
+        });
     String idle = "passivation.default-idle-strategy.idle-entity.timeout = 500ms";
     Entities.start(run, context -> ticking, type -> type.withSettings(run.settings(idle)))
         .tell("start");
@@ -252,11 +246,10 @@ class PassivationTest extends Cases {
         """;
     Observations parents = new Observations();
     Behavior<Object> namesItsParent =
-        Behaviors.setup(
-            context -> {
-              parents.add(Adapter.toClassic(context).parent());
-              return Behaviors.receiveMessage(message -> Behaviors.same());
-            });
+        Behaviors.setup(context -> {
+          parents.add(Adapter.toClassic(context).parent());
+          return Behaviors.receiveMessage(message -> Behaviors.same());
+        });
     Entities.start(
         run, entity -> namesItsParent, type -> type.withSettings(run.settings(REMEMBER + rate)));
     IntStream.range(0, 18).forEach(id -> Entities.named(run, "e" + id).tell("start"));

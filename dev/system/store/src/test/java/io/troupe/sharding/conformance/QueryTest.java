@@ -58,11 +58,10 @@ class QueryTest extends Cases {
   private static Behavior<List<Object>> transfers(Run run, Observations handled) {
     return EventScript.<List<Object>, Object, String>from("")
         .onCommand((effect, state, events) -> effect.persist(events).thenStop())
-        .onEvent(
-            (state, event) -> {
-              handled.add(event);
-              return state;
-            })
+        .onEvent((state, event) -> {
+          handled.add(event);
+          return state;
+        })
         .journal("bank.journal")
         .storedAs(PersistenceId.ofUniqueId(run.typeName()));
   }

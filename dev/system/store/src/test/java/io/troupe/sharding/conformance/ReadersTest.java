@@ -29,11 +29,10 @@ class ReadersTest extends Cases {
 
   private static Behavior<Add> sum(String id) {
     return EventScript.<Add, Integer, Integer>from(0)
-        .onCommand(
-            (effect, sum, add) ->
-                add.amount() == 0
-                    ? effect.stop().thenReply(add.replyTo(), same -> sum)
-                    : effect.persist(add.amount()).thenReply(add.replyTo(), after -> after))
+        .onCommand((effect, sum, add) ->
+            add.amount() == 0
+                ? effect.stop().thenReply(add.replyTo(), same -> sum)
+                : effect.persist(add.amount()).thenReply(add.replyTo(), after -> after))
         .onEvent(Integer::sum)
         .storedAs(PersistenceId.ofUniqueId(id));
   }

@@ -16,11 +16,8 @@ final class Recorder {
 
   static EventScript<Object, String, Integer> script(Observations seen) {
     return EventScript.<Object, String, Integer>from(0)
-        .onCommand(
-            (effect, count, command) ->
-                effect
-                    .persist(command.toString())
-                    .thenRun(after -> seen.add(command + " " + after)))
+        .onCommand((effect, count, command) ->
+            effect.persist(command.toString()).thenRun(after -> seen.add(command + " " + after)))
         .onEvent((count, event) -> count + 1)
         .onSignal(PostStop.class, (count, stop) -> seen.add("stopped"));
   }

@@ -97,12 +97,11 @@ class RemoteInstrumentTest extends Cases {
         Entity.of(
             type,
             entity ->
-                Behaviors.receiveMessage(
-                    command -> {
-                      ((ActorRef<Traced>) command.content)
-                          .tell(new Traced("command " + command.trace, 7));
-                      return Behaviors.same();
-                    })));
+                Behaviors.receiveMessage(command -> {
+                  ((ActorRef<Traced>) command.content)
+                      .tell(new Traced("command " + command.trace, 7));
+                  return Behaviors.same();
+                })));
     List<String> traces =
         IntStream.range(0, 40)
             .mapToObj(id -> run.entity(type, "e" + id))

@@ -74,15 +74,13 @@ class ReturningNodeTest extends Cases {
     return Entity.of(
         TYPE,
         entity ->
-            Behaviors.setup(
-                context -> {
-                  starts.add(entity.getEntityId() + " on " + context.getSystem().address());
-                  return Behaviors.receiveMessage(
-                      ping -> {
-                        ping.replyTo().tell("pong");
-                        return Behaviors.same();
-                      });
-                }));
+            Behaviors.setup(context -> {
+              starts.add(entity.getEntityId() + " on " + context.getSystem().address());
+              return Behaviors.receiveMessage(ping -> {
+                ping.replyTo().tell("pong");
+                return Behaviors.same();
+              });
+            }));
   }
 
   /** Returns how many asks have failed. */

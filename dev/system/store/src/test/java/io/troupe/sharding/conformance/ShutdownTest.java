@@ -23,20 +23,18 @@ class ShutdownTest extends Cases {
   private static List<Object> shutDown(Run run, String settings, Duration timeToStop) {
     Observations seen = new Observations();
     Behavior<Object> behavior =
-        Behaviors.setup(
-            context ->
-                Behaviors.receive(Object.class)
-                    .onMessageEquals("start", () -> seen.add(context.getSystem()))
-                    .onMessageEquals(
-                        "bye",
-                        () -> {
-                          context.scheduleOnce(timeToStop, context.getSelf(), "finished");
-                          return seen.add("bye");
-                        })
-                    .onMessageEquals(
-                        "finished", () -> Behaviors.stopped(() -> seen.add("finished")))
-                    .onSignal(PostStop.class, stop -> seen.add("stopped"))
-                    .build());
+        Behaviors.setup(context ->
+            Behaviors.receive(Object.class)
+                .onMessageEquals("start", () -> seen.add(context.getSystem()))
+                .onMessageEquals(
+                    "bye",
+                    () -> {
+                      context.scheduleOnce(timeToStop, context.getSelf(), "finished");
+                      return seen.add("bye");
+                    })
+                .onMessageEquals("finished", () -> Behaviors.stopped(() -> seen.add("finished")))
+                .onSignal(PostStop.class, stop -> seen.add("stopped"))
+                .build());
     Entities.start(
             run,
             entity -> behavior,
@@ -126,16 +124,15 @@ class ShutdownTest extends Cases {
         3,
         node -> "",
         run -> {
-          run.onEachNode(
-                  node ->
-                      run.classic(node)
-                          .start(
-                              "Last",
-                              props,
-                              ClusterShardingSettings.create(node.classicSystem()),
-                              Counter.EXTRACTOR,
-                              ShardAllocationStrategy$.MODULE$.leastShardAllocationStrategy(1, 0.1),
-                              "bye"))
+          run.onEachNode(node ->
+                  run.classic(node)
+                      .start(
+                          "Last",
+                          props,
+                          ClusterShardingSettings.create(node.classicSystem()),
+                          Counter.EXTRACTOR,
+                          ShardAllocationStrategy$.MODULE$.leastShardAllocationStrategy(1, 0.1),
+                          "bye"))
               .get(0)
               .tell(new Counter.Envelope("1", "start"), ActorRef.noSender());
           return seen.until("started");

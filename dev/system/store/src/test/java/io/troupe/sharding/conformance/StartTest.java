@@ -118,10 +118,9 @@ class StartTest extends Cases {
     ShardedDaemonProcess.get(run.system())
         .init(String.class, run.typeName(), 1, n -> Behaviors.empty());
     Throwable refusal =
-        catchThrowable(
-            () ->
-                run.daemons(run.system())
-                    .init(String.class, run.typeName(), 1, n -> Behaviors.empty()));
+        catchThrowable(() ->
+            run.daemons(run.system())
+                .init(String.class, run.typeName(), 1, n -> Behaviors.empty()));
     assertThat(refusal).hasMessageContaining(run.typeName());
     return refusal instanceof RuntimeException;
   }
@@ -140,11 +139,10 @@ class StartTest extends Cases {
                   "front",
                   1,
                   number ->
-                      Behaviors.setup(
-                          context -> {
-                            started.getRef().tell("runs");
-                            return Behaviors.empty();
-                          }),
+                      Behaviors.setup(context -> {
+                        started.getRef().tell("runs");
+                        return Behaviors.empty();
+                      }),
                   ShardedDaemonProcessSettings.create(front).withRole("front"),
                   Optional.empty());
           return run.isTroupe()
@@ -205,11 +203,10 @@ class StartTest extends Cases {
         Entity.of(
             type,
             entity ->
-                Behaviors.<Spawn>receive(
-                    (context, spawn) -> {
-                      Adapter.actorOf(context, writer(spawn), "writer");
-                      return Behaviors.same();
-                    })));
+                Behaviors.<Spawn>receive((context, spawn) -> {
+                  Adapter.actorOf(context, writer(spawn), "writer");
+                  return Behaviors.same();
+                })));
     run.entity(type, run.typeName()).tell(new Spawn(threads.getRef()));
     return threads.receiveMessage().contains("pinned-dispatcher");
   }

@@ -31,20 +31,19 @@ import scala.util.Try;
 class SupervisionTest extends Cases {
   /** Notes its messages with their number in this incarnation, and throws on "fail". */
   private static Behavior<Object> failing(Observations seen) {
-    return Behaviors.setup(
-        context -> {
-          AtomicInteger count = new AtomicInteger();
-          return Behaviors.receive(Object.class)
-              .onMessageEquals(
-                  "fail",
-                  () -> {
-                    throw new IllegalStateException("expected");
-                  })
-              .onAnyMessage(message -> seen.add(message + " " + count.incrementAndGet()))
-              .onSignal(PreRestart.class, signal -> seen.add("restarts"))
-              .onSignal(PostStop.class, signal -> seen.add("stopped"))
-              .build();
-        });
+    return Behaviors.setup(context -> {
+      AtomicInteger count = new AtomicInteger();
+      return Behaviors.receive(Object.class)
+          .onMessageEquals(
+              "fail",
+              () -> {
+                throw new IllegalStateException("expected");
+              })
+          .onAnyMessage(message -> seen.add(message + " " + count.incrementAndGet()))
+          .onSignal(PreRestart.class, signal -> seen.add("restarts"))
+          .onSignal(PostStop.class, signal -> seen.add("stopped"))
+          .build();
+    });
   }
 
   private static List<Object> supervised(Run run, SupervisorStrategy strategy, int notes) {
@@ -83,13 +82,12 @@ class SupervisionTest extends Cases {
     Entities.start(
         run,
         entity ->
-            Behaviors.setup(
-                context -> {
-                  if (!entity.getEntityId().equals("a")) {
-                    throw new IllegalStateException("expected");
-                  }
-                  return failing(seen);
-                }),
+            Behaviors.setup(context -> {
+              if (!entity.getEntityId().equals("a")) {
+                throw new IllegalStateException("expected");
+              }
+              return failing(seen);
+            }),
         UnaryOperator.identity());
     for (String id : List.of("a", "b", "c", "d", "e", "f", "g", "h")) {
       Entities.named(run, id).tell("first");
@@ -120,11 +118,10 @@ class SupervisionTest extends Cases {
     Observations letters = Entities.deadLetters(run);
     Observations seen = new Observations();
     Behavior<Object> flooded =
-        Behaviors.setup(
-            context -> {
-              List.of("a", "b", "c").forEach(context.getSelf()::tell);
-              return Recorder.script(seen).stashCapacity(2).storedAs(Recorder.idIn(run));
-            });
+        Behaviors.setup(context -> {
+          List.of("a", "b", "c").forEach(context.getSelf()::tell);
+          return Recorder.script(seen).stashCapacity(2).storedAs(Recorder.idIn(run));
+        });
     Entities.start(run, flooded).tell("a");
     letters.until("Dropped IncomingCommand(c)");
     return seen.next(1);
@@ -168,12 +165,11 @@ class SupervisionTest extends Cases {
     EntityRef<Object> entity =
         Entities.start(
             run,
-            Behaviors.setup(
-                context -> {
-                  systems.add(context.getSystem());
-                  return supervision.apply(
-                      Behaviors.setup(own -> reporting(run, seen).storedAs(Recorder.idIn(run))));
-                }));
+            Behaviors.setup(context -> {
+              systems.add(context.getSystem());
+              return supervision.apply(
+                  Behaviors.setup(own -> reporting(run, seen).storedAs(Recorder.idIn(run))));
+            }));
     entity.tell("a");
     seen.until("a 1");
     ActorSystem<?> node = systems.next(ActorSystem.class);
@@ -203,17 +199,15 @@ class SupervisionTest extends Cases {
     EntityRef<Object> entity =
         Entities.start(
             run,
-            Behaviors.setup(
-                context ->
-                    reporting(run, seen)
-                        .onEvent(
-                            (count, event) -> {
-                              if (events.incrementAndGet() > 1) {
-                                throw new IllegalStateException("expected");
-                              }
-                              return count + 1;
-                            })
-                        .storedAs(Recorder.idIn(run))));
+            Behaviors.setup(context ->
+                reporting(run, seen)
+                    .onEvent((count, event) -> {
+                      if (events.incrementAndGet() > 1) {
+                        throw new IllegalStateException("expected");
+                      }
+                      return count + 1;
+                    })
+                    .storedAs(Recorder.idIn(run))));
     Entities.tell(entity, "a", "b");
     seen.until("stopped");
     return firstNoteOfNextIncarnation(run, entity, seen);

@@ -37,20 +37,18 @@ class TimerAndWatchTest extends Cases {
     return observe(
         run,
         seen ->
-            Behaviors.withTimers(
-                timers ->
-                    Behaviors.receiveMessage(
-                        message -> {
-                          if (message.equals("start")) {
-                            timers.startSingleTimer("one", AFTER_IDLING);
-                            timers.startSingleTimer("other", AFTER_IDLING);
-                          } else if (message.equals("one") || message.equals("other")) {
-                            onFirst.accept(timers, message.equals("one") ? "other" : "one");
-                            timers.startSingleTimer("end", SOON);
-                            return seen.add("timer");
-                          }
-                          return seen.add(message);
-                        })));
+            Behaviors.withTimers(timers ->
+                Behaviors.receiveMessage(message -> {
+                  if (message.equals("start")) {
+                    timers.startSingleTimer("one", AFTER_IDLING);
+                    timers.startSingleTimer("other", AFTER_IDLING);
+                  } else if (message.equals("one") || message.equals("other")) {
+                    onFirst.accept(timers, message.equals("one") ? "other" : "one");
+                    timers.startSingleTimer("end", SOON);
+                    return seen.add("timer");
+                  }
+                  return seen.add(message);
+                })));
   }
 
   @Case
@@ -71,22 +69,19 @@ class TimerAndWatchTest extends Cases {
         run,
         seen ->
             Behaviors.supervise(
-                    Behaviors.<Object>setup(
-                        context ->
-                            Behaviors.withTimers(
-                                timers ->
-                                    Behaviors.receiveMessage(
-                                        message -> {
-                                          if (message.equals("start")) {
-                                            timers.startSingleTimer(1, "fail", AFTER_IDLING);
-                                            timers.startSingleTimer(2, "fail", AFTER_IDLING);
-                                          } else if (message.equals("fail")) {
-                                            seen.add(message);
-                                            context.scheduleOnce(SOON, context.getSelf(), "end");
-                                            throw new IllegalStateException("expected");
-                                          }
-                                          return seen.add(message);
-                                        }))))
+                    Behaviors.<Object>setup(context ->
+                        Behaviors.withTimers(timers ->
+                            Behaviors.receiveMessage(message -> {
+                              if (message.equals("start")) {
+                                timers.startSingleTimer(1, "fail", AFTER_IDLING);
+                                timers.startSingleTimer(2, "fail", AFTER_IDLING);
+                              } else if (message.equals("fail")) {
+                                seen.add(message);
+                                context.scheduleOnce(SOON, context.getSelf(), "end");
+                                throw new IllegalStateException("expected");
+                              }
+                              return seen.add(message);
+                            }))))
                 .onFailure(SupervisorStrategy.restart()));
   }
 
@@ -95,16 +90,15 @@ class TimerAndWatchTest extends Cases {
     return observe(
         run,
         seen ->
-            Behaviors.receive(
-                (context, message) -> {
-                  if (message.equals("start")) {
-                    context.setReceiveTimeout(AFTER_IDLING, "timeout");
-                  } else if (message.equals("timeout")) {
-                    context.cancelReceiveTimeout();
-                    context.scheduleOnce(SOON, context.getSelf(), "end");
-                  }
-                  return seen.add(message);
-                }));
+            Behaviors.receive((context, message) -> {
+              if (message.equals("start")) {
+                context.setReceiveTimeout(AFTER_IDLING, "timeout");
+              } else if (message.equals("timeout")) {
+                context.cancelReceiveTimeout();
+                context.scheduleOnce(SOON, context.getSelf(), "end");
+              }
+              return seen.add(message);
+            }));
   }
 
   @Case
@@ -112,39 +106,36 @@ class TimerAndWatchTest extends Cases {
     return observe(
         run,
         seen ->
-            Behaviors.receive(
-                (context, message) -> {
-                  if (message.equals("start")) {
-                    context.ask(
-                        Object.class,
-                        context.getSystem().ignoreRef(),
-                        AFTER_IDLING,
-                        replyTo -> "question",
-                        (reply, failure) -> failure.getClass());
-                  } else if (message instanceof Class) {
-                    context.pipeToSelf(
-                        CompletableFuture.completedStage("end"), (result, failure) -> result);
-                  }
-                  return seen.add(message);
-                }));
+            Behaviors.receive((context, message) -> {
+              if (message.equals("start")) {
+                context.ask(
+                    Object.class,
+                    context.getSystem().ignoreRef(),
+                    AFTER_IDLING,
+                    replyTo -> "question",
+                    (reply, failure) -> failure.getClass());
+              } else if (message instanceof Class) {
+                context.pipeToSelf(
+                    CompletableFuture.completedStage("end"), (result, failure) -> result);
+              }
+              return seen.add(message);
+            }));
   }
 
   /** Spawns a child that sends "result" when the shard is idle, and then stops or fails. */
   private static ActorRef<String> spawnWorker(ActorContext<Object> parent, boolean fails) {
     ActorRef<Object> entity = parent.getSelf();
     return parent.spawn(
-        Behaviors.withTimers(
-            timers -> {
-              timers.startSingleTimer("done", AFTER_IDLING);
-              return Behaviors.receiveMessage(
-                  done -> {
-                    entity.tell("result");
-                    if (fails) {
-                      throw new IllegalStateException("expected");
-                    }
-                    return Behaviors.stopped();
-                  });
-            }),
+        Behaviors.withTimers(timers -> {
+          timers.startSingleTimer("done", AFTER_IDLING);
+          return Behaviors.receiveMessage(done -> {
+            entity.tell("result");
+            if (fails) {
+              throw new IllegalStateException("expected");
+            }
+            return Behaviors.stopped();
+          });
+        }),
         "worker");
   }
 
@@ -164,20 +155,19 @@ class TimerAndWatchTest extends Cases {
     return observe(
         run,
         seen ->
-            Behaviors.setup(
-                context -> {
-                  context.watch(spawnWorker(context, fails));
-                  return Behaviors.receive(Object.class)
-                      .onAnyMessage(seen::add)
-                      .onSignal(
-                          ChildFailed.class,
-                          failed -> {
-                            seen.add(failed.cause().getMessage());
-                            return seen.add("end");
-                          })
-                      .onSignal(Terminated.class, terminated -> seen.add("end"))
-                      .build();
-                }));
+            Behaviors.setup(context -> {
+              context.watch(spawnWorker(context, fails));
+              return Behaviors.receive(Object.class)
+                  .onAnyMessage(seen::add)
+                  .onSignal(
+                      ChildFailed.class,
+                      failed -> {
+                        seen.add(failed.cause().getMessage());
+                        return seen.add("end");
+                      })
+                  .onSignal(Terminated.class, terminated -> seen.add("end"))
+                  .build();
+            }));
   }
 
   @Case
@@ -185,19 +175,17 @@ class TimerAndWatchTest extends Cases {
     return observe(
         run,
         seen ->
-            Behaviors.setup(
-                context -> {
-                  ActorRef<String> worker = spawnWorker(context, false);
-                  context.watchWith(worker, "terminated");
-                  return Behaviors.receiveMessage(
-                      message -> {
-                        if (message.equals("result")) {
-                          context.unwatch(worker);
-                          context.scheduleOnce(SOON, context.getSelf(), "end");
-                        }
-                        return seen.add(message);
-                      });
-                }));
+            Behaviors.setup(context -> {
+              ActorRef<String> worker = spawnWorker(context, false);
+              context.watchWith(worker, "terminated");
+              return Behaviors.receiveMessage(message -> {
+                if (message.equals("result")) {
+                  context.unwatch(worker);
+                  context.scheduleOnce(SOON, context.getSelf(), "end");
+                }
+                return seen.add(message);
+              });
+            }));
   }
 
   @Case
@@ -205,13 +193,12 @@ class TimerAndWatchTest extends Cases {
     return observe(
         run,
         seen ->
-            Behaviors.setup(
-                context -> {
-                  context.watch(spawnWorker(context, false));
-                  return Behaviors.receive(Object.class)
-                      .onAnyMessage(seen::add)
-                      .onSignal(PostStop.class, stop -> seen.add("end"))
-                      .build();
-                }));
+            Behaviors.setup(context -> {
+              context.watch(spawnWorker(context, false));
+              return Behaviors.receive(Object.class)
+                  .onAnyMessage(seen::add)
+                  .onSignal(PostStop.class, stop -> seen.add("end"))
+                  .build();
+            }));
   }
 }

@@ -48,11 +48,10 @@ class TypedShardingTest extends Cases {
   }
 
   static Behavior<Fill> filler() {
-    return Behaviors.receiveMessage(
-        fill -> {
-          fill.replyTo().tell("x".repeat(fill.length()));
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(fill -> {
+      fill.replyTo().tell("x".repeat(fill.length()));
+      return Behaviors.same();
+    });
   }
 
   static List<String> askSix(ClusterSharding sharding, EntityTypeKey<Fill> type) {
@@ -101,12 +100,11 @@ class TypedShardingTest extends Cases {
     run.init(Entity.of(type, entity -> filler()));
     TestProbe<String> replies = TestProbe.create("large-replies", run.system());
     return IntStream.range(0, 6)
-        .mapToObj(
-            id -> {
-              run.entity(type, "e" + id).tell(new Fill(new byte[LARGE], LARGE, replies.getRef()));
-              run.entity(type, "e" + id).tell(Fill.small(replies.getRef()));
-              return replies.receiveSeveralMessages(2).stream().map(String::length).toList();
-            })
+        .mapToObj(id -> {
+          run.entity(type, "e" + id).tell(new Fill(new byte[LARGE], LARGE, replies.getRef()));
+          run.entity(type, "e" + id).tell(Fill.small(replies.getRef()));
+          return replies.receiveSeveralMessages(2).stream().map(String::length).toList();
+        })
         .toList();
   }
 
@@ -136,11 +134,10 @@ class TypedShardingTest extends Cases {
   private static Behavior<Content> mailbox(String type, String id) {
     AtomicInteger sinceStart = new AtomicInteger();
     return EventScript.<Content, String, Integer>from(0)
-        .onCommand(
-            (effect, count, content) ->
-                effect
-                    .persist("got")
-                    .thenReply(content.replyTo(), all -> all + "/" + sinceStart.incrementAndGet()))
+        .onCommand((effect, count, content) ->
+            effect
+                .persist("got")
+                .thenReply(content.replyTo(), all -> all + "/" + sinceStart.incrementAndGet()))
         .onEvent((count, event) -> count + 1)
         .storedAs(PersistenceId.of(type, id));
   }
@@ -198,16 +195,15 @@ class TypedShardingTest extends Cases {
   /** Returns the ids in each shard of each node. */
   private static List<List<String>> states(Run run, EntityTypeKey<?> type) {
     return run
-        .onEachNode(
-            system ->
-                AskPattern
-                    .<org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery,
-                        CurrentShardRegionState>
-                        ask(
-                            run.sharding(system).shardState(),
-                            replyTo -> new GetShardRegionState(type, replyTo),
-                            TIMEOUT,
-                            system.scheduler()))
+        .onEachNode(system ->
+            AskPattern
+                .<org.apache.pekko.cluster.sharding.typed.ClusterShardingQuery,
+                    CurrentShardRegionState>
+                    ask(
+                        run.sharding(system).shardState(),
+                        replyTo -> new GetShardRegionState(type, replyTo),
+                        TIMEOUT,
+                        system.scheduler()))
         .stream()
         .flatMap(state -> get(state).getShards().stream())
         .map(shard -> List.copyOf(shard.getEntityIds()))

@@ -27,20 +27,18 @@ final class Writers extends Note {
     return Entity.of(
         TYPE,
         entity ->
-            Behaviors.setup(
-                context ->
-                    new Writers(entity.getEntityId(), context.getSystem().address().toString())));
+            Behaviors.setup(context ->
+                new Writers(entity.getEntityId(), context.getSystem().address().toString())));
   }
 
   /** Has every entity write once, and returns their nodes. */
   static List<String> writeOnce(ClusterSharding sharding) {
     List<CompletionStage<String>> asked =
         IntStream.range(0, ENTITIES)
-            .mapToObj(
-                id ->
-                    sharding
-                        .entityRefFor(TYPE, "w" + id)
-                        .<String>ask(replyTo -> new Write("write", replyTo), Run.TIMEOUT))
+            .mapToObj(id ->
+                sharding
+                    .entityRefFor(TYPE, "w" + id)
+                    .<String>ask(replyTo -> new Write("write", replyTo), Run.TIMEOUT))
             .toList();
     return asked.stream().map(Waiting::get).toList();
   }

@@ -290,12 +290,11 @@ final class BridgedCluster implements AutoCloseable {
   }
 
   private void requireRunning() {
-    running.forEach(
-        (node, process) -> {
-          if (!process.isAlive()) {
-            throw new TrialFailure(node + " has ended by itself");
-          }
-        });
+    running.forEach((node, process) -> {
+      if (!process.isAlive()) {
+        throw new TrialFailure(node + " has ended by itself");
+      }
+    });
   }
 
   /** Asserts that no acknowledged write has been lost or doubled so far. */

@@ -160,10 +160,9 @@ final class BridgedNetwork implements AutoCloseable {
   /** With ARP, a sender would learn that nobody has an address. Behind a router it does not. */
   private static String neighbours() {
     return IntStream.rangeClosed(1, ADDRESSES)
-        .mapToObj(
-            number ->
-                "neighbour add %s lladdr %s dev eth0 nud permanent\n"
-                    .formatted(SUBNET + number, macAddress(number)))
+        .mapToObj(number ->
+            "neighbour add %s lladdr %s dev eth0 nud permanent\n"
+                .formatted(SUBNET + number, macAddress(number)))
         .collect(joining());
   }
 

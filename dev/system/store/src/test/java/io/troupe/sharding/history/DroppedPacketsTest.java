@@ -51,25 +51,23 @@ class DroppedPacketsTest {
   /** TCP repeats a packet after 25 s, and then after 51 s. */
   @Test
   void all_links_drop_packets_for_half_a_minute() throws IOException {
-    ROUNDS.run(
-        cluster -> {
-          cluster.network().cutAll();
-          cluster.endure(System.nanoTime(), ofSeconds(30));
-          cluster.network().heal();
-          awaitReturn(cluster, "all-links-mended", ofSeconds(15));
-        });
+    ROUNDS.run(cluster -> {
+      cluster.network().cutAll();
+      cluster.endure(System.nanoTime(), ofSeconds(30));
+      cluster.network().heal();
+      awaitReturn(cluster, "all-links-mended", ofSeconds(15));
+    });
   }
 
   /** TCP repeats a packet after 6 s, and then after 13 s. */
   @Test
   void the_links_of_one_node_drop_packets_for_some_seconds() throws IOException {
-    ROUNDS.run(
-        cluster -> {
-          cluster.network().cutOff("node-1");
-          cluster.endure(System.nanoTime(), ofSeconds(7));
-          cluster.network().heal();
-          awaitReturn(cluster, "links-of-one-node-mended", ofSeconds(5));
-        });
+    ROUNDS.run(cluster -> {
+      cluster.network().cutOff("node-1");
+      cluster.endure(System.nanoTime(), ofSeconds(7));
+      cluster.network().heal();
+      awaitReturn(cluster, "links-of-one-node-mended", ofSeconds(5));
+    });
   }
 
   @Test
@@ -114,19 +112,18 @@ class DroppedPacketsTest {
 
   @Test
   void one_link_is_cut_and_a_third_node_reaches_both_ends() throws IOException {
-    ROUNDS.run(
-        cluster -> {
-          cluster.network().cutBetween("node-1", "node-2");
-          long cutNanos = System.nanoTime();
-          Duration outage = cluster.awaitService(cutNanos, ofSeconds(15));
-          figure("one-link-cut", outage);
-          cluster.endure(cutNanos, ofSeconds(25));
-          Duration later = cluster.silences(NODES).longestAfter(cutNanos + outage.toNanos());
-          figure("one-link-cut.longest-later-silence", later);
-          assertThat(later).isLessThan(ofSeconds(5));
-          cluster.network().heal();
-          awaitReturn(cluster, "one-link-mended", ofSeconds(15));
-        });
+    ROUNDS.run(cluster -> {
+      cluster.network().cutBetween("node-1", "node-2");
+      long cutNanos = System.nanoTime();
+      Duration outage = cluster.awaitService(cutNanos, ofSeconds(15));
+      figure("one-link-cut", outage);
+      cluster.endure(cutNanos, ofSeconds(25));
+      Duration later = cluster.silences(NODES).longestAfter(cutNanos + outage.toNanos());
+      figure("one-link-cut.longest-later-silence", later);
+      assertThat(later).isLessThan(ofSeconds(5));
+      cluster.network().heal();
+      awaitReturn(cluster, "one-link-mended", ofSeconds(15));
+    });
   }
 
   private static void awaitReturn(BridgedCluster cluster, String name, Duration bound) {

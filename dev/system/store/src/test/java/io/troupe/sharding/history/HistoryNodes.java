@@ -76,10 +76,9 @@ final class HistoryNodes implements AutoCloseable {
     this.jvms =
         JvmGroup.of(
             network.endpoints().stream()
-                .map(
-                    endpoint ->
-                        spec(main, endpoint, seed, settings.apply(endpoint.node()))
-                            .withEnvironment(environment.apply(endpoint.node())))
+                .map(endpoint ->
+                    spec(main, endpoint, seed, settings.apply(endpoint.node()))
+                        .withEnvironment(environment.apply(endpoint.node())))
                 .toList());
   }
 

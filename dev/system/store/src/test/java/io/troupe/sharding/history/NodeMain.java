@@ -154,11 +154,10 @@ final class NodeMain {
       store
           .ring()
           .placement()
-          .ifPresent(
-              now -> {
-                write(directory.resolve(node + REPLICAS), replicas(now));
-                write(directory.resolve(node + HOLDERS), "" + holders(now));
-              });
+          .ifPresent(now -> {
+            write(directory.resolve(node + REPLICAS), replicas(now));
+            write(directory.resolve(node + HOLDERS), "" + holders(now));
+          });
       Path problems = directory.resolve(node + PROBLEMS);
       if (!Files.exists(problems)) {
         store

@@ -70,10 +70,9 @@ final class Notebooks {
           nodes.forEach(JvmProcess::requireAlive);
           readOn();
           return Optional.of(newest)
-              .filter(
-                  times ->
-                      nodes.stream()
-                          .allMatch(node -> times.getOrDefault(node.name(), 0L) > sinceNanos));
+              .filter(times ->
+                  nodes.stream()
+                      .allMatch(node -> times.getOrDefault(node.name(), 0L) > sinceNanos));
         });
   }
 

@@ -42,13 +42,12 @@ final class PlainReads {
       room.acquireUninterruptibly();
       long askedNanos = System.nanoTime();
       read(entity++ % Questions.ENTITIES)
-          .whenComplete(
-              (answer, failure) -> {
-                room.release();
-                if (failure != null) {
-                  failed.add(false, askedNanos, failure);
-                }
-              });
+          .whenComplete((answer, failure) -> {
+            room.release();
+            if (failure != null) {
+              failed.add(false, askedNanos, failure);
+            }
+          });
     }
   }
 

@@ -119,15 +119,13 @@ final class Questions {
     return referenceTo(name(entity))
         .ask(question, failedWithKey == null ? timeout : EntityClient.LONG)
         .toCompletableFuture()
-        .handle(
-            (answer, failure) -> {
-              if (failure != null) {
-                Optional.ofNullable(failedWithKey)
-                    .ifPresent(it -> it.add(true, askedNanos, failure));
-                return Optional.empty();
-              }
-              notebook.returned(process, wording.of(answer), answer);
-              return Optional.of(answer);
-            });
+        .handle((answer, failure) -> {
+          if (failure != null) {
+            Optional.ofNullable(failedWithKey).ifPresent(it -> it.add(true, askedNanos, failure));
+            return Optional.empty();
+          }
+          notebook.returned(process, wording.of(answer), answer);
+          return Optional.of(answer);
+        });
   }
 }

@@ -50,17 +50,15 @@ final class RegisterEntity {
 
   private static Behavior<Command> create(String entity, String node, Turns turns) {
     String actor = UUID.randomUUID().toString();
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Turn(), BETWEEN_TURNS);
-          RegisterEntity register = new RegisterEntity(node, () -> turns.begins(entity, actor));
-          return EventScript.<Command, Changed, Held>from(new Held(Optional.empty(), 0))
-              .onCommand(register::onCommand)
-              .onEvent(
-                  (held, changed) -> new Held(Optional.of(changed.value()), held.version() + 1))
-              .retention(retentionOf(entity))
-              .storedAs(PersistenceId.of(TYPE.name(), entity));
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Turn(), BETWEEN_TURNS);
+      RegisterEntity register = new RegisterEntity(node, () -> turns.begins(entity, actor));
+      return EventScript.<Command, Changed, Held>from(new Held(Optional.empty(), 0))
+          .onCommand(register::onCommand)
+          .onEvent((held, changed) -> new Held(Optional.of(changed.value()), held.version() + 1))
+          .retention(retentionOf(entity))
+          .storedAs(PersistenceId.of(TYPE.name(), entity));
+    });
   }
 
   /** One entity in five deletes no events, so that a projection must see them all. */

@@ -22,17 +22,14 @@ class TroubledMachinesTest {
 
   @Test
   void a_node_starts_at_a_new_address_after_a_loss_of_power() throws IOException {
-    ROUNDS.run(
-        cluster -> {
-          Duration atOld = restart(cluster, "start-at-old-address", () -> {});
-          cluster.awaitCalm();
-          Duration atNew =
-              restart(
-                  cluster,
-                  "start-at-new-address",
-                  () -> cluster.network().giveNewAddress("node-3"));
-          figure("new-address-beyond-old", atNew.minus(atOld));
-        });
+    ROUNDS.run(cluster -> {
+      Duration atOld = restart(cluster, "start-at-old-address", () -> {});
+      cluster.awaitCalm();
+      Duration atNew =
+          restart(
+              cluster, "start-at-new-address", () -> cluster.network().giveNewAddress("node-3"));
+      figure("new-address-beyond-old", atNew.minus(atOld));
+    });
   }
 
   private static Duration restart(BridgedCluster cluster, String name, Runnable meanwhile) {
@@ -51,57 +48,54 @@ class TroubledMachinesTest {
 
   @Test
   void a_rolling_restart_gives_each_node_a_new_address() throws IOException {
-    ROUNDS.run(
-        cluster -> {
-          Duration longest = Duration.ZERO;
-          for (String node : NODES) {
-            long stopNanos = System.nanoTime();
-            cluster.stop(node);
-            cluster.network().giveNewAddress(node);
-            cluster.start(node);
-            cluster.awaitReports(node + " is ready", List.of(node), PATIENCE, NodeReport::isReady);
-            cluster.awaitService(System.nanoTime(), ofSeconds(60));
-            Duration silence = cluster.silences(allBut(node)).longestAfter(stopNanos);
-            longest = silence.compareTo(longest) > 0 ? silence : longest;
-          }
-          figure("rolling-restart.longest-silence-of-nodes-that-stay", longest);
-          assertThat(longest).isLessThan(ofSeconds(10));
-          cluster.awaitPekkoCluster(PATIENCE);
-        });
+    ROUNDS.run(cluster -> {
+      Duration longest = Duration.ZERO;
+      for (String node : NODES) {
+        long stopNanos = System.nanoTime();
+        cluster.stop(node);
+        cluster.network().giveNewAddress(node);
+        cluster.start(node);
+        cluster.awaitReports(node + " is ready", List.of(node), PATIENCE, NodeReport::isReady);
+        cluster.awaitService(System.nanoTime(), ofSeconds(60));
+        Duration silence = cluster.silences(allBut(node)).longestAfter(stopNanos);
+        longest = silence.compareTo(longest) > 0 ? silence : longest;
+      }
+      figure("rolling-restart.longest-silence-of-nodes-that-stay", longest);
+      assertThat(longest).isLessThan(ofSeconds(10));
+      cluster.awaitPekkoCluster(PATIENCE);
+    });
   }
 
   @Test
   void a_node_that_was_downed_ends_when_its_links_return() throws IOException {
-    ROUNDS.run(
-        cluster -> {
-          List<String> others = allBut("node-3");
-          cluster.network().cutOff("node-3");
-          cluster.awaitReports(
-              "node-3 is removed", others, PATIENCE, report -> report.members().equals(others));
-          cluster.network().heal();
-          long healedNanos = System.nanoTime();
-          cluster.awaitEnd("node-3", ofSeconds(60));
-          figureSince("downed-node-ends", healedNanos);
-          assertThat(
-                  cluster.notesAfter(healedNanos).stream()
-                      .filter(it -> it.answeredBy().equals("node-3"))
-                      .count())
-              .as("answers of the downed node")
-              .isZero();
-          cluster.awaitPekkoCluster(ofSeconds(60));
-          cluster.start("node-3");
-          cluster.awaitService(System.nanoTime(), PATIENCE);
-          cluster.awaitPekkoCluster(PATIENCE);
-        });
+    ROUNDS.run(cluster -> {
+      List<String> others = allBut("node-3");
+      cluster.network().cutOff("node-3");
+      cluster.awaitReports(
+          "node-3 is removed", others, PATIENCE, report -> report.members().equals(others));
+      cluster.network().heal();
+      long healedNanos = System.nanoTime();
+      cluster.awaitEnd("node-3", ofSeconds(60));
+      figureSince("downed-node-ends", healedNanos);
+      assertThat(
+              cluster.notesAfter(healedNanos).stream()
+                  .filter(it -> it.answeredBy().equals("node-3"))
+                  .count())
+          .as("answers of the downed node")
+          .isZero();
+      cluster.awaitPekkoCluster(ofSeconds(60));
+      cluster.start("node-3");
+      cluster.awaitService(System.nanoTime(), PATIENCE);
+      cluster.awaitPekkoCluster(PATIENCE);
+    });
   }
 
   @Test
   void a_starved_node_gives_up_its_leaders_and_health_names_it() throws IOException {
-    ROUNDS.run(
-        cluster -> {
-          cluster.starve("node-1", () -> awaitOtherLeaders(cluster, "node-1"));
-          cluster.awaitService(System.nanoTime(), ofSeconds(20));
-        });
+    ROUNDS.run(cluster -> {
+      cluster.starve("node-1", () -> awaitOtherLeaders(cluster, "node-1"));
+      cluster.awaitService(System.nanoTime(), ofSeconds(20));
+    });
   }
 
   private static void awaitOtherLeaders(BridgedCluster cluster, String starved) {

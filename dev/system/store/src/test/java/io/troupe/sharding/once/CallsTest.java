@@ -314,11 +314,10 @@ class CallsTest {
             .onEvent((state, event) -> state);
     var seats =
         EventScript.<Reserve, String, String>from("")
-            .onCommand(
-                (effect, state, it) ->
-                    state.isEmpty()
-                        ? effect.persist("yours").thenReply(it.replyTo(), StatusReply::success)
-                        : effect.reply(it.replyTo(), StatusReply.error("taken")))
+            .onCommand((effect, state, it) ->
+                state.isEmpty()
+                    ? effect.persist("yours").thenReply(it.replyTo(), StatusReply::success)
+                    : effect.reply(it.replyTo(), StatusReply.error("taken")))
             .onEvent((state, event) -> event);
     for (ActorSystem<?> node : cluster.systems()) {
       ReplicatedSharding sharding = ReplicatedSharding.get(node);

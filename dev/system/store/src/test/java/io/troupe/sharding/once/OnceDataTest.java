@@ -123,26 +123,23 @@ class OnceDataTest {
   private Rig.Builder newCluster(String settings) {
     return Rig.of(1, directory.resolve("new-" + ++clusters))
         .settings(NodeSettings.NO_NETWORK + "troupe.sharding.shards = 2\n" + settings)
-        .onStart(
-            node -> {
-              Purse.init(node);
-              ReplicatedSharding.get(node)
-                  .init(
-                      Entity.of(
-                          VAULT, it -> new Purse(PersistenceId.of("Vault", it.getEntityId()))),
-                      Purse.effects(VAULT));
-            });
+        .onStart(node -> {
+          Purse.init(node);
+          ReplicatedSharding.get(node)
+              .init(
+                  Entity.of(VAULT, it -> new Purse(PersistenceId.of("Vault", it.getEntityId()))),
+                  Purse.effects(VAULT));
+        });
   }
 
   /** The sends without a receipt arrive once and in order, the timer waits, and the key counts. */
   private static void requireToGoOn(ActorSystem<?> node) {
     assertThat(ask(node, "pay", PAY)).containsExactly("pay");
     ask(node, "more", Command.of("more", out -> out.send(VAULT, "v", Command.of("fourth"))));
-    untilAsserted(
-        () ->
-            assertThat(waiting(node, "Purse|anna"))
-                .map(delivery -> delivery.getId().getTimer())
-                .containsExactly("far"));
+    untilAsserted(() ->
+        assertThat(waiting(node, "Purse|anna"))
+            .map(delivery -> delivery.getId().getTimer())
+            .containsExactly("far"));
     assertThat(eventsOf(node, VAULT, "v")).containsExactly("second", "third", "fourth");
     assertThat(eventsOf(node, Purse.TYPE, "anna")).containsExactly("pay", "cancel", "more");
   }

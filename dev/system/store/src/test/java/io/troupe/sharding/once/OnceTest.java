@@ -143,10 +143,8 @@ class OnceTest {
   }
 
   private static void awaitFailure(String sender, String why) {
-    untilAsserted(
-        () ->
-            assertThat(waitingOf("Purse|" + sender))
-                .anyMatch(it -> it.getLastFailure().contains(why)));
+    untilAsserted(() ->
+        assertThat(waitingOf("Purse|" + sender)).anyMatch(it -> it.getLastFailure().contains(why)));
   }
 
   @Test
@@ -248,9 +246,8 @@ class OnceTest {
             "ofState",
             start("Mistaken", OnceTest::latest));
 
-    types.forEach(
-        (fix, type) ->
-            assertCommandFails(ask(on("node-1").entityRefOnce(type, "a"), Command.of("x")), fix));
+    types.forEach((fix, type) ->
+        assertCommandFails(ask(on("node-1").entityRefOnce(type, "a"), Command.of("x")), fix));
   }
 
   @Test
@@ -283,15 +280,12 @@ class OnceTest {
         .hasMessageContaining("DurableEffects.none");
     assertThatThrownBy(() -> sharding.entityRefOnce(Purse.TYPE, "x".repeat(1_024)))
         .hasMessageContaining("1024 bytes");
-    assertThatThrownBy(
-            () ->
-                sharding.init(
-                    Entity.of(plain, it -> Behaviors.empty()), DurableEffects.none(plain)))
+    assertThatThrownBy(() ->
+            sharding.init(Entity.of(plain, it -> Behaviors.empty()), DurableEffects.none(plain)))
         .hasMessageContaining("first call of init");
-    assertThatThrownBy(
-            () ->
-                AskPattern.<Command, List<String>>ask(
-                    entity, Command.of("x")::to, PATIENCE, cluster.system("node-2").scheduler()))
+    assertThatThrownBy(() ->
+            AskPattern.<Command, List<String>>ask(
+                entity, Command.of("x")::to, PATIENCE, cluster.system("node-2").scheduler()))
         .hasMessageContaining("call ask on the reference");
     assertThat(failureOf(entity.<List<String>>ask(Command.of("x")::to, Duration.ofMinutes(6))))
         .hasMessageContaining("at most 300 s");
@@ -313,10 +307,9 @@ class OnceTest {
             "timer name is empty",
             out -> out.cancel(""));
 
-    bad.forEach(
-        (why, step) ->
-            assertCommandFails(
-                ask("node-1", "h", "k", Command.of("x", send("h2", Command.of("y")), step)), why));
+    bad.forEach((why, step) ->
+        assertCommandFails(
+            ask("node-1", "h", "k", Command.of("x", send("h2", Command.of("y")), step)), why));
     assertThat(eventsOf("h")).isEmpty();
     assertThat(waitingOf("Purse|h")).isEmpty();
     assertThat(eventsOf("h2")).isEmpty();
@@ -325,11 +318,10 @@ class OnceTest {
   @Test
   void sends_keep_their_order_also_from_plain_commands_and_are_not_made_again_in_a_replay() {
     List<String> texts = IntStream.range(0, 20).mapToObj(String::valueOf).toList();
-    texts.forEach(
-        text ->
-            on("node-2")
-                .entityRefFor(Purse.TYPE, "i")
-                .tell(Command.of(text, send("i2", Command.of(text)))));
+    texts.forEach(text ->
+        on("node-2")
+            .entityRefFor(Purse.TYPE, "i")
+            .tell(Command.of(text, send("i2", Command.of(text)))));
     failureOf(ask("node-2", "i", "stops", Command.of("").with(How.THROW)));
     run("i", Command.of("last", send("i2", Command.of("").with(How.NO_REPLY))));
 
@@ -340,11 +332,10 @@ class OnceTest {
   @Test
   void more_senders_than_an_entity_takes_at_once_all_get_through() {
     List<String> senders = IntStream.range(0, 100).mapToObj(i -> "many" + i).toList();
-    senders.forEach(
-        id ->
-            on("node-1")
-                .entityRefFor(Purse.TYPE, id)
-                .tell(Command.of("x", send("popular", Command.of(id)))));
+    senders.forEach(id ->
+        on("node-1")
+            .entityRefFor(Purse.TYPE, id)
+            .tell(Command.of("x", send("popular", Command.of(id)))));
 
     untilAsserted(
         () -> assertThat(eventsOf("popular")).containsExactlyInAnyOrderElementsOf(senders));
@@ -481,14 +472,13 @@ class OnceTest {
   /** Keeps the text of its last command. */
   private static Behavior<Command> latest(PersistenceId id) {
     return StateScript.<Command, String>from("empty")
-        .onCommand(
-            (effect, state, command) ->
-                (switch (command.text()) {
-                      case "delete" -> deletion();
-                      case "read" -> effect.none();
-                      default -> effect.persist(command.text());
-                    })
-                    .thenReply(command.replyTo(), now -> List.of(now)))
+        .onCommand((effect, state, command) ->
+            (switch (command.text()) {
+                  case "delete" -> deletion();
+                  case "read" -> effect.none();
+                  default -> effect.persist(command.text());
+                })
+                .thenReply(command.replyTo(), now -> List.of(now)))
         .storedAs(id);
   }
 

@@ -332,12 +332,11 @@ class RepeatsTest {
             StatusReply.error("no money").getError(),
             "UNKNOWN NEVER");
 
-    meanings.forEach(
-        (failure, meaning) ->
-            assertThat(AskFailure.of(failure))
-                .as(failure.toString())
-                .extracting(it -> it.effect() + " " + it.repeat())
-                .isEqualTo(meaning));
+    meanings.forEach((failure, meaning) ->
+        assertThat(AskFailure.of(failure))
+            .as(failure.toString())
+            .extracting(it -> it.effect() + " " + it.repeat())
+            .isEqualTo(meaning));
   }
 
   private static final class Events extends EventSourcedBehavior<Ask, String, String> {
@@ -386,12 +385,11 @@ class RepeatsTest {
       return (state, ask) ->
           Effect()
               .persist(ask.content().toString())
-              .thenRun(
-                  now -> {
-                    if (ask.content() instanceof Redirected redirected) {
-                      redirected.answer();
-                    }
-                  })
+              .thenRun(now -> {
+                if (ask.content() instanceof Redirected redirected) {
+                  redirected.answer();
+                }
+              })
               .thenReply(
                   ask.replyTo(),
                   now ->

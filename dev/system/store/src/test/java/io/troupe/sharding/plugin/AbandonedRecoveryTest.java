@@ -96,11 +96,10 @@ class AbandonedRecoveryTest extends OnJournal {
     Duration soon = Duration.ofMillis(1);
     return EventScript.<ActorRef<List<Long>>, Step, List<Long>>from(List.of())
         .onCommand((effect, steps, replyTo) -> effect.reply(replyTo, steps))
-        .onEvent(
-            (steps, step) -> {
-              onEvent.accept(step);
-              return Stream.concat(steps.stream(), Stream.of((long) step.number())).toList();
-            })
+        .onEvent((steps, step) -> {
+          onEvent.accept(step);
+          return Stream.concat(steps.stream(), Stream.of((long) step.number())).toList();
+        })
         .onSignal(RecoveryFailed.class, (steps, failed) -> onFailure.run())
         .onPersistFailure(SupervisorStrategy.restartWithBackoff(soon, soon, 0))
         .snapshotStore(snapshotStore)
@@ -139,11 +138,10 @@ class AbandonedRecoveryTest extends OnJournal {
         .system()
         .dispatchers()
         .lookup("troupe.dispatcher")
-        .execute(
-            () -> {
-              isStalled.countDown();
-              await(failures);
-            });
+        .execute(() -> {
+          isStalled.countDown();
+          await(failures);
+        });
     await(isStalled);
 
     List<Long> state = stateOf(walker(snapshotStore, failures::countDown, step -> {}));

@@ -137,11 +137,10 @@ class EventsBySlicesTest extends OnJournal {
                 EventSourcedProvider.<String>eventsBySlices(
                     system, ReplicatedReadJournal.IDENTIFIER, type(), 0, 1023),
                 () ->
-                    Handler.fromFunction(
-                        event -> {
-                          seen.add(event.event());
-                          return CompletableFuture.completedStage(Done.getInstance());
-                        })),
+                    Handler.fromFunction(event -> {
+                      seen.add(event.event());
+                      return CompletableFuture.completedStage(Done.getInstance());
+                    })),
             Duration.ofSeconds(30),
             () -> assertThat(seen).containsExactlyInAnyOrderElementsOf(written));
   }

@@ -28,12 +28,11 @@ final class NodeMain {
     StoreNode.get(Adapter.toTyped(system))
         .shards()
         .open()
-        .thenCompose(
-            shards ->
-                CompletableFuture.allOf(
-                    shards.all().stream()
-                        .map(shard -> shard.findLeader().toCompletableFuture())
-                        .toArray(CompletableFuture<?>[]::new)))
+        .thenCompose(shards ->
+            CompletableFuture.allOf(
+                shards.all().stream()
+                    .map(shard -> shard.findLeader().toCompletableFuture())
+                    .toArray(CompletableFuture<?>[]::new)))
         .thenRun(() -> create(Path.of(arguments[2])));
   }
 

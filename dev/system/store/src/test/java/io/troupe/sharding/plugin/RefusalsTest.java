@@ -202,11 +202,10 @@ class RefusalsTest extends OnJournal {
             failureOf(states("").getObject(LONE_SURROGATE)),
             failureOf(queries().timestampOf(LONE_SURROGATE, 1)),
             failureOf(queries().currentLastSequenceNumberByPersistenceId(LONE_SURROGATE)))
-        .forEach(
-            failure ->
-                assertThat(failure)
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("lone surrogate"));
+        .forEach(failure ->
+            assertThat(failure)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("lone surrogate"));
     assertThatThrownBy(() -> all(events, journal.system())).hasMessageContaining("lone surrogate");
     assertThat(journal.write("eve?", WRITER, 2, 2).of(WriteMessageSuccess.class)).hasSize(1);
     assertThat(journal.write("eve\ud83d\ude00", WRITER, 1, 1).of(WriteMessageSuccess.class))
@@ -248,13 +247,12 @@ class RefusalsTest extends OnJournal {
           .doesNotContain("sharing.journal");
     }
     ShardingAdmin admin = ShardingAdmin.get(Adapter.toTyped(journal.system()));
-    Waiting.untilAsserted(
-        () ->
-            assertThat(String.join("\n", Waiting.untilPresent("health", admin::health).problems()))
-                .contains(
-                    "troupe.sharding.journal and second.journal",
-                    "troupe.sharding.snapshot-store and second.snapshots",
-                    "troupe.sharding.durable-state and second.states"));
+    Waiting.untilAsserted(() ->
+        assertThat(String.join("\n", Waiting.untilPresent("health", admin::health).problems()))
+            .contains(
+                "troupe.sharding.journal and second.journal",
+                "troupe.sharding.snapshot-store and second.snapshots",
+                "troupe.sharding.durable-state and second.states"));
   }
 
   @Test

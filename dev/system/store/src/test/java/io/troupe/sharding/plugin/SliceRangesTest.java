@@ -145,11 +145,10 @@ class SliceRangesTest extends OnJournal {
                 ProjectionId.of("carts", range.first() + "-" + range.second()),
                 new StartingAt<>(events, start),
                 () ->
-                    Handler.fromFunction(
-                        event -> {
-                          seen.add(event.event());
-                          return CompletableFuture.completedStage(Done.getInstance());
-                        })),
+                    Handler.fromFunction(event -> {
+                      seen.add(event.event());
+                      return CompletableFuture.completedStage(Done.getInstance());
+                    })),
             Duration.ofSeconds(30),
             () -> assertThat(seen.containsAll(wanted)).isTrue());
   }

@@ -205,10 +205,9 @@ class SlowSerializerTest extends OnJournal {
 
     List<CompletableFuture<List<Object>>> replays =
         ids.stream()
-            .map(
-                it ->
-                    CompletableFuture.supplyAsync(
-                        () -> journal.replay(it).payloads(), task -> new Thread(task).start()))
+            .map(it ->
+                CompletableFuture.supplyAsync(
+                    () -> journal.replay(it).payloads(), task -> new Thread(task).start()))
             .toList();
     requireOthersGoOnBeside(ids.size());
     replays.forEach(replay -> assertThat(replay.join()).containsExactly(event));

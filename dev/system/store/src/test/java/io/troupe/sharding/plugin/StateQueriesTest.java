@@ -65,12 +65,11 @@ class StateQueriesTest extends OnJournal {
 
   private static List<String> described(List<DurableStateChange<Object>> changes) {
     return changes.stream()
-        .map(
-            change ->
-                change.persistenceId().substring(change.persistenceId().indexOf('|') + 1)
-                    + (change instanceof UpdatedDurableState<Object> updated
-                        ? updated.revision() + "=" + updated.value()
-                        : ((DeletedDurableState<Object>) change).revision() + " deleted"))
+        .map(change ->
+            change.persistenceId().substring(change.persistenceId().indexOf('|') + 1)
+                + (change instanceof UpdatedDurableState<Object> updated
+                    ? updated.revision() + "=" + updated.value()
+                    : ((DeletedDurableState<Object>) change).revision() + " deleted"))
         .toList();
   }
 

@@ -191,18 +191,16 @@ class StoreMailboxTest {
 
   private Behavior<Object> eventSourced(String journal, Consumer<Integer> onEvent) {
     return EventScript.<Object, Integer, Long>from(0L)
-        .onCommand(
-            (effect, state, command) -> {
-              if (command instanceof Write write) {
-                return effect.persist(upTo(write.events())).thenRun(seen.ref()::tell);
-              }
-              return command.equals("stop") ? effect.stop() : effect.none();
-            })
-        .onEvent(
-            (state, event) -> {
-              onEvent.accept(event);
-              return fold(state, event);
-            })
+        .onCommand((effect, state, command) -> {
+          if (command instanceof Write write) {
+            return effect.persist(upTo(write.events())).thenRun(seen.ref()::tell);
+          }
+          return command.equals("stop") ? effect.stop() : effect.none();
+        })
+        .onEvent((state, event) -> {
+          onEvent.accept(event);
+          return fold(state, event);
+        })
         .journal(journal)
         .storedAs(PersistenceId.of(name, "a"));
   }
@@ -340,12 +338,11 @@ class StoreMailboxTest {
     entity(
             "dropping",
             context ->
-                Behaviors.setup(
-                    actor -> {
-                      actor.getSelf().tell(new Write(7));
-                      flood(actor.getSelf());
-                      return Behaviors.intercept(() -> new Refilling(actor.getSelf()), durable());
-                    }))
+                Behaviors.setup(actor -> {
+                  actor.getSelf().tell(new Write(7));
+                  flood(actor.getSelf());
+                  return Behaviors.intercept(() -> new Refilling(actor.getSelf()), durable());
+                }))
         .tell("filler");
 
     seen.expectMessage(7L);
@@ -376,17 +373,15 @@ class StoreMailboxTest {
 
   private Behavior<Object> durable() {
     return StateScript.<Object, Long>from(0L)
-        .onCommand(
-            (effect, state, command) ->
-                command instanceof Write write
-                    ? effect
-                        .persist(state + write.events())
-                        .thenRun(
-                            (Long now) -> {
-                              stored.complete(now);
-                              seen.ref().tell(now);
-                            })
-                    : effect.none())
+        .onCommand((effect, state, command) ->
+            command instanceof Write write
+                ? effect
+                    .persist(state + write.events())
+                    .thenRun((Long now) -> {
+                      stored.complete(now);
+                      seen.ref().tell(now);
+                    })
+                : effect.none())
         .storedAs(PersistenceId.of(name, "a"));
   }
 
@@ -396,20 +391,16 @@ class StoreMailboxTest {
     entity(
             mailbox,
             context ->
-                Behaviors.setup(
-                    actor ->
-                        Behaviors.receiveMessage(
-                            message -> {
-                              seen.ref().tell(message);
-                              if (message.equals("passivate")) {
-                                flood(actor.getSelf());
-                                context
-                                    .getShard()
-                                    .tell(new ClusterSharding.Passivate<>(actor.getSelf()));
-                                other.expectNoMessage(Duration.ofMillis(100));
-                              }
-                              return Behaviors.same();
-                            })))
+                Behaviors.setup(actor ->
+                    Behaviors.receiveMessage(message -> {
+                      seen.ref().tell(message);
+                      if (message.equals("passivate")) {
+                        flood(actor.getSelf());
+                        context.getShard().tell(new ClusterSharding.Passivate<>(actor.getSelf()));
+                        other.expectNoMessage(Duration.ofMillis(100));
+                      }
+                      return Behaviors.same();
+                    })))
         .tell("passivate");
 
     assertThat(seen.receiveSeveralMessages(6))

@@ -106,11 +106,10 @@ final class Diary {
   /** Sends are not handled, so they keep waiting. */
   static Behavior<Command> create(String id, EventHandler<Page, Text> handler) {
     return EventScript.<Command, Text, Page>from(new Page(""))
-        .onCommand(
-            (effect, page, command) ->
-                command instanceof Write write
-                    ? effect.persist(write.event()).thenReply(write.replyTo(), it -> new Thanks(""))
-                    : effect.unhandled())
+        .onCommand((effect, page, command) ->
+            command instanceof Write write
+                ? effect.persist(write.event()).thenReply(write.replyTo(), it -> new Thanks(""))
+                : effect.unhandled())
         .onEvent(handler)
         .storedAs(PersistenceId.of(TYPE.name(), id));
   }

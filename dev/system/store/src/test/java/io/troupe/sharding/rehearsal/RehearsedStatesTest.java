@@ -253,11 +253,9 @@ class RehearsedStatesTest {
 
     assertThat(causesById(result))
         .containsOnlyKeys("Diary|whole", "Diary|retained", "Diary|mended long ago")
-        .allSatisfy(
-            (id, cause) ->
-                assertThat(cause)
-                    .matches(
-                        "RECOVERY REPLAY: state.text is .* in its snapshot and .* in a replay"));
+        .allSatisfy((id, cause) ->
+            assertThat(cause)
+                .matches("RECOVERY REPLAY: state.text is .* in its snapshot and .* in a replay"));
     assertThat(rehearsal.withEntity(Diary.ENTITY).run(step -> {}).toString())
         .contains("passes")
         .hasLineCount(1);

@@ -251,19 +251,16 @@ class ReleaseRehearsalTest {
         Entity.of(
             Diary.TYPE,
             it ->
-                Behaviors.setup(
-                    context -> {
-                      systems.add(context.getSystem());
-                      ReplicatedSharding sharding = ReplicatedSharding.get(context.getSystem());
-                      sharding.entityRefFor(Diary.TYPE, "carl").tell(new Invite("now"));
-                      ClusterSharding.get(context.getSystem())
-                          .entityRefFor(Diary.TYPE, "carl")
-                          .tell(new Invite("now"));
-                      sharding
-                          .entityRefOnce(Diary.TYPE, "carl")
-                          .ask(to -> new Invite("now"), TIMEOUT);
-                      return Diary.create(it.getEntityId());
-                    }));
+                Behaviors.setup(context -> {
+                  systems.add(context.getSystem());
+                  ReplicatedSharding sharding = ReplicatedSharding.get(context.getSystem());
+                  sharding.entityRefFor(Diary.TYPE, "carl").tell(new Invite("now"));
+                  ClusterSharding.get(context.getSystem())
+                      .entityRefFor(Diary.TYPE, "carl")
+                      .tell(new Invite("now"));
+                  sharding.entityRefOnce(Diary.TYPE, "carl").ask(to -> new Invite("now"), TIMEOUT);
+                  return Diary.create(it.getEntityId());
+                }));
     try (ServerSocketChannel seed = ServerSocketChannel.open()) {
       seed.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
       String settings =
@@ -300,15 +297,13 @@ class ReleaseRehearsalTest {
     ReleaseRehearsal rehearsal =
         rehearsal("troupe.sharding.scratch-dir = \"" + scratch + "\"").withEntity(Diary.ENTITY);
 
-    assertThatThrownBy(
-            () ->
-                rehearsal.run(
-                    step -> {
-                      if (step.step().equals("checking records")) {
-                        modes.addAll(modesIn(scratch));
-                        Thread.currentThread().interrupt();
-                      }
-                    }))
+    assertThatThrownBy(() ->
+            rehearsal.run(step -> {
+              if (step.step().equals("checking records")) {
+                modes.addAll(modesIn(scratch));
+                Thread.currentThread().interrupt();
+              }
+            }))
         .isInstanceOf(InterruptedIOException.class);
 
     assertThat(Thread.interrupted()).isTrue();
@@ -337,11 +332,10 @@ class ReleaseRehearsalTest {
     assertThatThrownBy(() -> diaries.withSample(0, 1)).hasMessageContaining("at least 1");
     assertThatThrownBy(() -> diaries.withBackup("1-1.9").run(step -> {}))
         .hasMessageContaining("no backup with the id");
-    assertThatThrownBy(
-            () ->
-                ReleaseRehearsal.of(empty.toUri(), Diary.config(""))
-                    .withEntity(Diary.ENTITY)
-                    .run(step -> {}))
+    assertThatThrownBy(() ->
+            ReleaseRehearsal.of(empty.toUri(), Diary.config(""))
+                .withEntity(Diary.ENTITY)
+                .run(step -> {}))
         .hasMessageEndingWith("has no backup");
   }
 }

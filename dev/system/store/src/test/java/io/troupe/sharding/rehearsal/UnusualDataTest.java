@@ -250,11 +250,8 @@ class UnusualDataTest {
     assertThat(
             ReleaseRehearsal.of(target, withKey).withEntity(Diary.ENTITY).run(step -> {}).passes())
         .isTrue();
-    assertThatThrownBy(
-            () ->
-                ReleaseRehearsal.of(target, Diary.config(""))
-                    .withEntity(Diary.ENTITY)
-                    .run(step -> {}))
+    assertThatThrownBy(() ->
+            ReleaseRehearsal.of(target, Diary.config("")).withEntity(Diary.ENTITY).run(step -> {}))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("troupe.sharding.backup.key-file");
   }

@@ -93,9 +93,8 @@ class SmallReadsTest {
         type,
         context ->
             EventScript.<Put, Long, Long>from(0L)
-                .onCommand(
-                    (effect, last, put) ->
-                        effect.persist(put.number()).thenReply(put.replyTo(), now -> Done.done()))
+                .onCommand((effect, last, put) ->
+                    effect.persist(put.number()).thenReply(put.replyTo(), now -> Done.done()))
                 .onEvent((last, number) -> number)
                 .storedAs(PersistenceId.of(type.name(), context.getEntityId())));
   }

@@ -110,11 +110,10 @@ class DurableEffectsTestKitTest {
 
   @Test
   void timers_whose_times_have_passed_fire_in_their_order_and_the_time_does_not_go_back() {
-    persist(
-        out -> {
-          out.scheduleAt("close", START.minusSeconds(5), "close");
-          out.scheduleAt("open", START.minusSeconds(10), "open");
-        });
+    persist(out -> {
+      out.scheduleAt("close", START.minusSeconds(5), "close");
+      out.scheduleAt("open", START.minusSeconds(10), "open");
+    });
     persist(out -> out.schedule("serve", Duration.ofSeconds(-7), "serve"));
     persist(out -> out.scheduleAt("build", Instant.MIN, "build"));
 

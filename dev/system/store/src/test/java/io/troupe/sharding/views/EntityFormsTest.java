@@ -88,10 +88,8 @@ class EntityFormsTest {
     forms.put(
         "monitor",
         id ->
-            Behaviors.setup(
-                context ->
-                    Behaviors.monitor(
-                        Write.class, context.getSystem().ignoreRef(), new Diary(id))));
+            Behaviors.setup(context ->
+                Behaviors.monitor(Write.class, context.getSystem().ignoreRef(), new Diary(id))));
     forms.put("transformMessages", id -> transformed(new Diary(id), text -> text));
     forms.put(
         "intercept", id -> Behaviors.intercept(Audit::new, DurableEffects.around(new Diary(id))));
@@ -99,11 +97,10 @@ class EntityFormsTest {
         "around outside",
         id -> DurableEffects.around(supervised(Behaviors.logMessages(new Diary(id)))));
     ManualForms.all()
-        .forEach(
-            (name, form) -> {
-              forms.put(name, form);
-              forms.put("start of " + name, id -> supervised(started(form.apply(id))));
-            });
+        .forEach((name, form) -> {
+          forms.put(name, form);
+          forms.put("start of " + name, id -> supervised(started(form.apply(id))));
+        });
     return forms;
   }
 
@@ -144,13 +141,12 @@ class EntityFormsTest {
             .withStateStore("troupe.persistence.leveldb.durable-state")
             .withIds(
                 FORMS.keySet().stream().map(it -> PersistenceId.of(TYPE.name(), it).id()).toList());
-    untilAsserted(
-        () ->
-            assertThat(
-                    get(
-                        admin.copyTo(
-                            copy.journal(), copy.snapshotStore(), copy.stateStore(), it -> {})))
-                .isInstanceOf(AdminResult.Done.class));
+    untilAsserted(() ->
+        assertThat(
+                get(
+                    admin.copyTo(
+                        copy.journal(), copy.snapshotStore(), copy.stateStore(), it -> {})))
+            .isInstanceOf(AdminResult.Done.class));
     return get(
         admin.rehearse(
             Rehearsal.of(copy).withType(TYPE.name(), EntityFormsTest::create), it -> {}));
@@ -163,23 +159,20 @@ class EntityFormsTest {
 
   @TestFactory
   Stream<DynamicTest> each_form_takes_keys_and_views() {
-    untilAsserted(
-        () ->
-            assertThat(Views.get(cluster.system("node-1")).read(TEXTS.all()))
-                .succeedsWithin(PATIENCE));
+    untilAsserted(() ->
+        assertThat(Views.get(cluster.system("node-1")).read(TEXTS.all())).succeedsWithin(PATIENCE));
     return FORMS.keySet().stream()
-        .map(
-            form ->
-                DynamicTest.dynamicTest(
-                    form,
-                    () -> {
-                      assertThat(rowOf(form)).containsExactly("a");
-                      String first = get(ask(TYPE, form, "b"));
-                      String last = get(ask(TYPE, form, "c"));
+        .map(form ->
+            DynamicTest.dynamicTest(
+                form,
+                () -> {
+                  assertThat(rowOf(form)).containsExactly("a");
+                  String first = get(ask(TYPE, form, "b"));
+                  String last = get(ask(TYPE, form, "c"));
 
-                      assertThat(get(ask(TYPE, form, "b"))).isEqualTo(first).endsWith("b");
-                      assertThat(rowOf(form)).containsExactly(last);
-                    }));
+                  assertThat(get(ask(TYPE, form, "b"))).isEqualTo(first).endsWith("b");
+                  assertThat(rowOf(form)).containsExactly(last);
+                }));
   }
 
   @Test
@@ -195,13 +188,11 @@ class EntityFormsTest {
             "Plain", it -> supervised(it),
             "Around", it -> DurableEffects.around(Behaviors.logMessages(supervised(it))),
             "Audited", it -> Behaviors.intercept(Audit::new, DurableEffects.around(supervised(it))))
-        .forEach(
-            (name, layers) -> {
-              EntityTypeKey<Write> type =
-                  init(name, id -> layers.apply(failingOnce(new Diary(id))));
+        .forEach((name, layers) -> {
+          EntityTypeKey<Write> type = init(name, id -> layers.apply(failingOnce(new Diary(id))));
 
-              assertThat(ask(type, "a", "x")).as(name).succeedsWithin(PATIENCE).isEqualTo("x");
-            });
+          assertThat(ask(type, "a", "x")).as(name).succeedsWithin(PATIENCE).isEqualTo("x");
+        });
   }
 
   @Test
@@ -239,22 +230,19 @@ class EntityFormsTest {
             Entity.of(
                 type,
                 it ->
-                    Behaviors.setup(
-                        context -> {
-                          it.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
-                          return started(
-                              new Diary(PersistenceId.of(type.name(), it.getEntityId())));
-                        })),
+                    Behaviors.setup(context -> {
+                      it.getShard().tell(new ClusterSharding.Passivate<>(context.getSelf()));
+                      return started(new Diary(PersistenceId.of(type.name(), it.getEntityId())));
+                    })),
             DurableEffects.none(type));
 
     for (String expected : List.of("x", "xx")) {
       assertThat(
               IntStream.range(0, 10)
-                  .mapToObj(
-                      i ->
-                          sharding()
-                              .entityRefFor(type, "id" + i)
-                              .<String>ask(to -> new Write("x", to), PATIENCE))
+                  .mapToObj(i ->
+                      sharding()
+                          .entityRefFor(type, "id" + i)
+                          .<String>ask(to -> new Write("x", to), PATIENCE))
                   .toList())
           .allSatisfy(reply -> assertThat(get(reply)).isEqualTo(expected));
     }
@@ -309,13 +297,12 @@ class EntityFormsTest {
 
   private static Behavior<Write> failingOnce(Behavior<Write> behavior) {
     AtomicBoolean hasFailed = new AtomicBoolean();
-    return Behaviors.setup(
-        context -> {
-          if (!hasFailed.getAndSet(true)) {
-            throw new IllegalStateException("as the test wishes");
-          }
-          return behavior;
-        });
+    return Behaviors.setup(context -> {
+      if (!hasFailed.getAndSet(true)) {
+        throw new IllegalStateException("as the test wishes");
+      }
+      return behavior;
+    });
   }
 
   private static Behavior<Write> started(Behavior<Write> behavior) {

@@ -191,11 +191,10 @@ final class ManualForms {
               String.class, it -> new Write(it, context.getSystem().ignoreRef()));
       this.child =
           context.spawn(
-              Behaviors.<ActorRef<String>>receiveMessage(
-                  replyTo -> {
-                    replyTo.tell("ready");
-                    return Behaviors.same();
-                  }),
+              Behaviors.<ActorRef<String>>receiveMessage(replyTo -> {
+                replyTo.tell("ready");
+                return Behaviors.same();
+              }),
               "child");
     }
 

@@ -101,11 +101,10 @@ class ViewChangesTest {
       ActorSystem<?> third = cluster.startUnready("node-1");
       List.of("One", "Two").forEach(type -> start(third, type, VIEW));
       assertThat(all(third, VIEW.all())).containsExactly("one:1", "unseen:2");
-      untilAsserted(
-          () ->
-              assertThat(get(StoredViews.ofOpenStore(third).orElseThrow().list()))
-                  .flatMap(StoredViews.Summary::types)
-                  .containsExactly("One", "Two"));
+      untilAsserted(() ->
+          assertThat(get(StoredViews.ofOpenStore(third).orElseThrow().list()))
+              .flatMap(StoredViews.Summary::types)
+              .containsExactly("One", "Two"));
     }
   }
 

@@ -359,10 +359,9 @@ class ViewsTest {
             "many", "more than 1000 rows",
             "heavy", "more than 131072 bytes",
             "unbound", "serialization-bindings")
-        .forEach(
-            (text, why) ->
-                assertThat(failureOf(ask(node, type, "1", text)))
-                    .hasMessageContainingAll("Failing|1", "the view failing", why));
+        .forEach((text, why) ->
+            assertThat(failureOf(ask(node, type, "1", text)))
+                .hasMessageContainingAll("Failing|1", "the view failing", why));
     assertThat(get(ask(node, type, "1", ""))).isEqualTo("good");
     assertThat(all(node, view.all())).containsExactly("good:1");
   }
@@ -416,17 +415,15 @@ class ViewsTest {
                     }
                     words((String) text, rows);
                   }));
-      untilAsserted(
-          () ->
-              assertThat(failureOf(Views.get(second).read(added.all())))
-                  .isInstanceOf(ViewNotReadyException.class)
-                  .hasMessageContainingAll("249 of 250 entities", "Old|id7", "planted"));
+      untilAsserted(() ->
+          assertThat(failureOf(Views.get(second).read(added.all())))
+              .isInstanceOf(ViewNotReadyException.class)
+              .hasMessageContainingAll("249 of 250 entities", "Old|id7", "planted"));
       isBroken.set(false);
-      untilAsserted(
-          () ->
-              assertThat(get(StoredViews.ofOpenStore(second).orElseThrow().list()))
-                  .singleElement()
-                  .matches(it -> it.isReady() && it.rows() == 250));
+      untilAsserted(() ->
+          assertThat(get(StoredViews.ofOpenStore(second).orElseThrow().list()))
+              .singleElement()
+              .matches(it -> it.isReady() && it.rows() == 250));
       assertThat(all(second, added.all())).hasSize(250).isEqualTo(expected);
     }
   }

@@ -31,19 +31,18 @@ final class DeletionMain {
   }
 
   public static void main(String[] arguments) {
-    Volume.runAndEnd(
-        () -> {
-          Path data = Path.of(arguments[0], "state");
-          DeletionMain run = new DeletionMain(Volume.mountFor(data, 640));
-          try (StateDatabase database =
-              StateDatabase.open(data, TestEngine.ROCKSDB.options(64 << 20))) {
-            run.write(database, 200);
-            for (int round = 0; round < ROUNDS; round++) {
-              run.write(database, 26 + round * 5 % 12);
-              run.deleteBelowReserve(database, round);
-            }
-          }
-        });
+    Volume.runAndEnd(() -> {
+      Path data = Path.of(arguments[0], "state");
+      DeletionMain run = new DeletionMain(Volume.mountFor(data, 640));
+      try (StateDatabase database =
+          StateDatabase.open(data, TestEngine.ROCKSDB.options(64 << 20))) {
+        run.write(database, 200);
+        for (int round = 0; round < ROUNDS; round++) {
+          run.write(database, 26 + round * 5 % 12);
+          run.deleteBelowReserve(database, round);
+        }
+      }
+    });
   }
 
   private void write(StateDatabase database, int mib) {

@@ -34,16 +34,15 @@ final class EngineMain {
   }
 
   public static void main(String[] arguments) {
-    Volume.runAndEnd(
-        () -> {
-          EngineMain run = new EngineMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
-          if (run.engine == TestEngine.ROCKSDB) {
-            run.aMergeWaitsForRoom();
-          } else {
-            run.aFullDiskIsRefused();
-          }
-          run.aTemporaryFileLeavesRoom();
-        });
+    Volume.runAndEnd(() -> {
+      EngineMain run = new EngineMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
+      if (run.engine == TestEngine.ROCKSDB) {
+        run.aMergeWaitsForRoom();
+      } else {
+        run.aFullDiskIsRefused();
+      }
+      run.aTemporaryFileLeavesRoom();
+    });
   }
 
   private void aFullDiskIsRefused() throws IOException {

@@ -51,14 +51,12 @@ final class FillingMain {
   }
 
   public static void main(String[] arguments) {
-    Volume.runAndEnd(
-        () -> {
-          FillingMain nodes =
-              new FillingMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
-          nodes.oneNodeFills();
-          nodes.allNodesFill();
-          nodes.neighboursTakeTheLastByte();
-        });
+    Volume.runAndEnd(() -> {
+      FillingMain nodes = new FillingMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
+      nodes.oneNodeFills();
+      nodes.allNodesFill();
+      nodes.neighboursTakeTheLastByte();
+    });
   }
 
   private void oneNodeFills() throws IOException {

@@ -63,19 +63,17 @@ final class WayOutMain {
   }
 
   public static void main(String[] arguments) {
-    Volume.runAndEnd(
-        () -> {
-          WayOutMain store =
-              new WayOutMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
-          for (int entity = 0; entity < ENTITIES; entity++) {
-            for (int write = 0; write < EVENTS / 8; write++) {
-              get(store.append(entity, 8));
-            }
-          }
-          store.cleanUp();
-          store.erase();
-          store.deployRetention();
-        });
+    Volume.runAndEnd(() -> {
+      WayOutMain store = new WayOutMain(Path.of(arguments[0]), TestEngine.valueOf(arguments[1]));
+      for (int entity = 0; entity < ENTITIES; entity++) {
+        for (int write = 0; write < EVENTS / 8; write++) {
+          get(store.append(entity, 8));
+        }
+      }
+      store.cleanUp();
+      store.erase();
+      store.deployRetention();
+    });
   }
 
   private void init(ActorSystem<?> node) {

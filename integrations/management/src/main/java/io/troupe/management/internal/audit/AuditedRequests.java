@@ -89,9 +89,8 @@ public final class AuditedRequests {
     }
     return Timeouts.within(system, timeout, answer)
         .exceptionally(AuditedRequests::responseTo)
-        .thenAccept(
-            response ->
-                audit(requester, RequestDetails.of(request, match), match.access(), response))
+        .thenAccept(response ->
+            audit(requester, RequestDetails.of(request, match), match.access(), response))
         .thenCompose(written -> answer);
   }
 

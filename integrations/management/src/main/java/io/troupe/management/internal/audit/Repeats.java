@@ -52,13 +52,12 @@ final class Repeats {
 
   private synchronized void sumUp() {
     for (Map<Line, Long> counts : unwritten.values()) {
-      counts.forEach(
-          (line, count) -> {
-            if (count > 0) {
-              trail.accept(
-                  new Line(line.requester(), line.order().with("count", count), line.result()));
-            }
-          });
+      counts.forEach((line, count) -> {
+        if (count > 0) {
+          trail.accept(
+              new Line(line.requester(), line.order().with("count", count), line.result()));
+        }
+      });
     }
     unwritten.clear();
   }

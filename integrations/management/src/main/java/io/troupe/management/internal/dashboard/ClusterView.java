@@ -49,13 +49,12 @@ record ClusterView(
             placement.nodes().stream(), placement.moves().values().stream().flatMap(List::stream))
         .distinct()
         .sorted()
-        .map(
-            node ->
-                new Node(
-                    node.toString(),
-                    rackOf(node, placement),
-                    !now.reading().unreachable().contains(node),
-                    placement.drained().contains(node)))
+        .map(node ->
+            new Node(
+                node.toString(),
+                rackOf(node, placement),
+                !now.reading().unreachable().contains(node),
+                placement.drained().contains(node)))
         .toList();
   }
 
@@ -72,13 +71,12 @@ record ClusterView(
   private static List<Shard> shards(Placement placement, Sample now) {
     Set<Integer> unavailable = Set.copyOf(now.health().map(Health::unavailable).orElse(List.of()));
     return IntStream.range(0, now.shards())
-        .mapToObj(
-            shard ->
-                new Shard(
-                    names(placement.nodesOf(shard)),
-                    now.leaderOf(shard).map(NodeId::toString).orElse(null),
-                    names(placement.moves().getOrDefault(shard, List.of())),
-                    !unavailable.contains(shard)))
+        .mapToObj(shard ->
+            new Shard(
+                names(placement.nodesOf(shard)),
+                now.leaderOf(shard).map(NodeId::toString).orElse(null),
+                names(placement.moves().getOrDefault(shard, List.of())),
+                !unavailable.contains(shard)))
         .toList();
   }
 

@@ -38,9 +38,8 @@ final class GoneNodes {
       return gone;
     }
     Map<String, Gone> all = new TreeMap<>();
-    before.forEach(
-        it ->
-            all.put(it.name(), new Gone(it.name(), timeMillis, !it.reachable() && !it.drained())));
+    before.forEach(it ->
+        all.put(it.name(), new Gone(it.name(), timeMillis, !it.reachable() && !it.drained())));
     Stream.concat(gone.stream(), heard.stream())
         .forEach(it -> all.merge(it.name(), it, (a, b) -> a.time() <= b.time() ? a : b));
     nodes.forEach(node -> all.remove(node.name()));

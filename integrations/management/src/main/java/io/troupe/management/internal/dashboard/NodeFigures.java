@@ -80,17 +80,16 @@ final class NodeFigures {
     Map<String, Double> events = totals.rates(Metric.PERSISTED, last);
     Map<String, Double> messages = totals.rates(Metric.DELIVERED, last);
     return events.keySet().stream()
-        .map(
-            type ->
-                new TypeFigures(
-                    type,
-                    level(Metric.ENTITIES, Metric.TYPE, type).orElse(0.0),
-                    rounded(events.getOrDefault(type, 0.0)),
-                    rounded(messages.getOrDefault(type, 0.0)),
-                    level(Metric.HELD, Metric.TYPE, type).orElse(0.0),
-                    totals.counts(Metric.DROPPED).getOrDefault(type, 0.0),
-                    totals.counts(Metric.REFUSED_ASKS).getOrDefault(type, 0.0),
-                    totals.counts(Metric.ASK_TIMEOUTS).getOrDefault(type, 0.0)))
+        .map(type ->
+            new TypeFigures(
+                type,
+                level(Metric.ENTITIES, Metric.TYPE, type).orElse(0.0),
+                rounded(events.getOrDefault(type, 0.0)),
+                rounded(messages.getOrDefault(type, 0.0)),
+                level(Metric.HELD, Metric.TYPE, type).orElse(0.0),
+                totals.counts(Metric.DROPPED).getOrDefault(type, 0.0),
+                totals.counts(Metric.REFUSED_ASKS).getOrDefault(type, 0.0),
+                totals.counts(Metric.ASK_TIMEOUTS).getOrDefault(type, 0.0)))
         .filter(type -> !type.equals(TypeFigures.unused(type.name())))
         .toList();
   }

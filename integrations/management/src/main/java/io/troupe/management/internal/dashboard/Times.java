@@ -22,10 +22,9 @@ record Times(List<Bucket> buckets) {
   Times plus(Times other) {
     Map<Double, Bucket> sums = new TreeMap<>();
     Stream.concat(buckets.stream(), other.buckets.stream())
-        .forEach(
-            it ->
-                sums.merge(
-                    it.from(), it, (a, b) -> new Bucket(a.from(), a.to(), a.count() + b.count())));
+        .forEach(it ->
+            sums.merge(
+                it.from(), it, (a, b) -> new Bucket(a.from(), a.to(), a.count() + b.count())));
     return new Times(List.copyOf(sums.values()));
   }
 

@@ -64,10 +64,8 @@ final class Totals {
     double seconds = secondsSince(earlier);
     Map<String, Double> rates = new TreeMap<>();
     counts(metric)
-        .forEach(
-            (type, count) ->
-                rates.put(
-                    type, (count - earlier.counts(metric).getOrDefault(type, 0.0)) / seconds));
+        .forEach((type, count) ->
+            rates.put(type, (count - earlier.counts(metric).getOrDefault(type, 0.0)) / seconds));
     return rates;
   }
 

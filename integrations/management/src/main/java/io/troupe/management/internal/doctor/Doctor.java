@@ -119,13 +119,9 @@ public final class Doctor implements Extension {
 
   private void answer(NodeId asker, Question question) {
     examination()
-        .thenAccept(
-            answer ->
-                notes()
-                    .send(
-                        asker,
-                        REPLIES.name(),
-                        REPLIES.encode(new Reply(question.number(), answer))));
+        .thenAccept(answer ->
+            notes()
+                .send(asker, REPLIES.name(), REPLIES.encode(new Reply(question.number(), answer))));
   }
 
   /** A disk that hangs takes one thread, and its node counts as silent. */
@@ -158,14 +154,13 @@ public final class Doctor implements Extension {
               .toCompletableFuture());
     }
     return CompletableFuture.allOf(asked.values().toArray(CompletableFuture<?>[]::new))
-        .thenApply(
-            all -> {
-              Map<NodeId, Optional<Checkup.Answer>> answers = new TreeMap<>();
-              asked.forEach((node, answer) -> answers.put(node, answer.join()));
-              Diagnosis now = judge(answers);
-              last = now;
-              return now;
-            });
+        .thenApply(all -> {
+          Map<NodeId, Optional<Checkup.Answer>> answers = new TreeMap<>();
+          asked.forEach((node, answer) -> answers.put(node, answer.join()));
+          Diagnosis now = judge(answers);
+          last = now;
+          return now;
+        });
   }
 
   /** Silence does not show that a cluster is a developer's. */

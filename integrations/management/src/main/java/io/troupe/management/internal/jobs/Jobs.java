@@ -62,17 +62,15 @@ public final class Jobs {
     Requester.current()
         .inJob(job.id())
         .run(() -> begin(work, progress -> jobs.advance(job.id(), progress)))
-        .<AdminResult<?>>thenApply(
-            result ->
-                result instanceof AdminResult.Done<T> done
-                    ? new AdminResult.Done<>(view.apply(done.value()))
-                    : result)
+        .<AdminResult<?>>thenApply(result ->
+            result instanceof AdminResult.Done<T> done
+                ? new AdminResult.Done<>(view.apply(done.value()))
+                : result)
         .exceptionally(failure -> failed(job.id(), failure))
-        .thenAccept(
-            result -> {
-              running.release();
-              jobs.end(job.id(), result);
-            });
+        .thenAccept(result -> {
+          running.release();
+          jobs.end(job.id(), result);
+        });
     return JobView.of(jobs.find(job.id()).orElse(job));
   }
 

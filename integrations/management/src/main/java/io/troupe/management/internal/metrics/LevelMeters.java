@@ -63,12 +63,11 @@ final class LevelMeters {
     moves.add(now.movedSince(newest).size());
     newest = now;
     List<NodeId> peers = now.nodes().stream().filter(node -> !node.equals(now.self())).toList();
-    lags.forEach(
-        (peer, gauge) -> {
-          if (!peers.contains(peer)) {
-            meters.remove(gauge);
-          }
-        });
+    lags.forEach((peer, gauge) -> {
+      if (!peers.contains(peer)) {
+        meters.remove(gauge);
+      }
+    });
     lags.keySet().retainAll(peers);
     peers.forEach(peer -> lags.computeIfAbsent(peer, this::lagOf));
   }

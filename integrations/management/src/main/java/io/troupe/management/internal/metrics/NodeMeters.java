@@ -110,16 +110,15 @@ public final class NodeMeters {
 
   private static void register(Meters meters, Doctor doctor) {
     Checkup.codes()
-        .forEach(
-            (code, severity) ->
-                meters.gauge(
-                    Metric.DOCTOR_FINDINGS,
-                    Tags.of("code", code, "severity", severity.name().toLowerCase(Locale.ROOT)),
-                    () ->
-                        doctor.last().stream()
-                            .flatMap(it -> it.findings().stream())
-                            .filter(it -> it.code().equals(code))
-                            .count()));
+        .forEach((code, severity) ->
+            meters.gauge(
+                Metric.DOCTOR_FINDINGS,
+                Tags.of("code", code, "severity", severity.name().toLowerCase(Locale.ROOT)),
+                () ->
+                    doctor.last().stream()
+                        .flatMap(it -> it.findings().stream())
+                        .filter(it -> it.code().equals(code))
+                        .count()));
     meters.gauge(
         Metric.DOCTOR_UNCHECKED,
         Tags.empty(),
@@ -181,9 +180,8 @@ public final class NodeMeters {
     return ReplicaHost.get(system)
         .connections()
         .certificate()
-        .map(
-            it ->
-                (double) Duration.between(Instant.now(), it.getNotAfter().toInstant()).toSeconds())
+        .map(it ->
+            (double) Duration.between(Instant.now(), it.getNotAfter().toInstant()).toSeconds())
         .orElse(Double.NaN);
   }
 }

@@ -25,13 +25,12 @@ public abstract sealed class Check implements Supplier<CompletionStage<Boolean>>
   public CompletionStage<Boolean> get() {
     return question
         .apply(ManagementNode.get(Adapter.toTyped(system)).store())
-        .thenApply(
-            answer -> {
-              if (!answer.isYes()) {
-                throw new IllegalStateException("Troupe: " + String.join("; ", answer.reasons()));
-              }
-              return true;
-            });
+        .thenApply(answer -> {
+          if (!answer.isYes()) {
+            throw new IllegalStateException("Troupe: " + String.join("; ", answer.reasons()));
+          }
+          return true;
+        });
   }
 
   /** The check behind {@code /ready}. */

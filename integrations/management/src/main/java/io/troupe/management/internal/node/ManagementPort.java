@@ -157,11 +157,10 @@ public final class ManagementPort {
   private synchronized CompletableFuture<Done> close() {
     if (closed == null) {
       closed =
-          binding.thenCompose(
-              bound ->
-                  bound
-                      .map(it -> it.close(Duration.ZERO))
-                      .orElse(CompletableFuture.completedStage(Done.getInstance())));
+          binding.thenCompose(bound ->
+              bound
+                  .map(it -> it.close(Duration.ZERO))
+                  .orElse(CompletableFuture.completedStage(Done.getInstance())));
     }
     return closed;
   }
@@ -217,9 +216,8 @@ public final class ManagementPort {
     }
     InetSocketAddress anyPort = new InetSocketAddress(address.getAddress(), 0);
     return bind(mayTakeAnyPort && isTaken(address) ? anyPort : address, handler)
-        .exceptionallyCompose(
-            failure ->
-                mayTakeAnyPort ? bind(anyPort, handler) : CompletableFuture.failedStage(failure))
+        .exceptionallyCompose(failure ->
+            mayTakeAnyPort ? bind(anyPort, handler) : CompletableFuture.failedStage(failure))
         .thenApply(bound -> announced(bound, address));
   }
 
@@ -231,12 +229,10 @@ public final class ManagementPort {
     PekkoManagement management = PekkoManagement.get(system);
     opener = Thread.currentThread();
     try {
-      return management.getRoutes(
-          settings ->
-              tls == null
-                  ? settings
-                  : settings.withHttpsConnectionContext(
-                      ConnectionContext.httpsServer(tls.context())));
+      return management.getRoutes(settings ->
+          tls == null
+              ? settings
+              : settings.withHttpsConnectionContext(ConnectionContext.httpsServer(tls.context())));
     } finally {
       opener = null;
     }

@@ -47,13 +47,12 @@ final class ReadinessProbe {
     }
     return readiness
         .get()
-        .thenCompose(
-            now -> {
-              boolean isNews = !now.reasons().equals(logged.getAndSet(now.reasons()));
-              return now.isYes()
-                  ? ofPekko.get()
-                  : CompletableFuture.completedStage(refusal(now, isNews));
-            });
+        .thenCompose(now -> {
+          boolean isNews = !now.reasons().equals(logged.getAndSet(now.reasons()));
+          return now.isYes()
+              ? ofPekko.get()
+              : CompletableFuture.completedStage(refusal(now, isNews));
+        });
   }
 
   private static HttpResponse refusal(HealthAnswer now, boolean isNews) {

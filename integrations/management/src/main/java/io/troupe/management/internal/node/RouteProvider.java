@@ -37,14 +37,11 @@ public final class RouteProvider implements ManagementRouteProvider {
     InetSocketAddress address = configuredAddress();
     node.port().onRoutesTaken(address, settings.httpsConnectionContext().isPresent());
     InetAddress bound = address.getAddress();
-    return Directives.extractUnmatchedPath(
-        path ->
-            node.serves(path)
-                ? Directives.extractRequest(
-                    request ->
-                        Directives.completeWithFuture(
-                            answer(node, exchanges, bound, request, path)))
-                : Directives.reject());
+    return Directives.extractUnmatchedPath(path ->
+        node.serves(path)
+            ? Directives.extractRequest(request ->
+                Directives.completeWithFuture(answer(node, exchanges, bound, request, path)))
+            : Directives.reject());
   }
 
   private static CompletionStage<HttpResponse> answer(

@@ -59,12 +59,11 @@ final class Body {
     }
     object
         .fieldNames()
-        .forEachRemaining(
-            name -> {
-              if (!known.contains(name)) {
-                throw Problem.badRequest(fix + ", and without \"" + name + "\".").raised();
-              }
-            });
+        .forEachRemaining(name -> {
+          if (!known.contains(name)) {
+            throw Problem.badRequest(fix + ", and without \"" + name + "\".").raised();
+          }
+        });
     return new Body(object);
   }
 

@@ -102,18 +102,17 @@ public final class CopyRoutes {
     }
     return admin
         .offsetsOfCopy(journal.get())
-        .handle(
-            (found, failure) -> {
-              if (failure == null) {
-                found.forEach((tag, offset) -> offsets.put(tag, textOf(offset)));
-              } else {
-                view.withArray("warnings")
-                    .add(
-                        "the offsets for projections could not be read; copy again to get them: "
-                            + Stages.causeOf(failure).getMessage());
-              }
-              return view;
-            });
+        .handle((found, failure) -> {
+          if (failure == null) {
+            found.forEach((tag, offset) -> offsets.put(tag, textOf(offset)));
+          } else {
+            view.withArray("warnings")
+                .add(
+                    "the offsets for projections could not be read; copy again to get them: "
+                        + Stages.causeOf(failure).getMessage());
+          }
+          return view;
+        });
   }
 
   /** A number is a text too, as it may be too large for JavaScript's numbers. */

@@ -154,16 +154,15 @@ public final class EntityReportRoutes {
       double seconds = Math.max(1, busiest.nanos()) / 1e9;
       busiest
           .entities()
-          .forEach(
-              it ->
-                  entities.add(
-                      new BusyEntity(
-                          it.type(),
-                          it.id(),
-                          it.type() + "|" + it.id(),
-                          it.shard(),
-                          node,
-                          it.messages() / seconds)));
+          .forEach(it ->
+              entities.add(
+                  new BusyEntity(
+                      it.type(),
+                      it.id(),
+                      it.type() + "|" + it.id(),
+                      it.shard(),
+                      node,
+                      it.messages() / seconds)));
       busiest
           .shards()
           .forEach((shard, messages) -> shards.add(new BusyShard(shard, node, messages / seconds)));
@@ -190,19 +189,16 @@ public final class EntityReportRoutes {
         StoreMetrics.get(system).read().placement().orElseThrow(DataReads.NOT_OPEN::raised);
     List<NodeId> nodes = placement.nodes();
     return Stages.all(nodes.stream().map(ask))
-        .thenApply(
-            all -> {
-              Map<NodeId, A> byNode = new TreeMap<>();
-              List<String> silent = new ArrayList<>();
-              for (int i = 0; i < nodes.size(); i++) {
-                NodeId node = nodes.get(i);
-                all.get(i)
-                    .ifPresentOrElse(it -> byNode.put(node, it), () -> silent.add(node.value()));
-              }
-              long led =
-                  byNode.values().stream().map(ledBy).flatMap(List::stream).distinct().count();
-              return new Answers<>(
-                  byNode, led == placement.table().keys().shards() ? List.of() : silent);
-            });
+        .thenApply(all -> {
+          Map<NodeId, A> byNode = new TreeMap<>();
+          List<String> silent = new ArrayList<>();
+          for (int i = 0; i < nodes.size(); i++) {
+            NodeId node = nodes.get(i);
+            all.get(i).ifPresentOrElse(it -> byNode.put(node, it), () -> silent.add(node.value()));
+          }
+          long led = byNode.values().stream().map(ledBy).flatMap(List::stream).distinct().count();
+          return new Answers<>(
+              byNode, led == placement.table().keys().shards() ? List.of() : silent);
+        });
   }
 }

@@ -126,14 +126,13 @@ public final class EntityReports {
               return hasGrown && all.size() < limit
                   ? addPages(node, type, limit, all)
                   : CompletableFuture.completedStage(
-                      page.map(
-                          it ->
-                              new Failing(
-                                  it.number(),
-                                  it.led(),
-                                  Math.max(it.total(), all.size()),
-                                  it.full(),
-                                  all)));
+                      page.map(it ->
+                          new Failing(
+                              it.number(),
+                              it.led(),
+                              Math.max(it.total(), all.size()),
+                              it.full(),
+                              all)));
             },
             executor());
   }

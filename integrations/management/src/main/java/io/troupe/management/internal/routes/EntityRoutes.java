@@ -124,10 +124,9 @@ public final class EntityRoutes {
             Json.ok(
                 new MendsView(
                     all.stream()
-                        .map(
-                            it ->
-                                new ListedMendView(
-                                    it.at(), it.to().isPresent() ? it.to().getAsLong() : null))
+                        .map(it ->
+                            new ListedMendView(
+                                it.at(), it.to().isPresent() ? it.to().getAsLong() : null))
                         .toList())));
   }
 
@@ -136,17 +135,16 @@ public final class EntityRoutes {
     CompletionStage<Known> read =
         reader.lastSequenceNr().thenCombine(reader.mended().thenApply(MendView::of), Known::new);
     return Timeouts.within(system, Duration.ofSeconds(PLACE_WAIT_SECONDS), read)
-        .handle(
-            (known, noAnswer) ->
-                Json.ok(
-                    new PlaceView(
-                        persistenceId(call),
-                        reader.shard(),
-                        GroupView.names(reader.nodes()),
-                        reader.leader().map(NodeId::value).orElse(null),
-                        GroupView.names(reader.movingTo()),
-                        known == null ? null : known.lastSequenceNr(),
-                        known == null ? null : known.mend().orElse(null))));
+        .handle((known, noAnswer) ->
+            Json.ok(
+                new PlaceView(
+                    persistenceId(call),
+                    reader.shard(),
+                    GroupView.names(reader.nodes()),
+                    reader.leader().map(NodeId::value).orElse(null),
+                    GroupView.names(reader.movingTo()),
+                    known == null ? null : known.lastSequenceNr(),
+                    known == null ? null : known.mend().orElse(null))));
   }
 
   private CompletionStage<HttpResponse> events(Call call) {
@@ -178,10 +176,8 @@ public final class EntityRoutes {
         EntityReader::state,
         state ->
             state
-                .map(
-                    it ->
-                        Json.ok(
-                            new StateView(it.number(), time(it), it.tags(), payloads.state(it))))
+                .map(it ->
+                    Json.ok(new StateView(it.number(), time(it), it.tags(), payloads.state(it))))
                 .orElseGet(none::toResponse));
   }
 
@@ -197,20 +193,19 @@ public final class EntityRoutes {
   private CompletionStage<PresentStates.State> present(Call call, NodeId leader) {
     return states
         .ask(leader, call.parameter("type").orElseThrow(), call.parameter("id").orElseThrow())
-        .thenApply(
-            answer -> {
-              if (answer.failure() != null) {
-                String detail =
-                    "The state on %s could not be read: %s.".formatted(leader, answer.failure());
-                throw new Problem(503, "Not read", detail).raised();
-              } else if (answer.state() == null) {
-                String detail =
-                    "%s does not run, is recovering, or is no EventSourcedBehavior."
-                        .formatted(persistenceId(call));
-                throw new Problem(404, "No state in memory", detail).raised();
-              }
-              return answer.state();
-            });
+        .thenApply(answer -> {
+          if (answer.failure() != null) {
+            String detail =
+                "The state on %s could not be read: %s.".formatted(leader, answer.failure());
+            throw new Problem(503, "Not read", detail).raised();
+          } else if (answer.state() == null) {
+            String detail =
+                "%s does not run, is recovering, or is no EventSourcedBehavior."
+                    .formatted(persistenceId(call));
+            throw new Problem(404, "No state in memory", detail).raised();
+          }
+          return answer.state();
+        });
   }
 
   private CompletionStage<HttpResponse> deliveries(Call call) {

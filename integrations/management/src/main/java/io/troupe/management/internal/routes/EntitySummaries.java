@@ -80,40 +80,35 @@ final class EntitySummaries {
   private CompletionStage<Summary> summary(String id) {
     EntityReader reader = EntityReader.of(system, id).orElseThrow(DataReads.NOT_OPEN::raised);
     return history(reader)
-        .thenCompose(
-            history ->
-                recovery(reader, id)
-                    .thenCombine(
-                        deliveries(reader, Optional.empty(), MAX_DELIVERY_PAGES),
-                        (recovery, deliveries) ->
-                            new Summary(
-                                id,
-                                history.events(),
-                                history.revision(),
-                                history
-                                    .lastMillis()
-                                    .map(it -> Instant.ofEpochMilli(it).toString())
-                                    .orElse(null),
-                                recovery.failure().map(FailingEntity::cause).orElse(null),
-                                deliveries.failure().map(FailingDelivery::of).orElse(null),
-                                recovery.isComplete() && deliveries.isComplete())));
+        .thenCompose(history ->
+            recovery(reader, id)
+                .thenCombine(
+                    deliveries(reader, Optional.empty(), MAX_DELIVERY_PAGES),
+                    (recovery, deliveries) ->
+                        new Summary(
+                            id,
+                            history.events(),
+                            history.revision(),
+                            history
+                                .lastMillis()
+                                .map(it -> Instant.ofEpochMilli(it).toString())
+                                .orElse(null),
+                            recovery.failure().map(FailingEntity::cause).orElse(null),
+                            deliveries.failure().map(FailingDelivery::of).orElse(null),
+                            recovery.isComplete() && deliveries.isComplete())));
   }
 
   private static CompletionStage<History> history(EntityReader reader) {
     return reader
         .lastSequenceNr()
-        .thenCompose(
-            last ->
-                last == 0
-                    ? reader.state().thenApply(EntitySummaries::ofDurableState)
-                    : reader
-                        .events(last, 1)
-                        .thenApply(
-                            page ->
-                                new History(
-                                    last,
-                                    null,
-                                    page.items().stream().findFirst().map(Stored::timestamp))));
+        .thenCompose(last ->
+            last == 0
+                ? reader.state().thenApply(EntitySummaries::ofDurableState)
+                : reader
+                    .events(last, 1)
+                    .thenApply(page ->
+                        new History(
+                            last, null, page.items().stream().findFirst().map(Stored::timestamp))));
   }
 
   private static History ofDurableState(Optional<Stored> state) {
@@ -126,35 +121,32 @@ final class EntitySummaries {
         .leader()
         .<CompletionStage<NodeId>>map(CompletableFuture::completedStage)
         .orElseGet(reader::findLeader)
-        .thenCompose(
-            leader ->
-                failing.computeIfAbsent(
-                    leader, node -> reports.failingOn(node, "", MAX_FAILING_OF_NODE)))
-        .thenApply(
-            answer ->
-                new Look<>(
-                    answer.stream()
-                        .flatMap(it -> it.entities().stream())
-                        .filter(it -> it.persistenceId().equals(id))
-                        .findAny(),
-                    answer
-                        .filter(it -> it.led().contains(reader.shard()))
-                        .filter(it -> it.total() == it.entities().size())
-                        .isPresent()));
+        .thenCompose(leader ->
+            failing.computeIfAbsent(
+                leader, node -> reports.failingOn(node, "", MAX_FAILING_OF_NODE)))
+        .thenApply(answer ->
+            new Look<>(
+                answer.stream()
+                    .flatMap(it -> it.entities().stream())
+                    .filter(it -> it.persistenceId().equals(id))
+                    .findAny(),
+                answer
+                    .filter(it -> it.led().contains(reader.shard()))
+                    .filter(it -> it.total() == it.entities().size())
+                    .isPresent()));
   }
 
   private static CompletionStage<Look<StoredDelivery>> deliveries(
       EntityReader reader, Optional<String> from, int pages) {
     return reader
         .deliveries(from, Integer.MAX_VALUE)
-        .thenCompose(
-            page -> {
-              Optional<StoredDelivery> failed =
-                  page.items().stream().filter(it -> it.failures() > 0).findFirst();
-              boolean isComplete = failed.isPresent() || page.next().isEmpty();
-              return isComplete || pages == 1
-                  ? CompletableFuture.completedStage(new Look<>(failed, isComplete))
-                  : deliveries(reader, page.next(), pages - 1);
-            });
+        .thenCompose(page -> {
+          Optional<StoredDelivery> failed =
+              page.items().stream().filter(it -> it.failures() > 0).findFirst();
+          boolean isComplete = failed.isPresent() || page.next().isEmpty();
+          return isComplete || pages == 1
+              ? CompletableFuture.completedStage(new Look<>(failed, isComplete))
+              : deliveries(reader, page.next(), pages - 1);
+        });
   }
 }

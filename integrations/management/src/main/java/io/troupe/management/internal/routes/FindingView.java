@@ -14,15 +14,14 @@ public record FindingView(
     String manual) {
   public static List<FindingView> of(List<Finding> findings) {
     return findings.stream()
-        .map(
-            it ->
-                new FindingView(
-                    it.code(),
-                    it.severity().name().toLowerCase(Locale.ROOT),
-                    GroupView.names(it.nodes()),
-                    it.summary(),
-                    it.remedy(),
-                    it.manual()))
+        .map(it ->
+            new FindingView(
+                it.code(),
+                it.severity().name().toLowerCase(Locale.ROOT),
+                GroupView.names(it.nodes()),
+                it.summary(),
+                it.remedy(),
+                it.manual()))
         .toList();
   }
 }

@@ -58,12 +58,11 @@ public final class GroupRoutes {
   /** 200 with what this node knows, or 404. */
   private CompletionStage<HttpResponse> status(String name) {
     return find(name)
-        .map(
-            group ->
-                group
-                    .status()
-                    .thenApply(status -> Json.ok(GroupView.of(status)))
-                    .exceptionally(Problem::groupNotRunning))
+        .map(group ->
+            group
+                .status()
+                .thenApply(status -> Json.ok(GroupView.of(status)))
+                .exceptionally(Problem::groupNotRunning))
         .orElseGet(() -> unknown(name));
   }
 
@@ -138,19 +137,17 @@ public final class GroupRoutes {
   private static CompletionStage<Members> goOnAlone(Group<?, ?, ?> group, NodeId meant) {
     return group
         .status()
-        .exceptionally(
-            stopped -> {
-              throw new MembersChangeException.Refused(
-                  "group " + group.id() + " does not run on this node: " + stopped.getMessage());
-            })
-        .thenCompose(
-            status -> {
-              if (!status.node().equals(meant)) {
-                throw new MembersChangeException.Refused(
-                    "this node is " + status.node() + ": send the request to " + meant);
-              }
-              return group.goOnAlone();
-            });
+        .exceptionally(stopped -> {
+          throw new MembersChangeException.Refused(
+              "group " + group.id() + " does not run on this node: " + stopped.getMessage());
+        })
+        .thenCompose(status -> {
+          if (!status.node().equals(meant)) {
+            throw new MembersChangeException.Refused(
+                "this node is " + status.node() + ": send the request to " + meant);
+          }
+          return group.goOnAlone();
+        });
   }
 
   private static HttpResponse response(Members members, Throwable failure) {
@@ -176,12 +173,11 @@ public final class GroupRoutes {
   private CompletionStage<HttpResponse> transfer(String name, Call call) {
     Optional<NodeId> target = call.parameter("to").map(Call::nodeId);
     return find(name)
-        .map(
-            group ->
-                group
-                    .status()
-                    .thenApply(status -> transfer(group, status, target))
-                    .exceptionally(Problem::groupNotRunning))
+        .map(group ->
+            group
+                .status()
+                .thenApply(status -> transfer(group, status, target))
+                .exceptionally(Problem::groupNotRunning))
         .orElseGet(() -> unknown(name));
   }
 

@@ -62,14 +62,13 @@ public final class JobRoutes {
     return CompletableFuture.completedStage(
         jobs.find(id)
             .map(job -> Json.ok(shownTo(call, job)))
-            .orElseGet(
-                () ->
-                    new Problem(
-                            404,
-                            "No such job",
-                            "This node has no job %s. A node knows only its own latest jobs, and forgets them when it stops: the job may have been done, wholly or in part."
-                                .formatted(id))
-                        .toResponse()));
+            .orElseGet(() ->
+                new Problem(
+                        404,
+                        "No such job",
+                        "This node has no job %s. A node knows only its own latest jobs, and forgets them when it stops: the job may have been done, wholly or in part."
+                            .formatted(id))
+                    .toResponse()));
   }
 
   private CompletionStage<HttpResponse> replace(Call call) {

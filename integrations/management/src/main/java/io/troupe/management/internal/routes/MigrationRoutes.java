@@ -70,19 +70,16 @@ public final class MigrationRoutes {
   private CompletionStage<HttpResponse> show(Call call) {
     store.admin();
     return StorePresence.migration(system)
-        .<CompletionStage<HttpResponse>>map(
-            now ->
-                CompletableFuture.completedStage(
-                    Json.ok(MigrationView.of(now, call.mayReadData()))))
-        .orElseGet(
-            () ->
-                new Problem(
-                        503,
-                        "Not known",
-                        "This node has not read the state of the migration yet: see `troupe"
-                            + " status`. If the nodes wait for a command to begin their store, run"
-                            + " `troupe migrate start`.")
-                    .toStage());
+        .<CompletionStage<HttpResponse>>map(now ->
+            CompletableFuture.completedStage(Json.ok(MigrationView.of(now, call.mayReadData()))))
+        .orElseGet(() ->
+            new Problem(
+                    503,
+                    "Not known",
+                    "This node has not read the state of the migration yet: see `troupe"
+                        + " status`. If the nodes wait for a command to begin their store, run"
+                        + " `troupe migrate start`.")
+                .toStage());
   }
 
   private CompletionStage<HttpResponse> start(Call call) {

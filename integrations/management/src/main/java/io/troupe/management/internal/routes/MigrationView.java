@@ -50,16 +50,15 @@ record MigrationView(
             .map(why -> showsData ? why : "the copy fails; the role read shows why")
             .orElse(null),
         now.verification()
-            .map(
-                it ->
-                    new VerificationView(
-                        now.isVerified(),
-                        it.same(),
-                        it.different(),
-                        it.behind(),
-                        it.failed(),
-                        showsData ? it.findings() : Map.of(),
-                        showsData ? it.warnings() : List.of()))
+            .map(it ->
+                new VerificationView(
+                    now.isVerified(),
+                    it.same(),
+                    it.different(),
+                    it.behind(),
+                    it.failed(),
+                    showsData ? it.findings() : Map.of(),
+                    showsData ? it.warnings() : List.of()))
             .orElse(null),
         now.refused().size(),
         showsData ? now.refused() : Map.of(),

@@ -22,10 +22,9 @@ final class Parameters {
   static String required(Call call, String name) {
     return call.parameter(name)
         .filter(value -> !value.isEmpty())
-        .orElseThrow(
-            () ->
-                Problem.badRequest("The parameter " + name + " is missing: add it to the query.")
-                    .raised());
+        .orElseThrow(() ->
+            Problem.badRequest("The parameter " + name + " is missing: add it to the query.")
+                .raised());
   }
 
   /** Returns the first parts of a key. A text is one part, unless it begins with a bracket. */

@@ -104,17 +104,15 @@ public final class PresentStates {
         Timeouts.within(
                 system,
                 ENTITY_TIMEOUT,
-                read.handle(
-                    (state, failure) ->
-                        failure == null
-                            ? new Answer(number, state.orElse(null), null)
-                            : failed(number, Stages.causeOf(failure).toString())))
+                read.handle((state, failure) ->
+                    failure == null
+                        ? new Answer(number, state.orElse(null), null)
+                        : failed(number, Stages.causeOf(failure).toString())))
             .exceptionally(late -> failed(number, "the entity is busy. Ask again"));
-    answer.thenAccept(
-        it -> {
-          answering.release();
-          send(asker, it);
-        });
+    answer.thenAccept(it -> {
+      answering.release();
+      send(asker, it);
+    });
   }
 
   private void send(NodeId asker, Answer answer) {

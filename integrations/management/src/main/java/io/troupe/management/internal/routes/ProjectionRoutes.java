@@ -132,12 +132,10 @@ public final class ProjectionRoutes {
       String name, Supplier<CompletionStage<List<ProjectionSlot>>> change) {
     return CompletableFuture.completedStage(change)
         .thenCompose(Supplier::get)
-        .handle(
-            (slots, failure) ->
-                failure == null
-                    ? Json.ok(
-                        new ChangedView(name, slots.stream().map(ProjectionSlot::key).toList()))
-                    : problemOf(Stages.causeOf(failure)).toResponse());
+        .handle((slots, failure) ->
+            failure == null
+                ? Json.ok(new ChangedView(name, slots.stream().map(ProjectionSlot::key).toList()))
+                : problemOf(Stages.causeOf(failure)).toResponse());
   }
 
   private static Problem problemOf(Throwable cause) {

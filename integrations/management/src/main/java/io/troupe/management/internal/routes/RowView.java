@@ -13,12 +13,11 @@ record RowView(List<String> key, String persistenceId, PayloadView payload) {
   /** Runs the application's serializers. */
   static List<RowView> of(List<StoredViews.Row> rows, PayloadViews payloads) {
     return rows.stream()
-        .map(
-            it ->
-                new RowView(
-                    it.key().stream().map(String::valueOf).toList(),
-                    it.persistenceId(),
-                    payloads.item(it.value())))
+        .map(it ->
+            new RowView(
+                it.key().stream().map(String::valueOf).toList(),
+                it.persistenceId(),
+                payloads.item(it.value())))
         .toList();
   }
 }

@@ -89,11 +89,10 @@ public final class SearchRoutes {
         views ->
             query
                 .read(views)
-                .thenCompose(
-                    page ->
-                        new EntitySummaries(system, reports)
-                            .of(query.persistenceIdsIn(page))
-                            .thenApply(all -> new Summaries(all, page.next().orElse(null)))),
+                .thenCompose(page ->
+                    new EntitySummaries(system, reports)
+                        .of(query.persistenceIdsIn(page))
+                        .thenApply(all -> new Summaries(all, page.next().orElse(null)))),
         Json::ok);
   }
 
@@ -122,17 +121,16 @@ public final class SearchRoutes {
   private CompletionStage<List<String>> types(StoredViews views, List<StoredViews.Summary> kept) {
     return views
         .types()
-        .thenApply(
-            stored ->
-                Stream.of(
-                        kept.stream().flatMap(it -> it.types().stream()),
-                        StoreMetrics.get(system).read().entities().keySet().stream(),
-                        stored.stream())
-                    .flatMap(it -> it)
-                    .distinct()
-                    .limit(MAX_TYPES)
-                    .sorted()
-                    .toList());
+        .thenApply(stored ->
+            Stream.of(
+                    kept.stream().flatMap(it -> it.types().stream()),
+                    StoreMetrics.get(system).read().entities().keySet().stream(),
+                    stored.stream())
+                .flatMap(it -> it)
+                .distinct()
+                .limit(MAX_TYPES)
+                .sorted()
+                .toList());
   }
 
   private static CompletionStage<Ids> idsOf(StoredViews views, List<String> types, String text) {
@@ -149,15 +147,10 @@ public final class SearchRoutes {
     return FewAtOnce.map(
             Stream.concat(types.stream().map(it -> query(Optional.of(it), text)), whole).toList(),
             query -> query.read(views).thenApply(query::persistenceIdsIn))
-        .thenApply(
-            all ->
-                new Ids(
-                    types,
-                    all.stream()
-                        .flatMap(List::stream)
-                        .distinct()
-                        .sorted(wholeMatchesFirst)
-                        .toList()));
+        .thenApply(all ->
+            new Ids(
+                types,
+                all.stream().flatMap(List::stream).distinct().sorted(wholeMatchesFirst).toList()));
   }
 
   private static EntityQuery query(Optional<String> type, String prefix) {
@@ -175,10 +168,8 @@ public final class SearchRoutes {
     return views
         .find(view, text, MAX_MATCHES + 1)
         .thenApply(rows -> new Rows(view.name(), rows, null))
-        .exceptionally(
-            failure ->
-                new Rows(
-                    view.name(), List.of(), String.valueOf(Stages.causeOf(failure).getMessage())));
+        .exceptionally(failure ->
+            new Rows(view.name(), List.of(), String.valueOf(Stages.causeOf(failure).getMessage())));
   }
 
   private CompletionStage<Results> withSummaries(
@@ -203,15 +194,14 @@ public final class SearchRoutes {
         results.ids().ids().size() > MAX_MATCHES,
         results.ids().types(),
         results.views().stream()
-            .map(
-                it ->
-                    new ViewMatches(
-                        it.view(),
-                        RowView.of(shown(it.rows()).toList(), payloads).stream()
-                            .map(row -> new Match(row, summaryOf.apply(row.persistenceId())))
-                            .toList(),
-                        it.rows().size() > MAX_MATCHES,
-                        it.problem()))
+            .map(it ->
+                new ViewMatches(
+                    it.view(),
+                    RowView.of(shown(it.rows()).toList(), payloads).stream()
+                        .map(row -> new Match(row, summaryOf.apply(row.persistenceId())))
+                        .toList(),
+                    it.rows().size() > MAX_MATCHES,
+                    it.problem()))
             .toList(),
         results.silentShards());
   }

@@ -111,15 +111,14 @@ public record StatusView(
         Stream.concat(placement.nodes().stream(), placement.drained().stream())
             .distinct()
             .sorted()
-            .map(
-                node ->
-                    node(
-                        node,
-                        holds.getOrDefault(node, 0),
-                        leads.getOrDefault(node, 0),
-                        placement,
-                        status,
-                        reports))
+            .map(node ->
+                node(
+                    node,
+                    holds.getOrDefault(node, 0),
+                    leads.getOrDefault(node, 0),
+                    placement,
+                    status,
+                    reports))
             .toList(),
         IntStream.range(0, shards).mapToObj(shard -> shard(shard, placement, status)).toList(),
         status.replicas().stream().map(GroupView::of).toList());

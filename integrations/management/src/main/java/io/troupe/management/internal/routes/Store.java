@@ -49,10 +49,9 @@ public final class Store {
     Optional<String> obstacle() {
       return result.isDone()
           ? result
-              .handle(
-                  (found, failure) ->
-                      Optional.ofNullable(failure)
-                          .map(it -> "the store did not start: " + it.getMessage()))
+              .handle((found, failure) ->
+                  Optional.ofNullable(failure)
+                      .map(it -> "the store did not start: " + it.getMessage()))
               .join()
           : Optional.of(STARTING);
     }
@@ -76,14 +75,13 @@ public final class Store {
       throw new Problem(503, "Store not running", "On this node, " + obstacle.get()).raised();
     }
     return now.admin()
-        .orElseThrow(
-            () ->
-                new Problem(
-                        404,
-                        "No store",
-                        "This application has not started Troupe's sharded store. Its groups are"
-                            + " at /troupe/groups.")
-                    .raised());
+        .orElseThrow(() ->
+            new Problem(
+                    404,
+                    "No store",
+                    "This application has not started Troupe's sharded store. Its groups are"
+                        + " at /troupe/groups.")
+                .raised());
   }
 
   /** Returns the store, or ends the request with 503 while it does not know the placement. */
@@ -114,13 +112,12 @@ public final class Store {
       Function<ShardingAdmin, HealthAnswer> question, boolean isYesWhileStarting) {
     Lookup now = lookup();
     return now.waited()
-        .thenApply(
-            waited ->
-                now.obstacle()
-                    .filter(why -> !(isYesWhileStarting && why.equals(STARTING)))
-                    .map(why -> new HealthAnswer(false, List.of(why)))
-                    .or(() -> now.admin().map(question))
-                    .orElse(YES));
+        .thenApply(waited ->
+            now.obstacle()
+                .filter(why -> !(isYesWhileStarting && why.equals(STARTING)))
+                .map(why -> new HealthAnswer(false, List.of(why)))
+                .or(() -> now.admin().map(question))
+                .orElse(YES));
   }
 
   private Lookup awaited() {

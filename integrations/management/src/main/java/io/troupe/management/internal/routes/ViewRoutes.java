@@ -109,20 +109,19 @@ public final class ViewRoutes {
             Json.ok(
                 new Summaries(
                     all.stream()
-                        .map(
-                            it ->
-                                new Summary(
-                                    it.name(),
-                                    it.types(),
-                                    it.rows(),
-                                    it.isReady(),
-                                    it.done(),
-                                    it.total(),
-                                    it.failure()
-                                        .map(why -> call.mayReadData() ? why : Call.HIDDEN)
-                                        .orElse(null),
-                                    it.leftOut(),
-                                    call.mayReadData() ? it.leftOutIds() : List.of()))
+                        .map(it ->
+                            new Summary(
+                                it.name(),
+                                it.types(),
+                                it.rows(),
+                                it.isReady(),
+                                it.done(),
+                                it.total(),
+                                it.failure()
+                                    .map(why -> call.mayReadData() ? why : Call.HIDDEN)
+                                    .orElse(null),
+                                it.leftOut(),
+                                call.mayReadData() ? it.leftOutIds() : List.of()))
                         .toList())));
   }
 
@@ -134,13 +133,11 @@ public final class ViewRoutes {
     return store
         .admin()
         .leaveOutOfView(view, type, id)
-        .thenApply(
-            result ->
-                result.match(
-                    done -> Json.ok(new LeftOut(view, type + "|" + id)),
-                    refused -> new Problem(409, "Nothing changed", refused.message()).toResponse(),
-                    unknown ->
-                        new Problem(504, "Outcome unknown", unknown.message()).toResponse()));
+        .thenApply(result ->
+            result.match(
+                done -> Json.ok(new LeftOut(view, type + "|" + id)),
+                refused -> new Problem(409, "Nothing changed", refused.message()).toResponse(),
+                unknown -> new Problem(504, "Outcome unknown", unknown.message()).toResponse()));
   }
 
   private CompletionStage<HttpResponse> rows(Call call) {
@@ -185,14 +182,12 @@ public final class ViewRoutes {
     }
     return views
         .checkKinds(view, prefix)
-        .handle(
-            (fits, failure) ->
-                new Read(
-                    page,
-                    failure != null
-                            && Stages.causeOf(failure) instanceof IllegalArgumentException wrong
-                        ? wrong.getMessage()
-                        : null));
+        .handle((fits, failure) ->
+            new Read(
+                page,
+                failure != null && Stages.causeOf(failure) instanceof IllegalArgumentException wrong
+                    ? wrong.getMessage()
+                    : null));
   }
 
   private CompletionStage<HttpResponse> entities(Call call) {

@@ -49,11 +49,10 @@ final class Credentials {
         .flatMap(Credentials::secretIn)
         .flatMap(this::ownerOf)
         .or(() -> ownerOfCertificate(request))
-        .or(
-            () ->
-                isTrusted(request, endpoints)
-                    ? Optional.of(new Operator("loopback", Role.CHANGE))
-                    : Optional.empty());
+        .or(() ->
+            isTrusted(request, endpoints)
+                ? Optional.of(new Operator("loopback", Role.CHANGE))
+                : Optional.empty());
   }
 
   /** Returns the answer to a caller who is no operator. */

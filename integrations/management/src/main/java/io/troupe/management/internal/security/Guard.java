@@ -62,13 +62,12 @@ public final class Guard {
     return operator
         .map(Operator::role)
         .filter(role -> !role.includes(needed))
-        .map(
-            role ->
-                new Problem(
-                    403,
-                    "Role too low",
-                    "This needs the role %s, and the token has the role %s. Send another token of troupe.management.named-tokens-file."
-                        .formatted(needed.word(), role.word())));
+        .map(role ->
+            new Problem(
+                403,
+                "Role too low",
+                "This needs the role %s, and the token has the role %s. Send another token of troupe.management.named-tokens-file."
+                    .formatted(needed.word(), role.word())));
   }
 
   public boolean hasCredentials() {

@@ -144,18 +144,16 @@ public final class BoundedServer {
     Connection connection = connections.add(peer, () -> own.abort(new Aborted()));
     Flow<ByteString, ByteString, CompletionStage<Done>> sending =
         watched(own)
-            .map(
-                bytes -> {
-                  connection.sent();
-                  return bytes;
-                });
+            .map(bytes -> {
+              connection.sent();
+              return bytes;
+            });
     Flow<ByteString, ByteString, CompletionStage<Done>> receiving =
         watched(own)
-            .map(
-                bytes -> {
-                  connection.received(bytes.size());
-                  return bytes;
-                });
+            .map(bytes -> {
+              connection.received(bytes.size());
+              return bytes;
+            });
     Flow<ByteString, ByteString, CompletionStage<?>> socket =
         sending.via(incoming.flow()).viaMat(receiving, BoundedServer::afterBoth);
     Flow<HttpRequest, HttpResponse, NotUsed> answers =
@@ -229,14 +227,13 @@ public final class BoundedServer {
       boolean isLast = !connections.isAnyBusy() || System.nanoTime() - deadline >= 0;
       return Timeouts.within(system, STOP_POLL, new CompletableFuture<Done>())
           .exceptionally(timeIsUp -> Done.getInstance())
-          .thenCompose(
-              done -> {
-                if (!isLast) {
-                  return closeConnections(deadline);
-                }
-                allConnections.shutdown();
-                return CompletableFuture.completedStage(done);
-              });
+          .thenCompose(done -> {
+            if (!isLast) {
+              return closeConnections(deadline);
+            }
+            allConnections.shutdown();
+            return CompletableFuture.completedStage(done);
+          });
     }
   }
 

@@ -106,16 +106,15 @@ public final class Exchanges {
     }
     long millis = limits.requestTimeout().toMillis();
     return Timeouts.within(system, limits.requestTimeout(), own)
-        .exceptionallyCompose(
-            failure ->
-                failure instanceof TimeoutException
-                    ? new Problem(
-                            504,
-                            "Outcome unknown",
-                            "There was no answer within %d ms. A change may still happen: look at the status."
-                                .formatted(millis))
-                        .toStage()
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(failure ->
+            failure instanceof TimeoutException
+                ? new Problem(
+                        504,
+                        "Outcome unknown",
+                        "There was no answer within %d ms. A change may still happen: look at the status."
+                            .formatted(millis))
+                    .toStage()
+                : CompletableFuture.failedStage(failure));
   }
 
   private static HttpResponse failed(Throwable failure) {

@@ -78,10 +78,9 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
         .concatLazy(
             Source.lazySource(
                 () -> handled.failureOfSource().map(Source::<Done>failed).orElseGet(Source::empty)))
-        .mapMaterializedValue(
-            ended ->
-                Futures.toScala(
-                    Futures.toJava(ended).whenComplete((done, failure) -> plan.actor().stop())))
+        .mapMaterializedValue(ended ->
+            Futures.toScala(
+                Futures.toJava(ended).whenComplete((done, failure) -> plan.actor().stop())))
         .asScala();
   }
 
@@ -131,23 +130,21 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
             .or(handled::failureOfSource)
             .map(Futures::causeOf)
             .filter(it -> !(it instanceof RunningProjection.AbortProjectionException$));
-    return claim.thenCompose(
-        own -> {
-          Verdict verdict = own.verdict();
-          Optional<Throwable> cause =
-              switch (verdict) {
-                case GO_ON -> failure;
-                case RESTART -> Optional.empty();
-                case TAKEN -> Optional.of(own.lost());
-              };
-          Optional<E> last = isAtMostOnce() ? Optional.empty() : handled.envelope();
-          return own.release(last.map(plan.source()::extractOffset), cause)
-              .thenCompose(
-                  released ->
-                      cause.isPresent()
-                          ? CompletableFuture.failedStage(cause.get())
-                          : CompletableFuture.completedStage(verdict == Verdict.RESTART));
-        });
+    return claim.thenCompose(own -> {
+      Verdict verdict = own.verdict();
+      Optional<Throwable> cause =
+          switch (verdict) {
+            case GO_ON -> failure;
+            case RESTART -> Optional.empty();
+            case TAKEN -> Optional.of(own.lost());
+          };
+      Optional<E> last = isAtMostOnce() ? Optional.empty() : handled.envelope();
+      return own.release(last.map(plan.source()::extractOffset), cause)
+          .thenCompose(released ->
+              cause.isPresent()
+                  ? CompletableFuture.failedStage(cause.get())
+                  : CompletableFuture.completedStage(verdict == Verdict.RESTART));
+    });
   }
 
   /** Pekko calls this first, and once. */
@@ -155,14 +152,13 @@ final class Attempt<O, E> extends InternalProjectionState<O, E> {
   public Future<Object> readPaused() {
     plan.slot()
         .claim(plan.feed(), () -> isEnding)
-        .whenComplete(
-            (own, failure) -> {
-              if (failure == null) {
-                claim.complete(own);
-              } else {
-                claim.completeExceptionally(failure);
-              }
-            });
+        .whenComplete((own, failure) -> {
+          if (failure == null) {
+            claim.complete(own);
+          } else {
+            claim.completeExceptionally(failure);
+          }
+        });
     return Futures.toScala(claim.thenApply(own -> (Object) own.isIdle()));
   }
 

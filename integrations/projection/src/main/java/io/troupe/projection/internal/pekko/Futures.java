@@ -13,14 +13,13 @@ final class Futures {
 
   static <T> Future<T> toScala(CompletionStage<T> stage) {
     Promise<T> promise = Promise.apply();
-    stage.whenComplete(
-        (value, failure) -> {
-          if (failure == null) {
-            promise.success(value);
-          } else {
-            promise.failure(causeOf(failure));
-          }
-        });
+    stage.whenComplete((value, failure) -> {
+      if (failure == null) {
+        promise.success(value);
+      } else {
+        promise.failure(causeOf(failure));
+      }
+    });
     return promise.future();
   }
 

@@ -230,28 +230,25 @@ public final class StoredProjection<O, E>
    * would stand still for them at each due time.
    */
   private StoredProjection<O, E> hurried() {
-    return with(
-        copy -> {
-          Duration longest = Duration.ofSeconds(3);
-          copy.backoff =
-              RestartSettings.create(MOMENT, longest, 0)
-                  .withMaxRestarts(
-                      backoff == null ? Integer.MAX_VALUE : backoff.maxRestarts(), longest);
-          if (offsets instanceof AtLeastOnce own) {
-            copy.offsets =
-                new AtLeastOnce(
-                    Option.apply(1),
-                    Option.apply(FiniteDuration.fromNanos(0)),
-                    own.recoveryStrategy());
-          }
-          if (handler instanceof GroupedHandlerStrategy<?> grouped) {
-            copy.handler =
-                new GroupedHandlerStrategy<>(
-                    grouped.handlerFactory(),
-                    grouped.afterEnvelopes(),
-                    Option.apply(DurationConverters.toScala(MOMENT)));
-          }
-        });
+    return with(copy -> {
+      Duration longest = Duration.ofSeconds(3);
+      copy.backoff =
+          RestartSettings.create(MOMENT, longest, 0)
+              .withMaxRestarts(
+                  backoff == null ? Integer.MAX_VALUE : backoff.maxRestarts(), longest);
+      if (offsets instanceof AtLeastOnce own) {
+        copy.offsets =
+            new AtLeastOnce(
+                Option.apply(1), Option.apply(FiniteDuration.fromNanos(0)), own.recoveryStrategy());
+      }
+      if (handler instanceof GroupedHandlerStrategy<?> grouped) {
+        copy.handler =
+            new GroupedHandlerStrategy<>(
+                grouped.handlerFactory(),
+                grouped.afterEnvelopes(),
+                Option.apply(DurationConverters.toScala(MOMENT)));
+      }
+    });
   }
 
   @Override

@@ -179,22 +179,20 @@ public final class JobRunner {
   public CompletionStage<?> beginStore(Job job, boolean isForRestore) {
     return bootstrap
         .begin(isForRestore)
-        .thenCompose(
-            result -> {
-              if (result instanceof AdminResult.Refused<?> refused) {
-                throw new Refusal(refused.message());
-              }
-              job.beginChanges();
-              return result instanceof AdminResult.Unknown<?> unknown
-                  ? CompletableFuture.failedStage(new IllegalStateException(unknown.message()))
-                  : steps.atMost(MAX_PLACEMENT_WAIT, placed);
-            })
-        .thenRun(
-            () -> {
-              if (!placed.isDone()) {
-                throw new IllegalStateException("node " + self + " has not started its shards");
-              }
-            });
+        .thenCompose(result -> {
+          if (result instanceof AdminResult.Refused<?> refused) {
+            throw new Refusal(refused.message());
+          }
+          job.beginChanges();
+          return result instanceof AdminResult.Unknown<?> unknown
+              ? CompletableFuture.failedStage(new IllegalStateException(unknown.message()))
+              : steps.atMost(MAX_PLACEMENT_WAIT, placed);
+        })
+        .thenRun(() -> {
+          if (!placed.isDone()) {
+            throw new IllegalStateException("node " + self + " has not started its shards");
+          }
+        });
   }
 
   /**

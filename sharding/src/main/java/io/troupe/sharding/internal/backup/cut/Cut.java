@@ -217,13 +217,12 @@ public final class Cut implements AutoCloseable {
           .awaitTurn()
           .thenCompose(
               allowed -> isPaced ? steps.pace().run(BackgroundWork.BACKUPS, step) : step.get())
-          .thenApply(
-              page -> {
-                throttle.add(page.getSerializedSize());
-                next = page.hasNext() ? page.getNext() : null;
-                hasBegun = true;
-                return page.getRecordsList().stream().map(edit).toList();
-              });
+          .thenApply(page -> {
+            throttle.add(page.getSerializedSize());
+            next = page.hasNext() ? page.getNext() : null;
+            hasBegun = true;
+            return page.getRecordsList().stream().map(edit).toList();
+          });
     }
   }
 

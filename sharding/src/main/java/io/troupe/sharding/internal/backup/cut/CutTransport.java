@@ -69,13 +69,12 @@ final class CutTransport {
     return requests
         .ask(node, CutMessage.newBuilder().setRead(request.toBuilder().setSkip(begun.size())))
         .thenApply(CutMessage::getPiece)
-        .thenCompose(
-            piece -> {
-              ByteString more = begun.concat(piece.getBytes());
-              return more.size() < piece.getTotalBytes()
-                  ? readRest(node, request, more)
-                  : CompletableFuture.completedStage(more);
-            });
+        .thenCompose(piece -> {
+          ByteString more = begun.concat(piece.getBytes());
+          return more.size() < piece.getTotalBytes()
+              ? readRest(node, request, more)
+              : CompletableFuture.completedStage(more);
+        });
   }
 
   /** A page that is not kept is read again, and has the same bytes. */

@@ -99,15 +99,14 @@ public final class Cuts {
   /** Completes when all nodes understand a feature, or fails with its {@link Feature#refusal}. */
   public CompletionStage<Boolean> await(Feature feature, String whatNeeds) {
     int[] checks = {0};
-    return steps.repeat(
-        () -> {
-          if (supports(feature)) {
-            return CompletableFuture.completedStage(false);
-          } else if (++checks[0] > MAX_LEVEL_CHECKS) {
-            throw new JournalException.Unavailable(feature.refusal(whatNeeds));
-          }
-          return steps.pause(LEVEL_PAUSE);
-        });
+    return steps.repeat(() -> {
+      if (supports(feature)) {
+        return CompletableFuture.completedStage(false);
+      } else if (++checks[0] > MAX_LEVEL_CHECKS) {
+        throw new JournalException.Unavailable(feature.refusal(whatNeeds));
+      }
+      return steps.pause(LEVEL_PAUSE);
+    });
   }
 
   /** Returns whether all nodes understand a feature. */
@@ -123,35 +122,32 @@ public final class Cuts {
     Cut cut = new Cut(step.getCut(), shards, transport, settings, steps);
     return Stages.all(shards.stream().map(Shard::findLeader))
         .thenCompose(answers -> writeToAll(shards, step.setKind(CutStep.Kind.HOLD)))
-        .thenCompose(
-            held -> {
-              cut.setMillis(surroundings.currentTimeMillis());
-              return writeToAll(shards, cut.step(CutStep.Kind.RELEASE));
-            })
+        .thenCompose(held -> {
+          cut.setMillis(surroundings.currentTimeMillis());
+          return writeToAll(shards, cut.step(CutStep.Kind.RELEASE));
+        })
         .thenApply(releases -> releases.stream().noneMatch(Reply::hasRefused))
-        .whenComplete(
-            (isUnbroken, failure) -> {
-              if (failure != null || !isUnbroken) {
-                cut.close();
-              }
-            })
-        .thenCompose(
-            isUnbroken -> {
-              if (isUnbroken) {
-                cut.keepOpen();
-                return CompletableFuture.completedStage(cut);
-              } else if (attempt + 1 == MAX_ATTEMPTS) {
-                throw new JournalException.Unavailable(
-                    ("the shards did not all stand still at once in %d tries, with writers waiting"
-                            + " up to %d ms: try again under less load, or raise"
-                            + " troupe.sharding.backup.hold-writes and max-hold-writes")
-                        .formatted(MAX_ATTEMPTS, hold.toMillis()));
-              }
-              return steps
-                  .pause(hold.multipliedBy(PAUSE_FACTOR))
-                  .thenRun(beforeRetry)
-                  .thenCompose(paused -> take(purpose, attempt + 1, beforeRetry));
-            });
+        .whenComplete((isUnbroken, failure) -> {
+          if (failure != null || !isUnbroken) {
+            cut.close();
+          }
+        })
+        .thenCompose(isUnbroken -> {
+          if (isUnbroken) {
+            cut.keepOpen();
+            return CompletableFuture.completedStage(cut);
+          } else if (attempt + 1 == MAX_ATTEMPTS) {
+            throw new JournalException.Unavailable(
+                ("the shards did not all stand still at once in %d tries, with writers waiting"
+                        + " up to %d ms: try again under less load, or raise"
+                        + " troupe.sharding.backup.hold-writes and max-hold-writes")
+                    .formatted(MAX_ATTEMPTS, hold.toMillis()));
+          }
+          return steps
+              .pause(hold.multipliedBy(PAUSE_FACTOR))
+              .thenRun(beforeRetry)
+              .thenCompose(paused -> take(purpose, attempt + 1, beforeRetry));
+        });
   }
 
   static CompletionStage<List<Reply>> writeToAll(List<Shard> shards, CutStep.Builder step) {

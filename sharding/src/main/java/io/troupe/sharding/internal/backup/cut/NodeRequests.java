@@ -84,11 +84,10 @@ public final class NodeRequests {
                 steps.executor());
     waiting.put(number, answer);
     send(node, request.setRequest(number));
-    return answer.whenComplete(
-        (message, failure) -> {
-          waiting.remove(number);
-          timeout.cancel();
-        });
+    return answer.whenComplete((message, failure) -> {
+      waiting.remove(number);
+      timeout.cancel();
+    });
   }
 
   private void send(NodeId node, CutMessage.Builder message) {
@@ -122,10 +121,9 @@ public final class NodeRequests {
             early -> CompletableFuture.failedStage(new NoAnswer("has not opened its shards")));
     CompletableFuture.completedStage(request)
         .thenCompose(server::answer)
-        .exceptionally(
-            failure ->
-                CutMessage.newBuilder()
-                    .setMissing(String.valueOf(Stages.causeOf(failure).getMessage())))
+        .exceptionally(failure ->
+            CutMessage.newBuilder()
+                .setMissing(String.valueOf(Stages.causeOf(failure).getMessage())))
         .thenAccept(message -> send(sender, message.setRequest(request.getRequest())));
   }
 

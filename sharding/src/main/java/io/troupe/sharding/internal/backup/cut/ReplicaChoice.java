@@ -50,19 +50,18 @@ final class ReplicaChoice {
   private CompletionStage<CutPage> read(ReadCut request, int round) {
     Map<NodeId, String> reasons = new TreeMap<>();
     return ask(candidates(request.getCut()), request, reasons)
-        .exceptionallyCompose(
-            failure -> {
-              if (round < MAX_ROUNDS) {
-                return steps.pause(PAUSE).thenCompose(paused -> read(request, round + 1));
-              }
-              throw new Cut.Lost(
-                  "no replica of shard "
-                      + shard.number()
-                      + " gives the state that was being read: "
-                      + reasons.entrySet().stream()
-                          .map(reason -> reason.getKey() + " " + reason.getValue())
-                          .collect(Collectors.joining("; ")));
-            });
+        .exceptionallyCompose(failure -> {
+          if (round < MAX_ROUNDS) {
+            return steps.pause(PAUSE).thenCompose(paused -> read(request, round + 1));
+          }
+          throw new Cut.Lost(
+              "no replica of shard "
+                  + shard.number()
+                  + " gives the state that was being read: "
+                  + reasons.entrySet().stream()
+                      .map(reason -> reason.getKey() + " " + reason.getValue())
+                      .collect(Collectors.joining("; ")));
+        });
   }
 
   /** This node comes first, and the one that shall lead last. */
@@ -88,17 +87,15 @@ final class ReplicaChoice {
     NodeId node = nodes.get(0);
     return transport
         .read(node, request)
-        .thenApply(
-            page -> {
-              lastAnswered = node;
-              return page;
-            })
-        .exceptionallyCompose(
-            failure -> {
-              reasons.put(node, String.valueOf(Stages.causeOf(failure).getMessage()));
-              return nodes.size() == 1
-                  ? CompletableFuture.failedStage(failure)
-                  : ask(nodes.subList(1, nodes.size()), request, reasons);
-            });
+        .thenApply(page -> {
+          lastAnswered = node;
+          return page;
+        })
+        .exceptionallyCompose(failure -> {
+          reasons.put(node, String.valueOf(Stages.causeOf(failure).getMessage()));
+          return nodes.size() == 1
+              ? CompletableFuture.failedStage(failure)
+              : ask(nodes.subList(1, nodes.size()), request, reasons);
+        });
   }
 }

@@ -322,10 +322,9 @@ public final class Catalog {
         unreadable.accept(e.getMessage());
       }
     }
-    later.removeIf(
-        it ->
-            it.getChain() != backup.getChain()
-                && it.getMoment().getMillis() < backup.getMoment().getMillis());
+    later.removeIf(it ->
+        it.getChain() != backup.getChain()
+            && it.getMoment().getMillis() < backup.getMoment().getMillis());
     return later;
   }
 

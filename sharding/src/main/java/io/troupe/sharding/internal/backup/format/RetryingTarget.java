@@ -80,11 +80,10 @@ public final class RetryingTarget implements BackupTarget {
 
   @Override
   public void delete(String name) throws IOException {
-    repeat(
-        () -> {
-          target.delete(name);
-          return true;
-        });
+    repeat(() -> {
+      target.delete(name);
+      return true;
+    });
   }
 
   private <T> T repeat(Request<T> request) throws IOException {

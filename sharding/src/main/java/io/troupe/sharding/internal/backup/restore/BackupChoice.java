@@ -24,11 +24,10 @@ public interface BackupChoice {
       Backup taken = Manifests.describe(backup);
       return passedOver.stream()
           .findFirst()
-          .map(
-              it ->
-                  ("backup %s has pieces but no manifest: it was interrupted, is being taken, or"
-                          + " has lost its manifest. The newest whole backup is %s, of %s")
-                      .formatted(it.id(), taken.id(), taken.time()));
+          .map(it ->
+              ("backup %s has pieces but no manifest: it was interrupted, is being taken, or"
+                      + " has lost its manifest. The newest whole backup is %s, of %s")
+                  .formatted(it.id(), taken.id(), taken.time()));
     }
 
     void requireNoneThat(Predicate<Incomplete> mustNotBePassed) throws IOException {

@@ -46,11 +46,10 @@ public record ClusterReplicas(
   @Override
   public CompletionStage<?> awaitReplicas() {
     long began = steps.nowNanos();
-    return steps.repeat(
-        () ->
-            canLoad(placement.get()) || hasPassed(MAX_WAIT_FOR_REPLICAS, began)
-                ? CompletableFuture.completedStage(false)
-                : steps.pause(POLL));
+    return steps.repeat(() ->
+        canLoad(placement.get()) || hasPassed(MAX_WAIT_FOR_REPLICAS, began)
+            ? CompletableFuture.completedStage(false)
+            : steps.pause(POLL));
   }
 
   /** A node that has just started serves its shards a moment before it reaches the other nodes. */
@@ -68,21 +67,18 @@ public record ClusterReplicas(
     AtomicReference<ReplicaStatus> last = new AtomicReference<>();
     Duration maxPending = step.hasConfirm() ? MAX_PENDING : MAX_SILENCE;
     return steps
-        .repeat(
-            () ->
-                transport
-                    .load(node, shard, step)
-                    .thenCompose(
-                        status -> {
-                          last.set(status);
-                          heard.set(steps.nowNanos());
-                          return goesOn(status, hasPassed(maxPending, began));
-                        })
-                    .exceptionallyCompose(
-                        failure ->
-                            isReachable.test(node) && !hasPassed(MAX_SILENCE, heard.get())
-                                ? steps.pause(POLL)
-                                : CompletableFuture.failedStage(failure)))
+        .repeat(() ->
+            transport
+                .load(node, shard, step)
+                .thenCompose(status -> {
+                  last.set(status);
+                  heard.set(steps.nowNanos());
+                  return goesOn(status, hasPassed(maxPending, began));
+                })
+                .exceptionallyCompose(failure ->
+                    isReachable.test(node) && !hasPassed(MAX_SILENCE, heard.get())
+                        ? steps.pause(POLL)
+                        : CompletableFuture.failedStage(failure)))
         .thenApply(ended -> Objects.requireNonNull(last.get()));
   }
 

@@ -88,13 +88,12 @@ final class LoadPass {
   List<String> leftOut() {
     Map<NodeId, String> all = new TreeMap<>();
     for (ShardReplicas replicas : shards) {
-      replicas.failures.forEach(
-          (node, why) -> {
-            if (destination.replicas().memberships(replicas.shard).stream()
-                .anyMatch(nodes -> nodes.contains(node))) {
-              all.putIfAbsent(node, why);
-            }
-          });
+      replicas.failures.forEach((node, why) -> {
+        if (destination.replicas().memberships(replicas.shard).stream()
+            .anyMatch(nodes -> nodes.contains(node))) {
+          all.putIfAbsent(node, why);
+        }
+      });
     }
     return all.entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).toList();
   }
@@ -104,11 +103,10 @@ final class LoadPass {
     return Blocking.await(
         Stages.all(
             IntStream.range(0, closed.size())
-                .mapToObj(
-                    shard ->
-                        closed.get(shard).getIsBesideLog()
-                            ? step.apply(shards.get(shard))
-                            : CompletableFuture.completedStage(closed.get(shard).getRecords()))));
+                .mapToObj(shard ->
+                    closed.get(shard).getIsBesideLog()
+                        ? step.apply(shards.get(shard))
+                        : CompletableFuture.completedStage(closed.get(shard).getRecords()))));
   }
 
   private CompletionStage<Long> send(int shard, Batch batch) {
@@ -172,11 +170,10 @@ final class LoadPass {
       List<NodeId> nodes =
           counts.keySet().stream().filter(it -> counts.getOrDefault(it, below) < below).toList();
       return Stages.all(nodes.stream().map(node -> step(node, built, isRight)))
-          .thenApply(
-              answered -> {
-                requireMajority();
-                return Collections.min(counts.values());
-              });
+          .thenApply(answered -> {
+            requireMajority();
+            return Collections.min(counts.values());
+          });
     }
 
     private CompletionStage<Boolean> step(
@@ -184,17 +181,16 @@ final class LoadPass {
       return destination
           .replicas()
           .load(node, shard, step)
-          .handle(
-              (status, failure) -> {
-                if (failure != null) {
-                  leaveOut(node, String.valueOf(Stages.causeOf(failure).getMessage()));
-                } else if (isRight.test(status)) {
-                  counts.put(node, status.getRecords());
-                } else {
-                  leaveOut(node, "lacks records that were sent to it");
-                }
-                return true;
-              });
+          .handle((status, failure) -> {
+            if (failure != null) {
+              leaveOut(node, String.valueOf(Stages.causeOf(failure).getMessage()));
+            } else if (isRight.test(status)) {
+              counts.put(node, status.getRecords());
+            } else {
+              leaveOut(node, "lacks records that were sent to it");
+            }
+            return true;
+          });
     }
 
     private void leaveOut(NodeId node, String why) {

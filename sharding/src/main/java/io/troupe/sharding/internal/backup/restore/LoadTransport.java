@@ -73,11 +73,10 @@ public final class LoadTransport {
     CompletionStage<CutMessage> answer = requests.ask(node, CutMessage.newBuilder().setLoad(piece));
     return to == encoded.size()
         ? answer.thenApply(CutMessage::getLoaded)
-        : answer.thenCompose(
-            kept ->
-                kept.getLoaded().getIsPending()
-                    ? CompletableFuture.completedStage(PENDING)
-                    : sendFrom(to, encoded, upload, node));
+        : answer.thenCompose(kept ->
+            kept.getLoaded().getIsPending()
+                ? CompletableFuture.completedStage(PENDING)
+                : sendFrom(to, encoded, upload, node));
   }
 
   private CompletionStage<ReplicaStatus> onPiece(LoadPiece piece) {
@@ -120,18 +119,16 @@ public final class LoadTransport {
     return shard
         .group()
         .dropLogUpTo(1)
-        .exceptionally(
-            failure -> {
-              throw new NoAnswer("has no replica that runs");
-            })
-        .thenCompose(
-            isDropped ->
-                step.hasConfirm() && !isDropped
-                    ? CompletableFuture.completedStage(PENDING)
-                    : shard
-                        .group()
-                        .readLocal(Query.newBuilder().setReplicaLoad(step).build())
-                        .thenApply(LoadTransport::statusIn));
+        .exceptionally(failure -> {
+          throw new NoAnswer("has no replica that runs");
+        })
+        .thenCompose(isDropped ->
+            step.hasConfirm() && !isDropped
+                ? CompletableFuture.completedStage(PENDING)
+                : shard
+                    .group()
+                    .readLocal(Query.newBuilder().setReplicaLoad(step).build())
+                    .thenApply(LoadTransport::statusIn));
   }
 
   private static ReplicaStatus statusIn(Outcome<Reply> outcome) {

@@ -32,11 +32,10 @@ final class PieceReader implements AutoCloseable {
     this.ahead = ahead;
     this.unread =
         chain.stream()
-            .flatMap(
-                backup ->
-                    IntStream.range(0, backup.getPiecesCount())
-                        .<Callable<List<BackupRecord>>>mapToObj(
-                            index -> () -> catalog.records(backup, index)))
+            .flatMap(backup ->
+                IntStream.range(0, backup.getPiecesCount())
+                    .<Callable<List<BackupRecord>>>mapToObj(
+                        index -> () -> catalog.records(backup, index)))
             .iterator();
   }
 

@@ -62,17 +62,16 @@ public final class SavedEntities implements Closeable {
   /** Visits each id once. An entity can be read until this is closed. */
   public void drain(Consumer<SavedEntity> each) throws IOException {
     try {
-      sorter.drain(
-          (key, bytes) -> {
-            if (key != lastKey) {
-              flush(each);
-              lastKey = key;
-            }
-            BackupRecord record = BackupRecord.parseFrom(bytes);
-            withLastKey
-                .computeIfAbsent(ChainReader.keyOf(record), id -> new SavedEntity(id, overflow))
-                .apply(record);
-          });
+      sorter.drain((key, bytes) -> {
+        if (key != lastKey) {
+          flush(each);
+          lastKey = key;
+        }
+        BackupRecord record = BackupRecord.parseFrom(bytes);
+        withLastKey
+            .computeIfAbsent(ChainReader.keyOf(record), id -> new SavedEntity(id, overflow))
+            .apply(record);
+      });
     } catch (IOException e) {
       throw withFix(e);
     }

@@ -68,11 +68,10 @@ public final class SavedRecoveries implements Extension {
       return other.ended().thenCompose(ended -> recover(entity, behavior, watch));
     }
     Behavior<Object> noted =
-        Behaviors.setup(
-            context -> {
-              recovery.actor().complete(Adapter.toClassic(context.getSelf()));
-              return (Behavior<Object>) behavior.get();
-            });
+        Behaviors.setup(context -> {
+          recovery.actor().complete(Adapter.toClassic(context.getSelf()));
+          return (Behavior<Object>) behavior.get();
+        });
     try {
       return TrialRecovery.run(system, entity.id(), () -> noted, stores, watch)
           .whenComplete((recovered, failure) -> end(recovery));

@@ -251,11 +251,10 @@ final class Bootstrap {
     }
     check
         .runsOfFounders()
-        .forEach(
-            (founder, run) ->
-                actions.send(
-                    founder,
-                    BeginNote.newBuilder().setCommand(given.id()).setPermittedRun(run).build()));
+        .forEach((founder, run) ->
+            actions.send(
+                founder,
+                BeginNote.newBuilder().setCommand(given.id()).setPermittedRun(run).build()));
     FoundByCommand.Builder found =
         FoundByCommand.newBuilder()
             .setFounding(wanted)

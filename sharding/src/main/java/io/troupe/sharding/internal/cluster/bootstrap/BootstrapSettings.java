@@ -98,11 +98,10 @@ record BootstrapSettings(
 
   private static List<String> addresses(Config config, String key) {
     return ConfigLists.strings(config, key).stream()
-        .map(
-            text ->
-                AddressFromURIString.unapply(text).isDefined()
-                    ? AddressFromURIString.parse(text).toString()
-                    : text)
+        .map(text ->
+            AddressFromURIString.unapply(text).isDefined()
+                ? AddressFromURIString.parse(text).toString()
+                : text)
         .distinct()
         .toList();
   }

@@ -226,15 +226,14 @@ final class ClusterJoin {
     }
     return knownNodes(facts)
         .filter(known -> mayHelpToForm(facts, known))
-        .map(
-            known ->
-                "this node is in no Pekko Cluster yet, as nodes that do not answer may be in one. It hears %s. %s"
-                    .formatted(
-                        new TreeSet<>(known.peers().keySet()),
-                        known.voters().isEmpty()
-                            ? "It knows no store: start the store's nodes, or for a new store all of %s and all other seed nodes or contact points"
-                                .formatted(known.nodes())
-                            : "Start a majority of %s with their data, and check the seed nodes or the discovery"
-                                .formatted(known.voters())));
+        .map(known ->
+            "this node is in no Pekko Cluster yet, as nodes that do not answer may be in one. It hears %s. %s"
+                .formatted(
+                    new TreeSet<>(known.peers().keySet()),
+                    known.voters().isEmpty()
+                        ? "It knows no store: start the store's nodes, or for a new store all of %s and all other seed nodes or contact points"
+                            .formatted(known.nodes())
+                        : "Start a majority of %s with their data, and check the seed nodes or the discovery"
+                            .formatted(known.voters())));
   }
 }

@@ -155,10 +155,9 @@ final class Forming {
 
   private Set<String> outsideAfter(long earlierRound) {
     return answers.entrySet().stream()
-        .filter(
-            answer ->
-                answer.getValue().membership() != Membership.MEMBER
-                    && answer.getValue().asked() > earlierRound)
+        .filter(answer ->
+            answer.getValue().membership() != Membership.MEMBER
+                && answer.getValue().asked() > earlierRound)
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }

@@ -149,23 +149,20 @@ final class FoundingCheck {
     return (mustJoin ? whyJoinFirst(facts, needsAllSeeds) : Optional.<String>empty())
         .map(why -> "this node has not joined a Pekko Cluster. " + why)
         .or(() -> isRestore ? Optional.empty() : soughtByStore())
-        .or(
-            () ->
-                withStore(met)
-                    .map(
-                        member ->
-                            ("the member %s has a store already. If this node has lost its disk,"
-                                    + " %s. If it is not one of that store's founders, give it an"
-                                    + " empty data directory and the same %s as that member")
-                                .formatted(member, SecondStore.REMEDY, RingSettings.KEY)))
+        .or(() ->
+            withStore(met)
+                .map(member ->
+                    ("the member %s has a store already. If this node has lost its disk,"
+                            + " %s. If it is not one of that store's founders, give it an"
+                            + " empty data directory and the same %s as that member")
+                        .formatted(member, SecondStore.REMEDY, RingSettings.KEY)))
         .or(() -> silent(met))
-        .or(
-            () ->
-                unless(
-                    unheard,
-                    "this node is the only founder, and has not heard from %s, which may have its"
-                        + " store. Start those nodes. To begin an empty store without them, set"
-                        + " troupe.sharding.may-found-until to a time in the near future"));
+        .or(() ->
+            unless(
+                unheard,
+                "this node is the only founder, and has not heard from %s, which may have its"
+                    + " store. Start those nodes. To begin an empty store without them, set"
+                    + " troupe.sharding.may-found-until to a time in the near future"));
   }
 
   /**
@@ -202,10 +199,9 @@ final class FoundingCheck {
                 + SecondStore.REMEDY;
     return strangers.deferred().stream()
         .findFirst()
-        .map(
-            address ->
-                "the node at %s has a store already, and looks for a node at this address. %s"
-                    .formatted(address, fix));
+        .map(address ->
+            "the node at %s has a store already, and looks for a node at this address. %s"
+                .formatted(address, fix));
   }
 
   /** A restore follows a loss, so it does not wait for silent nodes other than the founders. */
@@ -223,33 +219,28 @@ final class FoundingCheck {
             .toList();
     Optional<String> store =
         withStore(met)
-            .map(
-                address ->
-                    "the node at %s has a store already. Mount the volumes of the other nodes, or follow `troupe status` at that node. Only to give that store up, stop all its nodes"
-                        .formatted(address))
+            .map(address ->
+                "the node at %s has a store already. Mount the volumes of the other nodes, or follow `troupe status` at that node. Only to give that store up, stop all its nodes"
+                    .formatted(address))
             .or(() -> isRestore ? Optional.empty() : soughtByStore());
     Optional<String> silence =
         unless(missingFounders(facts), "the founding nodes %s do not answer: start them")
-            .or(
-                () ->
-                    silent(
-                        met.stream()
-                            .filter(it -> !isRestore || facts.peers().containsValue(it))
-                            .toList()))
-            .or(
-                () ->
-                    unless(
-                        unheard,
-                        "the nodes at %s do not answer, and may have a store: start them, or take"
-                            + " them out of the seed nodes and contact points"))
-            .or(
-                () ->
-                    discovered
-                        .filter(it -> !it.isComplete())
-                        .map(
-                            any ->
-                                "a contact point of Cluster Bootstrap does not answer, and may have"
-                                    + " a store: start its node"));
+            .or(() ->
+                silent(
+                    met.stream()
+                        .filter(it -> !isRestore || facts.peers().containsValue(it))
+                        .toList()))
+            .or(() ->
+                unless(
+                    unheard,
+                    "the nodes at %s do not answer, and may have a store: start them, or take"
+                        + " them out of the seed nodes and contact points"))
+            .or(() ->
+                discovered
+                    .filter(it -> !it.isComplete())
+                    .map(any ->
+                        "a contact point of Cluster Bootstrap does not answer, and may have"
+                            + " a store: start its node"));
     return store
         .map(reason -> new Objection(reason, true))
         .or(() -> silence.map(reason -> new Objection(reason, false)));
@@ -307,9 +298,8 @@ final class FoundingCheck {
     return addresses.stream()
         .filter(address -> !answers.containsKey(address))
         .findFirst()
-        .map(
-            it ->
-                "the member " + it + " does not say whether it has a store: start it, or down it");
+        .map(it ->
+            "the member " + it + " does not say whether it has a store: start it, or down it");
   }
 
   private static List<NodeId> missingFounders(Facts facts) {
@@ -327,17 +317,15 @@ final class FoundingCheck {
   String whyNoStore(Facts facts) {
     RingSettings ring = facts.started().settings();
     return withStore(met(facts).toList())
-        .map(
-            address ->
-                "this node has no store yet, and waits for that of the node at %s, which takes it in once most of its nodes run with their data. Check troupe.data-dir, and follow `troupe status` at that node"
-                    .formatted(address))
+        .map(address ->
+            "this node has no store yet, and waits for that of the node at %s, which takes it in once most of its nodes run with their data. Check troupe.data-dir, and follow `troupe status` at that node"
+                .formatted(address))
         .or(() -> soughtByStore().filter(any -> ring.rule().isByCommand()))
-        .orElseGet(
-            () ->
-                facts.started().isFounder() || ring.rule().isByCommand()
-                    ? ring.rule().whyNoFounding()
-                    : "this node has found no store yet, and is none of the founding nodes %s. Start these. If it is meant to be one of them, correct troupe.node-id or %s"
-                        .formatted(ring.nodes(), RingSettings.KEY));
+        .orElseGet(() ->
+            facts.started().isFounder() || ring.rule().isByCommand()
+                ? ring.rule().whyNoFounding()
+                : "this node has found no store yet, and is none of the founding nodes %s. Start these. If it is meant to be one of them, correct troupe.node-id or %s"
+                    .formatted(ring.nodes(), RingSettings.KEY));
   }
 
   /** Returns why the ring group has not founded what this node wants. */
@@ -347,14 +335,12 @@ final class FoundingCheck {
         facts.store().getProposalsList().stream()
             .filter(proposal -> !proposal.getNode().equals(facts.self().value()))
             .sorted(Comparator.comparing(Proposal::getNode))
-            .map(
-                proposal ->
-                    proposal.getNode()
-                        + (proposal.getFounding().equals(ring.founding())
-                            ? " has the same settings"
-                            : " wants "
-                                + FoundingDifference.between(
-                                    ring.founding(), proposal.getFounding())))
+            .map(proposal ->
+                proposal.getNode()
+                    + (proposal.getFounding().equals(ring.founding())
+                        ? " has the same settings"
+                        : " wants "
+                            + FoundingDifference.between(ring.founding(), proposal.getFounding())))
             .collect(Collectors.joining("; "));
     return "all founding nodes %s must run at the same time once, with equal settings. %s"
         .formatted(ring.nodes(), others.isEmpty() ? "No other one has been heard of" : others);

@@ -156,10 +156,8 @@ final class NodeActions implements Actions {
         .orElseThrow()
         .statusOfShard()
         .apply(shard)
-        .ifPresent(
-            answer ->
-                answer.thenAccept(
-                    status -> inputs.accept((it, now) -> it.identity().onShard(status))));
+        .ifPresent(answer ->
+            answer.thenAccept(status -> inputs.accept((it, now) -> it.identity().onShard(status))));
   }
 
   @Override

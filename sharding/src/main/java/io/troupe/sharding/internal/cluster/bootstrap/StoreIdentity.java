@@ -156,11 +156,8 @@ final class StoreIdentity {
     List<NodeId> witnesses =
         other.voters().stream()
             .filter(it -> !members.contains(it))
-            .filter(
-                it ->
-                    answerOf(it, other.foundedMillis())
-                        .filter(KnownStore::listsFounder)
-                        .isPresent())
+            .filter(it ->
+                answerOf(it, other.foundedMillis()).filter(KnownStore::listsFounder).isPresent())
             .toList();
     return own.hasTable()
         && other.foundedMillis() != own.getFoundedMillis()

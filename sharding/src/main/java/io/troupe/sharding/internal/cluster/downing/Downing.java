@@ -247,18 +247,17 @@ public final class Downing {
         (hasHadReport && isLongAgo(lastReport))
             || (!getsReports && !quarantines.accusers(uids(members)).isEmpty());
     Optional<Ending> downSelf =
-        firstThatHasLasted(
-            ending ->
-                switch (ending) {
-                  case SINGLETON ->
-                      mayBeDowned
-                          && members.stream().anyMatch(Member::isUnreachable)
-                          && self.maySingletonRun().getAsBoolean();
-                  case REMOVED ->
-                      2 * partners > members.size() + 1
-                          || (partners > 0 && hasHadReport && !getsReports);
-                  case APART, BLOCKS_MAJORITY, NO_REPLICAS -> false;
-                });
+        firstThatHasLasted(ending ->
+            switch (ending) {
+              case SINGLETON ->
+                  mayBeDowned
+                      && members.stream().anyMatch(Member::isUnreachable)
+                      && self.maySingletonRun().getAsBoolean();
+              case REMOVED ->
+                  2 * partners > members.size() + 1
+                      || (partners > 0 && hasHadReport && !getsReports);
+              case APART, BLOCKS_MAJORITY, NO_REPLICAS -> false;
+            });
     return new Decision(Map.of(), downSelf, Optional.empty());
   }
 

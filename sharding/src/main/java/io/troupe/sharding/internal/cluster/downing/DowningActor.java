@@ -109,11 +109,10 @@ public final class DowningActor extends AbstractActorWithTimers {
     decision.report().ifPresent(report -> send(report, view.orElseThrow(), members));
     decision
         .down()
-        .forEach(
-            (member, why) -> {
-              LOG.info("Downing the member {}: {}", member.address(), why);
-              cluster.down(AddressFromURIString.parse(member.address()));
-            });
+        .forEach((member, why) -> {
+          LOG.info("Downing the member {}: {}", member.address(), why);
+          cluster.down(AddressFromURIString.parse(member.address()));
+        });
     decision.downSelf().ifPresent(this::downSelf);
   }
 
@@ -135,13 +134,12 @@ public final class DowningActor extends AbstractActorWithTimers {
     return StreamSupport.stream(state.getMembers().spliterator(), false)
         .filter(member -> !GONE.contains(member.status()))
         .filter(member -> !member.uniqueAddress().equals(cluster.selfUniqueAddress()))
-        .map(
-            member ->
-                new Downing.Member(
-                    member.uniqueAddress().longUid(),
-                    member.address().toString(),
-                    unreachable.contains(member),
-                    isAnswering(member, unreachable.contains(member))))
+        .map(member ->
+            new Downing.Member(
+                member.uniqueAddress().longUid(),
+                member.address().toString(),
+                unreachable.contains(member),
+                isAnswering(member, unreachable.contains(member))))
         .toList();
   }
 

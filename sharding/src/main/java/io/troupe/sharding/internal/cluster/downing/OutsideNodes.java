@@ -75,9 +75,8 @@ public final class OutsideNodes {
     outsideSince.keySet().retainAll(outside);
     List<NodeId> overdue =
         outside.stream()
-            .filter(
-                node ->
-                    nowNanos - outsideSince.computeIfAbsent(node, first -> nowNanos) >= graceNanos)
+            .filter(node ->
+                nowNanos - outsideSince.computeIfAbsent(node, first -> nowNanos) >= graceNanos)
             .toList();
     return overdue.isEmpty()
         ? List.of()

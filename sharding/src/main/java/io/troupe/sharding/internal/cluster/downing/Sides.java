@@ -31,12 +31,11 @@ record Sides(StoreView store, Map<NodeId, Report> reports) {
     Map<NodeId, Set<NodeId>> apart = new HashMap<>();
     reports.keySet().forEach(node -> apart.put(node, apartFrom(node)));
     Set<NodeId> againstQuorum = new HashSet<>();
-    apart.forEach(
-        (node, others) -> {
-          if (store.isQuorum(others::contains)) {
-            againstQuorum.add(node);
-          }
-        });
+    apart.forEach((node, others) -> {
+      if (store.isQuorum(others::contains)) {
+        againstQuorum.add(node);
+      }
+    });
     Comparator<Map.Entry<NodeId, Set<NodeId>>> order =
         Comparator.<Map.Entry<NodeId, Set<NodeId>>, Boolean>comparing(
                 it -> againstQuorum.contains(it.getKey()))

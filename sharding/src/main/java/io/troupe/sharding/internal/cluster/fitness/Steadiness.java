@@ -25,10 +25,9 @@ final class Steadiness {
   void look(List<NodeId> others, Map<NodeId, Long> support, long nowNanos) {
     long kept =
         others.stream()
-            .filter(
-                node ->
-                    support.containsKey(node)
-                        && support.get(node).equals(before.getOrDefault(node, support.get(node))))
+            .filter(node ->
+                support.containsKey(node)
+                    && support.get(node).equals(before.getOrDefault(node, support.get(node))))
             .count();
     before = support;
     if (2 * (kept + 1) > others.size()) {

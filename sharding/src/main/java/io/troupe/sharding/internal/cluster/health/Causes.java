@@ -67,10 +67,9 @@ final class Causes {
   /** Joins the equal findings of several nodes, and says who reports those that this node lacks. */
   static List<Finding> reported(NodeId self, Map<NodeId, List<Finding>> byNode) {
     Map<String, Map<NodeId, Finding>> byLine = new LinkedHashMap<>();
-    byNode.forEach(
-        (node, findings) ->
-            findings.forEach(
-                it -> byLine.computeIfAbsent(it.line(), line -> new TreeMap<>()).put(node, it)));
+    byNode.forEach((node, findings) ->
+        findings.forEach(
+            it -> byLine.computeIfAbsent(it.line(), line -> new TreeMap<>()).put(node, it)));
     return byLine.values().stream().map(equal -> joined(self, equal)).toList();
   }
 

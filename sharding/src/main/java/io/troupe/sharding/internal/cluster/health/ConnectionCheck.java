@@ -38,26 +38,22 @@ final class ConnectionCheck {
     }
     connections
         .failedHandshakes()
-        .forEach(
-            (address, why) ->
-                findings.add(
-                    FindingCode.TLS_HANDSHAKE_FAILS.of(
-                        "the TLS handshake with the node at %s fails: %s".formatted(address, why),
-                        "check the certificates, their host names and the trust stores of both"
-                            + " nodes")));
+        .forEach((address, why) ->
+            findings.add(
+                FindingCode.TLS_HANDSHAKE_FAILS.of(
+                    "the TLS handshake with the node at %s fails: %s".formatted(address, why),
+                    "check the certificates, their host names and the trust stores of both"
+                        + " nodes")));
     connections
         .tls()
-        .forEach(
-            (port, tls) -> {
-              String user =
-                  port.equals(TlsPorts.BETWEEN_NODES)
-                      ? "node " + self
-                      : "the " + port + " of node " + self;
-              tls.firstToExpire()
-                  .flatMap(it -> ofCertificate(user, it, now))
-                  .ifPresent(findings::add);
-              tls.whyUnusable().map(why -> unusable(user, why)).ifPresent(findings::add);
-            });
+        .forEach((port, tls) -> {
+          String user =
+              port.equals(TlsPorts.BETWEEN_NODES)
+                  ? "node " + self
+                  : "the " + port + " of node " + self;
+          tls.firstToExpire().flatMap(it -> ofCertificate(user, it, now)).ifPresent(findings::add);
+          tls.whyUnusable().map(why -> unusable(user, why)).ifPresent(findings::add);
+        });
     return findings;
   }
 

@@ -16,13 +16,8 @@ final class CopyCheck {
     String left =
         copies
             .timeLeft()
-            .map(
-                time ->
-                    "about "
-                        + DiskSpace.inMib(copies.bytesLeft())
-                        + " and "
-                        + text(time)
-                        + " remain")
+            .map(time ->
+                "about " + DiskSpace.inMib(copies.bytesLeft()) + " and " + text(time) + " remain")
             .orElse("their size is not known before a leader has read its shard");
     return FindingCode.COPIES_UNDER_WAY.of(
         "this node gets copies of shards (%d under way, %d waiting): %s"

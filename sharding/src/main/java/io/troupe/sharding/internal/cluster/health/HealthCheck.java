@@ -94,10 +94,9 @@ public record HealthCheck(
 
     List<Finding> found = new ArrayList<>(reportedBy(nodes, problemsHere));
     found.addAll(links.problems(away, degraded.size()));
-    nodes.forEach(
-        node ->
-            found.addAll(
-                problemsOf(node, held.getOrDefault(node, List.of()), refilled.contains(node))));
+    nodes.forEach(node ->
+        found.addAll(
+            problemsOf(node, held.getOrDefault(node, List.of()), refilled.contains(node))));
     remedies.forEach(
         (remedy, shards) -> found.add(remedy.of(shards, concerned(remedy, shards, away))));
     if (!canMove && remedies.isEmpty()) { // the remedies of the shards mend the ring group, too
@@ -166,11 +165,10 @@ public record HealthCheck(
     GroupView before = earlier.group(shard).orElseThrow();
     GroupView after = now.group(shard).orElseThrow();
     return after.holdersAndVoters().stream()
-        .allMatch(
-            node ->
-                runOf(earlier, node).equals(runOf(now, node))
-                    && before.isDamagedOn(node) == after.isDamagedOn(node)
-                    && before.trouble(node).equals(after.trouble(node)));
+        .allMatch(node ->
+            runOf(earlier, node).equals(runOf(now, node))
+                && before.isDamagedOn(node) == after.isDamagedOn(node)
+                && before.trouble(node).equals(after.trouble(node)));
   }
 
   private static Optional<Long> runOf(Survey survey, NodeId node) {
@@ -209,11 +207,8 @@ public record HealthCheck(
     if (trouble.isPresent()) {
       return trouble
           .filter(it -> it.isCertain() || hadTrouble(group.id(), node))
-          .map(
-              it ->
-                  wasLeftEmpty(group.id(), node) || hasLostAllDisks(group)
-                      ? it
-                      : it.ofNewReplica());
+          .map(it ->
+              wasLeftEmpty(group.id(), node) || hasLostAllDisks(group) ? it : it.ofNewReplica());
     }
     long due = earlier.committedIndex(group.id());
     return group
@@ -302,11 +297,10 @@ public record HealthCheck(
     return new NodeHealth(
         node,
         report
-            .map(
-                known ->
-                    known.phase().isShuttingDown()
-                        ? NodeHealth.State.STOPPING
-                        : NodeHealth.State.valueOf(known.phase().name()))
+            .map(known ->
+                known.phase().isShuttingDown()
+                    ? NodeHealth.State.STOPPING
+                    : NodeHealth.State.valueOf(known.phase().name()))
             .orElse(isReachable.test(node) ? NodeHealth.State.UNKNOWN : NodeHealth.State.AWAY),
         held.size(),
         (int) held.stream().filter(counts.negate()).count(),

@@ -240,12 +240,11 @@ public final class HealthMonitor {
     tickNanos = clock.getAsLong();
     CompletableFuture.completedStage(null)
         .thenCompose(begun -> surveyIfDue())
-        .whenComplete(
-            (done, failed) -> {
-              if (tickLater() && failed != null) {
-                LOG.warn("node {}: the health of the store could not be checked", self, failed);
-              }
-            });
+        .whenComplete((done, failed) -> {
+          if (tickLater() && failed != null) {
+            LOG.warn("node {}: the health of the store could not be checked", self, failed);
+          }
+        });
   }
 
   private CompletionStage<Void> surveyIfDue() {
@@ -278,9 +277,8 @@ public final class HealthMonitor {
         && last.asksOthers() == surveyor.asksOthers()
         && last.placement().equals(placement)
         && nodesOf.apply(placement).stream()
-            .allMatch(
-                node ->
-                    !last.asksOthers() || host.isReachable(node) == last.report(node).isPresent())
+            .allMatch(node ->
+                !last.asksOthers() || host.isReachable(node) == last.report(node).isPresent())
         && last.reports().stream().allMatch(it -> it.phase() == Phase.READY && !it.isDamaged())
         && last.reports().stream().allMatch(it -> it.leaderQuota().isEmpty())
         && areGroupsAtRest.apply(last);
@@ -403,12 +401,11 @@ public final class HealthMonitor {
     return surveyor
         .survey(setup.placement().get().orElseThrow(), Surveyor.TIMEOUT)
         .thenApply(survey -> new StateEvidence(self, survey))
-        .thenApply(
-            evidence ->
-                logStarts.entrySet().stream()
-                    .filter(start -> evidence.isConfirmed(start.getKey(), start.getValue()))
-                    .map(Map.Entry::getKey)
-                    .collect(Collectors.toSet()));
+        .thenApply(evidence ->
+            logStarts.entrySet().stream()
+                .filter(start -> evidence.isConfirmed(start.getKey(), start.getValue()))
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
   }
 
   private Phase phase() {

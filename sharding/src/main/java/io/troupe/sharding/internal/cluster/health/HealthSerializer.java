@@ -125,19 +125,17 @@ public class HealthSerializer extends SerializerWithStringManifest {
     NodeRecord.Builder record = NodeRecord.newBuilder();
     Map<NodeId, Integer> nodes = new LinkedHashMap<>();
     Map<List<NodeId>, Integer> sets = new LinkedHashMap<>();
-    replicas.forEach(
-        (group, replica) ->
-            record
-                .addReplicasBuilder()
-                .setGroup(group.value())
-                .setCondition(ReplicaRecord.Condition.valueOf(replica.condition().name()))
-                .setTerm(replica.term())
-                .setLeader(replica.leader().map(node -> place(node, nodes) + 1).orElse(0))
-                .setStoredIndex(replica.storedIndex())
-                .setKeepsUp(replica.keepsUp())
-                .addAllMajorities(
-                    replica.majorities().stream().map(set -> place(set, sets)).toList())
-                .setNext(place(replica.next(), sets)));
+    replicas.forEach((group, replica) ->
+        record
+            .addReplicasBuilder()
+            .setGroup(group.value())
+            .setCondition(ReplicaRecord.Condition.valueOf(replica.condition().name()))
+            .setTerm(replica.term())
+            .setLeader(replica.leader().map(node -> place(node, nodes) + 1).orElse(0))
+            .setStoredIndex(replica.storedIndex())
+            .setKeepsUp(replica.keepsUp())
+            .addAllMajorities(replica.majorities().stream().map(set -> place(set, sets)).toList())
+            .setNext(place(replica.next(), sets)));
     for (List<NodeId> set : sets.keySet()) {
       record.addSetsBuilder().addAllNodes(set.stream().map(node -> place(node, nodes)).toList());
     }

@@ -44,19 +44,17 @@ record Links(HealthCheck check) {
     return Stream.of(
             Survey.nodesOf(check.now().placement()).stream().flatMap(this::cutLinksOf),
             having(Absence.ENDED, away)
-                .map(
-                    nodes ->
-                        FindingCode.NODE_DOWN.of(
-                            nodes,
-                            "the machines of the nodes " + nodes + " refuse connections" + effect,
-                            "start those nodes, unless they run behind a firewall")),
+                .map(nodes ->
+                    FindingCode.NODE_DOWN.of(
+                        nodes,
+                        "the machines of the nodes " + nodes + " refuse connections" + effect,
+                        "start those nodes, unless they run behind a firewall")),
             having(Absence.UNKNOWN, away)
-                .map(
-                    nodes ->
-                        FindingCode.NODE_UNREACHABLE.of(
-                            nodes,
-                            "the nodes " + nodes + " are silent, and may still run" + effect,
-                            "check their machines and the network")))
+                .map(nodes ->
+                    FindingCode.NODE_UNREACHABLE.of(
+                        nodes,
+                        "the nodes " + nodes + " are silent, and may still run" + effect,
+                        "check their machines and the network")))
         .flatMap(findings -> findings)
         .toList();
   }
@@ -86,10 +84,9 @@ record Links(HealthCheck check) {
 
   private boolean isCut(NodeId from, NodeId to) {
     return Stream.of(check.now(), check.earlier())
-        .allMatch(
-            survey ->
-                survey.report(from).filter(it -> it.unreachable().contains(to)).isPresent()
-                    && runs(survey, to));
+        .allMatch(survey ->
+            survey.report(from).filter(it -> it.unreachable().contains(to)).isPresent()
+                && runs(survey, to));
   }
 
   /** A node without replicas may know no nodes yet, and then misses none. */

@@ -20,11 +20,8 @@ public record LostDisks(Survey now) {
   /** Returns the nodes that have just reported a replica without the log that its group knows. */
   public List<NodeId> nodes() {
     return ofStore()
-        .flatMap(
-            group ->
-                group.majorities().stream()
-                    .flatMap(List::stream)
-                    .filter(node -> isLost(group, node)))
+        .flatMap(group ->
+            group.majorities().stream().flatMap(List::stream).filter(node -> isLost(group, node)))
         .distinct()
         .sorted()
         .toList();

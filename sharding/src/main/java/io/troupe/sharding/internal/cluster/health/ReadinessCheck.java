@@ -78,12 +78,9 @@ final class ReadinessCheck {
     List<NodeId> missing =
         nodes.stream()
             .filter(isReachable.or(isHeardByOthers))
-            .filter(
-                node ->
-                    !hasArtery.test(node)
-                        || now.report(node)
-                            .filter(it -> !it.unreachable().contains(self))
-                            .isEmpty())
+            .filter(node ->
+                !hasArtery.test(node)
+                    || now.report(node).filter(it -> !it.unreachable().contains(self)).isEmpty())
             .toList();
     return missing.isEmpty()
         ? List.of()

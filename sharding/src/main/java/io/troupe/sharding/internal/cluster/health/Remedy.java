@@ -122,12 +122,11 @@ enum Remedy {
     long newestState =
         nodes.stream()
             .filter(node -> !group.isDamagedOn(node))
-            .mapToLong(
-                node ->
-                    group
-                        .replica(node)
-                        .map(it -> it.condition() == Condition.COUNTS ? it.storedIndex() : 0)
-                        .orElse(0L))
+            .mapToLong(node ->
+                group
+                    .replica(node)
+                    .map(it -> it.condition() == Condition.COUNTS ? it.storedIndex() : 0)
+                    .orElse(0L))
             .max()
             .orElse(0);
     return nodes.stream()

@@ -38,10 +38,9 @@ public final class ReplicaCountCheck {
               .formatted(replicas, running, replicas - running.size()));
     }
     return now.withoutRoom(now.planned(members, replicas), replicaBytes).stream()
-        .map(
-            node ->
-                "node %s has no room for further replicas of %d MiB each: enlarge its volume, or add a node"
-                    .formatted(node, replicaBytes >> 20))
+        .map(node ->
+            "node %s has no room for further replicas of %d MiB each: enlarge its volume, or add a node"
+                .formatted(node, replicaBytes >> 20))
         .toList();
   }
 

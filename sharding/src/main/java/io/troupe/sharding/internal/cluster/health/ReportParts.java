@@ -43,17 +43,15 @@ final class ReportParts {
     List<SortedMap<GroupId, ReplicaReport>> parts = new ArrayList<>(List.of(new TreeMap<>()));
     report
         .replicas()
-        .forEach(
-            (group, replica) -> {
-              if (parts.get(parts.size() - 1).size() == REPLICAS_IN_PART) {
-                parts.add(new TreeMap<>());
-              }
-              parts.get(parts.size() - 1).put(group, replica);
-            });
+        .forEach((group, replica) -> {
+          if (parts.get(parts.size() - 1).size() == REPLICAS_IN_PART) {
+            parts.add(new TreeMap<>());
+          }
+          parts.get(parts.size() - 1).put(group, replica);
+        });
     return parts.stream()
-        .map(
-            part ->
-                new Answer(number, report.with(part), report.replicas().size() - part.size(), told))
+        .map(part ->
+            new Answer(number, report.with(part), report.replicas().size() - part.size(), told))
         .toList();
   }
 

@@ -52,11 +52,10 @@ final class StopQuestion {
         placement.handle((now, failure) -> Optional.ofNullable(now)).toCompletableFuture();
     return steps
         .atMost(Surveyor.TIMEOUT, read)
-        .thenCompose(
-            ended ->
-                read.getNow(Optional.empty())
-                    .map(now -> ask(self, now))
-                    .orElseGet(() -> no("the group ring does not answer: see `troupe status`")))
+        .thenCompose(ended ->
+            read.getNow(Optional.empty())
+                .map(now -> ask(self, now))
+                .orElseGet(() -> no("the group ring does not answer: see `troupe status`")))
         .exceptionallyCompose(
             failure -> no("the nodes could not be asked: " + failure.getMessage()));
   }
@@ -72,15 +71,14 @@ final class StopQuestion {
     }
     return surveyor
         .survey(placement, Surveyor.TIMEOUT)
-        .thenCompose(
-            atCall -> {
-              List<String> obstacles =
-                  new StopCheck(node, /* now= */ atCall, /* atCall= */ Survey.none(placement))
-                      .obstacles();
-              return obstacles.isEmpty()
-                  ? reserve(atCall)
-                  : CompletableFuture.completedStage(HealthAnswer.unless(obstacles));
-            });
+        .thenCompose(atCall -> {
+          List<String> obstacles =
+              new StopCheck(node, /* now= */ atCall, /* atCall= */ Survey.none(placement))
+                  .obstacles();
+          return obstacles.isEmpty()
+              ? reserve(atCall)
+              : CompletableFuture.completedStage(HealthAnswer.unless(obstacles));
+        });
   }
 
   private CompletionStage<HealthAnswer> reserve(Survey atCall) {
@@ -92,12 +90,11 @@ final class StopQuestion {
         .survey(atCall.placement(), new Question(origin, Optional.of(stop)), Surveyor.TIMEOUT)
         .thenCompose(reserved -> decide(atCall, reserved, steps.nowNanos() + CATCH_UP.toNanos()))
         .thenApply(answer -> unlessLate(answer, steps.nowNanos() - reservedNanos))
-        .whenComplete(
-            (answer, failure) -> {
-              if (failure != null || !answer.isYes()) {
-                surveyor.release(atCall.placement(), origin);
-              }
-            });
+        .whenComplete((answer, failure) -> {
+          if (failure != null || !answer.isYes()) {
+            surveyor.release(atCall.placement(), origin);
+          }
+        });
   }
 
   /** After a pause of this node, the reservation would end before the yes does. */
@@ -112,17 +109,16 @@ final class StopQuestion {
         report -> reserved.report(report.node()).filter(it -> it.run() == report.run()).isPresent();
     return surveyor
         .survey(atCall.placement(), Surveyor.TIMEOUT)
-        .thenCompose(
-            now -> {
-              StopCheck check = new StopCheck(node, now.only(holdsReservation), atCall);
-              List<String> obstacles = check.obstacles();
-              if (obstacles.isEmpty()) {
-                return CompletableFuture.completedStage(new HealthAnswer(true, check.remarks()));
-              } else if (check.givesWay() || steps.nowNanos() + PAUSE.toNanos() - endNanos >= 0) {
-                return CompletableFuture.completedStage(HealthAnswer.unless(obstacles));
-              }
-              return steps.pause(PAUSE).thenCompose(later -> decide(atCall, reserved, endNanos));
-            });
+        .thenCompose(now -> {
+          StopCheck check = new StopCheck(node, now.only(holdsReservation), atCall);
+          List<String> obstacles = check.obstacles();
+          if (obstacles.isEmpty()) {
+            return CompletableFuture.completedStage(new HealthAnswer(true, check.remarks()));
+          } else if (check.givesWay() || steps.nowNanos() + PAUSE.toNanos() - endNanos >= 0) {
+            return CompletableFuture.completedStage(HealthAnswer.unless(obstacles));
+          }
+          return steps.pause(PAUSE).thenCompose(later -> decide(atCall, reserved, endNanos));
+        });
   }
 
   private static CompletionStage<HealthAnswer> no(String reason) {

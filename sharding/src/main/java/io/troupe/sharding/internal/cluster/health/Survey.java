@@ -48,11 +48,8 @@ public final class Survey {
     for (NodeReport report : reports.values()) {
       report
           .replicas()
-          .forEach(
-              (group, replica) ->
-                  replicas
-                      .computeIfAbsent(group, id -> new TreeMap<>())
-                      .put(report.node(), replica));
+          .forEach((group, replica) ->
+              replicas.computeIfAbsent(group, id -> new TreeMap<>()).put(report.node(), replica));
     }
     List<NodeReport> damaged = reports.values().stream().filter(NodeReport::isDamaged).toList();
     List<NodeId> silent =

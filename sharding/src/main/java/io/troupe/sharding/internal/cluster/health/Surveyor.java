@@ -93,11 +93,10 @@ public final class Surveyor {
   void listen(ActorSystem<?> system) {
     SystemActors.startStateless(
         system,
-        Behaviors.<HealthMessage>receiveMessage(
-            message -> {
-              receive(message);
-              return Behaviors.same();
-            }),
+        Behaviors.<HealthMessage>receiveMessage(message -> {
+          receive(message);
+          return Behaviors.same();
+        }),
         NAME,
         ShardingDispatcher.SELECTOR);
   }
@@ -202,12 +201,11 @@ public final class Surveyor {
     return steps
         .atMost(limit, CompletableFuture.allOf(reports.toArray(CompletableFuture<?>[]::new)))
         .whenComplete((ended, failure) -> open.remove(number))
-        .thenApply(
-            ended ->
-                reports.stream()
-                    .filter(CompletableFuture::isDone)
-                    .map(CompletableFuture::join)
-                    .toList());
+        .thenApply(ended ->
+            reports.stream()
+                .filter(CompletableFuture::isDone)
+                .map(CompletableFuture::join)
+                .toList());
   }
 
   /** Ends the reservation that a question has made. One that this misses ends by itself. */
@@ -253,12 +251,11 @@ public final class Surveyor {
           replicas
               .collect(/* asksAll= */ !isRoutine)
               .whenComplete((now, failure) -> answering.release())
-              .thenApply(
-                  now ->
-                      ReportParts.split(
-                          question,
-                          reporter.report(reservations.now(), now.replicas(), isRoutine),
-                          now.number()));
+              .thenApply(now ->
+                  ReportParts.split(
+                      question,
+                      reporter.report(reservations.now(), now.replicas(), isRoutine),
+                      now.number()));
       answer.thenAccept(parts -> parts.forEach(part -> send(origin.node(), part)));
     }
   }

@@ -61,12 +61,10 @@ public final class SurvivorLists {
     }
     Supplier<CompletionStage<Survey>> ask = () -> survey(placement, survivors);
     return ask.get()
-        .thenCompose(
-            survey ->
-                objection(survey, survivors)
-                    .map(SurvivorLists::refused)
-                    .orElseGet(
-                        () -> recovery.apply(new SurvivorLogs(self, survivors, survey, ask))))
+        .thenCompose(survey ->
+            objection(survey, survivors)
+                .map(SurvivorLists::refused)
+                .orElseGet(() -> recovery.apply(new SurvivorLogs(self, survivors, survey, ask))))
         .whenComplete((result, failure) -> end(failure != null || mayHaveChanged(result)));
   }
 
@@ -145,12 +143,11 @@ public final class SurvivorLists {
         survey.groups().stream().filter(group -> group.holders().contains(node)).toList();
     return !held.isEmpty()
         && held.stream()
-            .allMatch(
-                group ->
-                    group
-                        .trouble(node)
-                        .filter(it -> it == Trouble.EMPTY || it == Trouble.LOST_LOG)
-                        .isPresent());
+            .allMatch(group ->
+                group
+                    .trouble(node)
+                    .filter(it -> it == Trouble.EMPTY || it == Trouble.LOST_LOG)
+                    .isPresent());
   }
 
   private static String differs(NodeId node, List<NodeId> its) {

@@ -79,11 +79,10 @@ public final class SurvivorLogs {
   public Optional<NodeId> continuedBy(GroupId id) {
     GroupView group = survey.group(id).orElseThrow();
     return logOf(group, self)
-        .flatMap(
-            own ->
-                survivors.stream()
-                    .filter(n -> logOf(group, n).filter(log -> isContinued(log, own)).isPresent())
-                    .findFirst());
+        .flatMap(own ->
+            survivors.stream()
+                .filter(n -> logOf(group, n).filter(log -> isContinued(log, own)).isPresent())
+                .findFirst());
   }
 
   private List<NodeId> unreported(GroupView group) {

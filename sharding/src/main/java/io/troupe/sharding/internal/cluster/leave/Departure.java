@@ -125,10 +125,9 @@ public final class Departure {
   private Optional<Placement> placement() {
     return placements
         .get()
-        .filter(
-            now ->
-                Survey.nodesOf(now).size() > 1
-                    && !LocalBootstrap.get(system.classicSystem()).isSecondStore());
+        .filter(now ->
+            Survey.nodesOf(now).size() > 1
+                && !LocalBootstrap.get(system.classicSystem()).isSecondStore());
   }
 
   private CompletionStage<Done> leave() {
@@ -138,11 +137,10 @@ public final class Departure {
     }
     NodeReport.Stop stop = new NodeReport.Stop(self, run);
     return storedBytes()
-        .thenCompose(
-            bytes ->
-                surveyor
-                    .announce(stop, placements.get().orElseThrow(), SHORT_SURVEY)
-                    .thenCompose(now -> awaitSafety(now, bytes)))
+        .thenCompose(bytes ->
+            surveyor
+                .announce(stop, placements.get().orElseThrow(), SHORT_SURVEY)
+                .thenCompose(now -> awaitSafety(now, bytes)))
         .thenApply(done -> endWait());
   }
 
@@ -156,15 +154,13 @@ public final class Departure {
             .isPresent();
     Duration limit = isTerminated ? elapsed().plus(CALLS_IF_TERMINATED) : settings.timeout();
     CompletionStage<Boolean> ended =
-        steps.repeat(
-            () ->
-                finishCalls
-                    .apply(limit.minus(elapsed()))
-                    .thenCompose(
-                        haveEnded ->
-                            haveEnded || isDowned() || elapsed().compareTo(limit) >= 0
-                                ? CompletableFuture.completedStage(false)
-                                : steps.pause(SHORT_PAUSE)));
+        steps.repeat(() ->
+            finishCalls
+                .apply(limit.minus(elapsed()))
+                .thenCompose(haveEnded ->
+                    haveEnded || isDowned() || elapsed().compareTo(limit) >= 0
+                        ? CompletableFuture.completedStage(false)
+                        : steps.pause(SHORT_PAUSE)));
     return steps.atMost(limit, ended).thenApply(waited -> Done.getInstance());
   }
 
@@ -277,13 +273,10 @@ public final class Departure {
     }
     return surveyor
         .survey(placement.get(), SHORT_SURVEY)
-        .thenCompose(
-            now ->
-                now.reports().stream().anyMatch(this::isStoppingEntities)
-                    ? steps
-                        .pause(SHORT_PAUSE)
-                        .thenCompose(later -> awaitEntitiesOfOthers(startNanos))
-                    : CompletableFuture.completedStage(Done.getInstance()))
+        .thenCompose(now ->
+            now.reports().stream().anyMatch(this::isStoppingEntities)
+                ? steps.pause(SHORT_PAUSE).thenCompose(later -> awaitEntitiesOfOthers(startNanos))
+                : CompletableFuture.completedStage(Done.getInstance()))
         .exceptionally(failed -> Done.getInstance());
   }
 

@@ -174,12 +174,11 @@ final class LeaveCheck {
     return quorum.troubles(group, node).stream()
         .filter(trouble -> !isHarmless(trouble))
         .findFirst()
-        .map(
-            trouble ->
-                switch (trouble) {
-                  case AWAY -> "node " + node + " is away";
-                  case STOPPING -> "node " + node + " is stopping, too";
-                  default -> quorum.describe(group, node, trouble.ofNewReplica());
-                });
+        .map(trouble ->
+            switch (trouble) {
+              case AWAY -> "node " + node + " is away";
+              case STOPPING -> "node " + node + " is stopping, too";
+              default -> quorum.describe(group, node, trouble.ofNewReplica());
+            });
   }
 }

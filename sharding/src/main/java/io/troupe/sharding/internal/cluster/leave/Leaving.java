@@ -192,9 +192,8 @@ final class Leaving {
         && check.hasMajority(now.group(Survey.RING).orElseThrow())
         && endangered.stream()
             .filter(group -> check.hasMajority(group) && !check.becomesSafe(group))
-            .anyMatch(
-                group ->
-                    check.wouldBeSafeOn(group, plan.voters().getOrDefault(group.id(), List.of())));
+            .anyMatch(group ->
+                check.wouldBeSafeOn(group, plan.voters().getOrDefault(group.id(), List.of())));
   }
 
   /** Returns the members once each plan has named them for a while, which a short pause is not. */

@@ -69,11 +69,10 @@ public final class LeaderWork implements Executor {
     this.actor =
         SystemActors.start(
             system,
-            Behaviors.receiveMessage(
-                (Task task) -> {
-                  task.code().run();
-                  return Behaviors.same();
-                }),
+            Behaviors.receiveMessage((Task task) -> {
+              task.code().run();
+              return Behaviors.same();
+            }),
             "troupe-leader-work",
             ShardingDispatcher.SELECTOR);
   }
@@ -85,11 +84,10 @@ public final class LeaderWork implements Executor {
 
   /** Adds a kind of duty, also for the shards that this node leads already. */
   public void add(Function<Lead, Duty> kind) {
-    execute(
-        () -> {
-          kinds.add(kind);
-          terms.forEach((shard, term) -> term.leads().add(begin(shard, term, kind)));
-        });
+    execute(() -> {
+      kinds.add(kind);
+      terms.forEach((shard, term) -> term.leads().add(begin(shard, term, kind)));
+    });
   }
 
   /** Has all duties look for work. */
@@ -102,13 +100,12 @@ public final class LeaderWork implements Executor {
     return CompletableFuture.supplyAsync(
         () -> {
           Map<Shard, Rest> rests = new LinkedHashMap<>();
-          terms.forEach(
-              (shard, term) ->
-                  rests.put(
-                      shard,
-                      term.leads().stream()
-                          .map(lead -> Objects.requireNonNull(lead.duty).hurry())
-                          .reduce(Rest.IDLE, Rest::plus)));
+          terms.forEach((shard, term) ->
+              rests.put(
+                  shard,
+                  term.leads().stream()
+                      .map(lead -> Objects.requireNonNull(lead.duty).hurry())
+                      .reduce(Rest.IDLE, Rest::plus)));
           return rests;
         },
         this);
@@ -231,12 +228,11 @@ public final class LeaderWork implements Executor {
     /** Gives the duty the result of a request, or the cause of its failure. */
     public <T> void whenDone(
         CompletionStage<T> request, Consumer<T> onResult, Consumer<Throwable> onFailure) {
-      request.whenComplete(
-          (result, failure) ->
-              execute(
-                  failure == null
-                      ? () -> onResult.accept(result)
-                      : () -> onFailure.accept(Stages.causeOf(failure))));
+      request.whenComplete((result, failure) ->
+          execute(
+              failure == null
+                  ? () -> onResult.accept(result)
+                  : () -> onFailure.accept(Stages.causeOf(failure))));
     }
 
     private void end() {

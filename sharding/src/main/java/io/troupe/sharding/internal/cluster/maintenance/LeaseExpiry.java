@@ -56,12 +56,11 @@ final class LeaseExpiry {
             Query.newBuilder()
                 .setState(ReadState.newBuilder().setPersistenceId(lease.id()))
                 .build())
-        .thenCompose(
-            page ->
-                page.getItemsCount() > 0
-                        && page.getItems(0).getBytes().equals(lease.state().toByteString())
-                    ? shard.write(freeing(lease))
-                    : CompletableFuture.completedStage(null));
+        .thenCompose(page ->
+            page.getItemsCount() > 0
+                    && page.getItems(0).getBytes().equals(lease.state().toByteString())
+                ? shard.write(freeing(lease))
+                : CompletableFuture.completedStage(null));
   }
 
   /** All replicas make the same command, which counts once and has no clock of theirs in it. */

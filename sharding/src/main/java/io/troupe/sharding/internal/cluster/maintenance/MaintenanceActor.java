@@ -84,9 +84,8 @@ final class MaintenanceActor extends AbstractBehavior<MaintenanceActor.Event> {
     this.ages = setup.shards().stream().map(shard -> new AgedOffsets()).toList();
     setup
         .leaderWork()
-        .add(
-            lead ->
-                new ExpiryDuty(lead, setup.shards(), setup.run(), ages.get(lead.shard().number())));
+        .add(lead ->
+            new ExpiryDuty(lead, setup.shards(), setup.run(), ages.get(lead.shard().number())));
     this.leases = setup.shards().stream().map(LeaseExpiry::new).toList();
     timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
   }

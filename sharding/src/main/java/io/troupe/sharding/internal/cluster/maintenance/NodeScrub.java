@@ -99,11 +99,10 @@ final class NodeScrub {
         unasked.isEmpty()
             ? CompletableFuture.completedStage(true)
             : setup.ring().reportErased(unasked);
-    asked.whenComplete(
-        (state, failureToRepeat) -> {
-          willLookForTraces.set(false);
-          lookAgainIfAnyTraces();
-        });
+    asked.whenComplete((state, failureToRepeat) -> {
+      willLookForTraces.set(false);
+      lookAgainIfAnyTraces();
+    });
   }
 
   private List<Integer> dueIn(RingState state) {
@@ -195,12 +194,11 @@ final class NodeScrub {
         .get(shard)
         .group()
         .write(NO_CHANGE)
-        .thenCompose(
-            outcome ->
-                outcome instanceof Outcome.Committed<Reply> committed
-                    ? dropUpTo(shard, committed.index(), MAX_POLLS)
-                    : CompletableFuture.failedStage(
-                        new TimeoutException("shard " + shard + " does not answer")));
+        .thenCompose(outcome ->
+            outcome instanceof Outcome.Committed<Reply> committed
+                ? dropUpTo(shard, committed.index(), MAX_POLLS)
+                : CompletableFuture.failedStage(
+                    new TimeoutException("shard " + shard + " does not answer")));
   }
 
   /** A log is dropped only as far as it is applied, so the replica's status is new enough then. */
@@ -209,17 +207,16 @@ final class NodeScrub {
     return shard
         .group()
         .dropLogUpTo(index)
-        .thenCompose(
-            isDropped -> {
-              if (isDropped && !shard.link().status().hasErasedEvents()) {
-                tracesIn(shard).droppedUpTo(index);
-                return CompletableFuture.completedStage(true);
-              } else if (polls == 0) {
-                return CompletableFuture.failedStage(
-                    new TimeoutException("its replica of shard " + number + " is behind"));
-              }
-              return after(POLL).thenCompose(due -> dropUpTo(number, index, polls - 1));
-            });
+        .thenCompose(isDropped -> {
+          if (isDropped && !shard.link().status().hasErasedEvents()) {
+            tracesIn(shard).droppedUpTo(index);
+            return CompletableFuture.completedStage(true);
+          } else if (polls == 0) {
+            return CompletableFuture.failedStage(
+                new TimeoutException("its replica of shard " + number + " is behind"));
+          }
+          return after(POLL).thenCompose(due -> dropUpTo(number, index, polls - 1));
+        });
   }
 
   private CompletionStage<Boolean> after(Duration delay) {

@@ -61,13 +61,11 @@ final class RefillActor extends AbstractBehavior<RefillActor.Event> {
   }
 
   static Behavior<Event> create(Setup setup) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
-                  return new RefillActor(context, setup);
-                }));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> {
+          timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
+          return new RefillActor(context, setup);
+        }));
   }
 
   @Override

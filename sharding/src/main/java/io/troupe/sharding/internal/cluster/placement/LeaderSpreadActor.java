@@ -119,11 +119,10 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
   }
 
   public static Behavior<Event> create(Setup setup) {
-    return Behaviors.withTimers(
-        timers -> {
-          timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
-          return Behaviors.setup(context -> new LeaderSpreadActor(context, setup));
-        });
+    return Behaviors.withTimers(timers -> {
+      timers.startTimerWithFixedDelay(new Tick(), INTERVAL);
+      return Behaviors.setup(context -> new LeaderSpreadActor(context, setup));
+    });
   }
 
   @Override
@@ -192,11 +191,10 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     return choice
         .betterLeader(shard.number(), shard.nodes(), hasJustWon(lead))
         .map(node -> new Offer(lead, node, true))
-        .or(
-            () ->
-                Optional.of(shard.preferredLeader())
-                    .filter(node -> !node.equals(self) && choice.mayTake(node, shard.number()))
-                    .map(node -> new Offer(lead, node, false)));
+        .or(() ->
+            Optional.of(shard.preferredLeader())
+                .filter(node -> !node.equals(self) && choice.mayTake(node, shard.number()))
+                .map(node -> new Offer(lead, node, false)));
   }
 
   private boolean hasJustWon(Lead lead) {
@@ -262,12 +260,11 @@ public final class LeaderSpreadActor extends AbstractBehavior<LeaderSpreadActor.
     return offers.stream()
         .flatMap(offer -> offer.lead().attempts.failureWith(offer.target()).stream())
         .distinct()
-        .map(
-            cause ->
-                FindingCode.HAND_OVER_FAILS.of(
-                    "node %s could not hand a shard over, because %s. It tries again, with growing pauses"
-                        .formatted(self, cause),
-                    "check the other node's log, disk and network"));
+        .map(cause ->
+            FindingCode.HAND_OVER_FAILS.of(
+                "node %s could not hand a shard over, because %s. It tries again, with growing pauses"
+                    .formatted(self, cause),
+                "check the other node's log, disk and network"));
   }
 
   private Optional<Finding> lackingTypes(List<Lead> here, LeaderChoice choice) {

@@ -259,13 +259,12 @@ public final class PlacementActor extends AbstractBehavior<PlacementActor.Event>
     return placement.moves().entrySet().stream()
         .filter(move -> setup.replicas().get(move.getKey()).leads())
         .filter(move -> waitsForAskedType(move.getKey(), setup.types().choice()))
-        .map(
-            move ->
-                FindingCode.TYPES_MISSING.of(
-                    move.getValue(),
-                    "a shard does not move, because the nodes %s lack entity types that get messages"
-                        .formatted(move.getValue()),
-                    "start the types there, or drain or stop node " + setup.self()))
+        .map(move ->
+            FindingCode.TYPES_MISSING.of(
+                move.getValue(),
+                "a shard does not move, because the nodes %s lack entity types that get messages"
+                    .formatted(move.getValue()),
+                "start the types there, or drain or stop node " + setup.self()))
         .distinct()
         .sorted(Comparator.comparing(Finding::summary))
         .toList();

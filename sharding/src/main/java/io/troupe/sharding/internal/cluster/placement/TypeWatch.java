@@ -88,12 +88,11 @@ public final class TypeWatch {
     long now = host.surroundings().nanoTime();
     Map<NodeId, Candidate> candidates = health.candidates();
     lastTypes.keySet().retainAll(candidates.keySet());
-    candidates.forEach(
-        (node, candidate) -> {
-          if (!candidate.types().equals(lastTypes.put(node, candidate.types()))) {
-            changedNanos.put(node, now);
-          }
-        });
+    candidates.forEach((node, candidate) -> {
+      if (!candidate.types().equals(lastTypes.put(node, candidate.types()))) {
+        changedNanos.put(node, now);
+      }
+    });
     changedNanos.values().removeIf(nanos -> now - nanos > PATIENCE.toNanos());
     heard.values().removeIf(note -> now - note.nanos() > NOTE_LIFE.toNanos());
     Stream<Use> uses =

@@ -187,11 +187,10 @@ public final class LocalReplica<C, Q, R> {
       hasFailed = false;
       isStopped = true;
       host.stopReplica(group.id(), options, others)
-          .whenComplete(
-              (done, failure) -> {
-                hasFailed = failure != null;
-                state.set(before);
-              });
+          .whenComplete((done, failure) -> {
+            hasFailed = failure != null;
+            state.set(before);
+          });
     }
   }
 
@@ -248,19 +247,16 @@ public final class LocalReplica<C, Q, R> {
     }
     return host.stopReplica(group.id(), options, others)
         .thenCompose(stopped -> read.get().handle((answer, failure) -> failure == null))
-        .thenCompose(
-            isServed ->
-                (isServed ? change(false, others) : change(true, members))
-                    .thenApply(done -> isServed))
-        .whenComplete(
-            (isDeleted, failure) -> {
-              isStopped = false;
-              if (failure != null) {
-                state.set(new Uncertain());
-              } else {
-                state.set(isDeleted ? new Calling(others) : before);
-              }
-            });
+        .thenCompose(isServed ->
+            (isServed ? change(false, others) : change(true, members)).thenApply(done -> isServed))
+        .whenComplete((isDeleted, failure) -> {
+          isStopped = false;
+          if (failure != null) {
+            state.set(new Uncertain());
+          } else {
+            state.set(isDeleted ? new Calling(others) : before);
+          }
+        });
   }
 
   /**
@@ -291,10 +287,8 @@ public final class LocalReplica<C, Q, R> {
     }
     group
         .changeMembers(status.members().next(), target)
-        .whenComplete(
-            (members, failure) ->
-                LOG.debug(
-                    "group {}: asked to move to {}: {}", group.id(), target, members, failure));
+        .whenComplete((members, failure) ->
+            LOG.debug("group {}: asked to move to {}: {}", group.id(), target, members, failure));
     return false;
   }
 }

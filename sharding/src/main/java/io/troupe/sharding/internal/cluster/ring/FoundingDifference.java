@@ -68,16 +68,15 @@ public final class FoundingDifference {
 
   private static String members(Founding founding) {
     return founding.getMembersList().stream()
-        .map(
-            member ->
-                member.getWeight() == 1 && member.getRack().equals("unnamed")
-                    ? member.getNode()
-                    : member.getNode()
-                        + " (weight "
-                        + member.getWeight()
-                        + ", rack "
-                        + member.getRack()
-                        + ")")
+        .map(member ->
+            member.getWeight() == 1 && member.getRack().equals("unnamed")
+                ? member.getNode()
+                : member.getNode()
+                    + " (weight "
+                    + member.getWeight()
+                    + ", rack "
+                    + member.getRack()
+                    + ")")
         .toList()
         .toString();
   }

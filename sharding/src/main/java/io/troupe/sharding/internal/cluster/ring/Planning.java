@@ -149,9 +149,8 @@ final class Planning {
             .filter(shard -> moving.contains(shard) || !waitsForNode(shard, planned.get(shard)))
             .boxed()
             .sorted(
-                Comparator.comparingLong(
-                    shard ->
-                        -rows.get(shard).stream().filter(node -> !names.contains(node)).count()))
+                Comparator.comparingLong(shard ->
+                    -rows.get(shard).stream().filter(node -> !names.contains(node)).count()))
             .toList();
     Moves.Builder next = Moves.newBuilder().setEpoch(state.getTable().getEpoch());
     for (int shard : changed) {

@@ -175,11 +175,10 @@ public final class RingClient {
     coordinator.to(actor::tell);
     replica
         .group()
-        .watchLeader(
-            now -> {
-              hasLeader = now.leader().isPresent();
-              actor.tell(new RingCoordinatorActor.LeaderChanged(now));
-            });
+        .watchLeader(now -> {
+          hasLeader = now.leader().isPresent();
+          actor.tell(new RingCoordinatorActor.LeaderChanged(now));
+        });
   }
 
   /** Returns the problems, for health, of a store that has a sole founder. */

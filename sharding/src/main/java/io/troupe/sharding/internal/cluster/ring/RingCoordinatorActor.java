@@ -145,9 +145,8 @@ final class RingCoordinatorActor extends AbstractBehavior<RingCoordinatorActor.E
   }
 
   static Behavior<Event> create(Setup setup) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(timers -> new RingCoordinatorActor(context, timers, setup)));
+    return Behaviors.setup(context ->
+        Behaviors.withTimers(timers -> new RingCoordinatorActor(context, timers, setup)));
   }
 
   @Override

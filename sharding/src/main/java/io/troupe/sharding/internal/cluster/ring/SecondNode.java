@@ -32,15 +32,14 @@ final class SecondNode {
   static Optional<Finding> problem(RingState state, Predicate<NodeId> isReachable) {
     return of(state)
         .filter(isReachable.negate())
-        .map(
-            node ->
-                FindingCode.FOUNDER_ALONE.of(
-                    List.of(node),
-                    "a store of two nodes serves only while both run, and node %s is away"
-                        .formatted(node),
-                    "to go back to one node, start "
-                        + node
-                        + " with its data directory, and stop it with SIGTERM or Ctrl-C while this"
-                        + " node runs. If that directory is gone, run `troupe recover`"));
+        .map(node ->
+            FindingCode.FOUNDER_ALONE.of(
+                List.of(node),
+                "a store of two nodes serves only while both run, and node %s is away"
+                    .formatted(node),
+                "to go back to one node, start "
+                    + node
+                    + " with its data directory, and stop it with SIGTERM or Ctrl-C while this"
+                    + " node runs. If that directory is gone, run `troupe recover`"));
   }
 }

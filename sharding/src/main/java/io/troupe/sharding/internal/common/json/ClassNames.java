@@ -69,11 +69,10 @@ final class ClassNames {
   private static boolean namesClass(String object) {
     JsonScanner scanner = new JsonScanner(object, 0);
     boolean[] isFound = {false};
-    scanner.object(
-        name -> {
-          isFound[0] |= name.equals(FIELD);
-          scanner.skipValue();
-        });
+    scanner.object(name -> {
+      isFound[0] |= name.equals(FIELD);
+      scanner.skipValue();
+    });
     return isFound[0];
   }
 }

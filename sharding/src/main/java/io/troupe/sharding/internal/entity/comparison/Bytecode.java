@@ -83,12 +83,9 @@ record Bytecode(List<Instruction> instructions, List<String> handlers) {
     }
     return new Bytecode(
         read.stream()
-            .map(
-                it ->
-                    new Instruction(
-                        it.opcode(),
-                        it.operand(),
-                        it.targets().stream().map(numberAt::apply).toList()))
+            .map(it ->
+                new Instruction(
+                    it.opcode(), it.operand(), it.targets().stream().map(numberAt::apply).toList()))
             .toList(),
         handlers);
   }

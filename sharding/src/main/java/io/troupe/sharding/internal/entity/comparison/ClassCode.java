@@ -64,10 +64,9 @@ final class ClassCode {
     this.takingValues =
         reachedFrom(
             methods.stream()
-                .filter(
-                    it ->
-                        it.isConstructor()
-                            || (it.hasParameters() && !(it.isPrivate() && called.contains(it)))),
+                .filter(it ->
+                    it.isConstructor()
+                        || (it.hasParameters() && !(it.isPrivate() && called.contains(it)))),
             ClassCode::isPrivateSetter);
     this.readByEquals =
         fieldsIn(

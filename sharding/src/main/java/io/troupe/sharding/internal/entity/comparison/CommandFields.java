@@ -70,10 +70,9 @@ public final class CommandFields {
   /** Returns whether a command has the {@code replyTo} of an ask in one of its fields. */
   public static boolean hasAsker(Object command) {
     return FIELDS.get(command.getClass()).stream()
-        .anyMatch(
-            field ->
-                read(field, command) instanceof ActorRef<?> replyTo
-                    && replyTo.path().toStringWithoutAddress().startsWith("/temp/"));
+        .anyMatch(field ->
+            read(field, command) instanceof ActorRef<?> replyTo
+                && replyTo.path().toStringWithoutAddress().startsWith("/temp/"));
   }
 
   static @Nullable Object read(Field field, Object owner) {
@@ -92,10 +91,9 @@ public final class CommandFields {
     List<Field> fields = new ArrayList<>();
     for (Class<?> each = type; each != null && !isOfLibrary(each); each = each.getSuperclass()) {
       Arrays.stream(each.getDeclaredFields())
-          .filter(
-              field ->
-                  !field.isSynthetic()
-                      && (Modifier.isFinal(field.getModifiers()) || !isComputed(field)))
+          .filter(field ->
+              !field.isSynthetic()
+                  && (Modifier.isFinal(field.getModifiers()) || !isComputed(field)))
           .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
           .filter(Field::trySetAccessible)
           .sorted(Comparator.comparing(Field::getName))

@@ -179,15 +179,12 @@ final class ComparedFields {
     }
     ClassCode code = new ClassCode(type);
     return fields.stream()
-        .map(
-            field ->
-                new Compared(
-                    field,
-                    nameOf(field),
-                    FieldKind.of(field, code),
-                    code.storesOf(field).stream()
-                        .filter(it -> code.isGetter(it.method()))
-                        .toList()))
+        .map(field ->
+            new Compared(
+                field,
+                nameOf(field),
+                FieldKind.of(field, code),
+                code.storesOf(field).stream().filter(it -> code.isGetter(it.method())).toList()))
         .filter(it -> it.kind() != FieldKind.CACHE || isOfProtobuf(it.field()))
         .toList();
   }

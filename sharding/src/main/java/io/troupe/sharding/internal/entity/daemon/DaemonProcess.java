@@ -120,12 +120,11 @@ public record DaemonProcess<T>(
 
   private ClusterShardingSettings sharding(ActorSystem<?> system) {
     return OptionConverters.toJava(settings.shardingSettings())
-        .orElseGet(
-            () ->
-                ClusterShardingSettings.fromConfig(
-                    system
-                        .settings()
-                        .config()
-                        .getConfig("pekko.cluster.sharded-daemon-process.sharding")));
+        .orElseGet(() ->
+            ClusterShardingSettings.fromConfig(
+                system
+                    .settings()
+                    .config()
+                    .getConfig("pekko.cluster.sharded-daemon-process.sharding")));
   }
 }

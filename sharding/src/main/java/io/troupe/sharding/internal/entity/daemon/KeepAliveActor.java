@@ -93,15 +93,13 @@ final class KeepAliveActor extends AbstractBehavior<Object> {
           .add(String.valueOf(number));
     }
     ActorRef<Object> self = getContext().getSelf();
-    byShard.forEach(
-        (number, workers) -> {
-          Shard shard = shards.all().get(number);
-          shard.handOver().addWorkers(setup.type(), () -> self.tell(new Resumed(workers)));
-          shard
-              .group()
-              .watchLeader(
-                  now -> self.tell(new LeaderChanged(workers, now.isOf(setup.run().self()))));
-        });
+    byShard.forEach((number, workers) -> {
+      Shard shard = shards.all().get(number);
+      shard.handOver().addWorkers(setup.type(), () -> self.tell(new Resumed(workers)));
+      shard
+          .group()
+          .watchLeader(now -> self.tell(new LeaderChanged(workers, now.isOf(setup.run().self()))));
+    });
     if (!byShard.isEmpty()) {
       setup.shards().usedTypes().of(setup.type()).runsByItselfIn(byShard.keySet());
     }

@@ -76,10 +76,9 @@ final class Predecessors {
   private boolean isMember(Runner runner) {
     return Optional.ofNullable(cluster)
         .filter(own -> !own.isTerminated() && own.selfMember().status().equals(MemberStatus.up()))
-        .map(
-            own ->
-                StreamSupport.stream(own.state().getMembers().spliterator(), false)
-                    .anyMatch(member -> member.uniqueAddress().longUid() == runner.uid()))
+        .map(own ->
+            StreamSupport.stream(own.state().getMembers().spliterator(), false)
+                .anyMatch(member -> member.uniqueAddress().longUid() == runner.uid()))
         .orElseGet(
             () -> ring.placement().map(now -> now.nodes().contains(runner.node())).orElse(true));
   }

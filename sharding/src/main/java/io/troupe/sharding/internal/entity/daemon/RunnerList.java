@@ -21,11 +21,10 @@ record RunnerList(Shard shard, String worker) {
     ReadRemembered all = ReadRemembered.newBuilder().setType(WorkerTypes.of(worker)).build();
     return shard
         .read(Query.newBuilder().setRemembered(all).build())
-        .thenApply(
-            page ->
-                page.getItemsList().stream()
-                    .map(item -> Runner.parse(item.getPersistenceId()))
-                    .toList());
+        .thenApply(page ->
+            page.getItemsList().stream()
+                .map(item -> Runner.parse(item.getPersistenceId()))
+                .toList());
   }
 
   CompletionStage<?> add(Runner runner) {

@@ -87,11 +87,10 @@ public final class StartedSingletons implements Extension {
         ShardingDispatcher.SELECTOR);
     return SystemActors.startStateless(
         system,
-        Behaviors.<M>receiveMessage(
-            message -> {
-              region.tell(new ShardingEnvelope<>(ENTITY_ID, message));
-              return Behaviors.same();
-            }),
+        Behaviors.<M>receiveMessage(message -> {
+          region.tell(new ShardingEnvelope<>(ENTITY_ID, message));
+          return Behaviors.same();
+        }),
         "troupe-to-singleton-" + name,
         ShardingDispatcher.SELECTOR);
   }

@@ -132,14 +132,13 @@ final class Turn {
     }
     runners
         .remove(self)
-        .whenComplete(
-            (removed, failure) -> {
-              if (failure == null) {
-                released.complete(null);
-              } else {
-                later(this::release, failure);
-              }
-            });
+        .whenComplete((removed, failure) -> {
+          if (failure == null) {
+            released.complete(null);
+          } else {
+            later(this::release, failure);
+          }
+        });
   }
 
   private void later(Runnable step, @Nullable Throwable failure) {

@@ -69,13 +69,12 @@ final class Turns {
         .flatMap(turn -> turn.awaited().stream())
         .distinct()
         .sorted()
-        .map(
-            node ->
-                FindingCode.WORKERS_WAIT.of(
-                    "workers of the daemon process %s wait, because node %s may still run them. They start when it has stopped them, has been restarted, or is removed from the Pekko Cluster"
-                        .formatted(name, node),
-                    "if it is gone and no downing provider removes it, down it yourself; without"
-                        + " Pekko Cluster, remove it from the store"))
+        .map(node ->
+            FindingCode.WORKERS_WAIT.of(
+                "workers of the daemon process %s wait, because node %s may still run them. They start when it has stopped them, has been restarted, or is removed from the Pekko Cluster"
+                    .formatted(name, node),
+                "if it is gone and no downing provider removes it, down it yourself; without"
+                    + " Pekko Cluster, remove it from the store"))
         .toList();
   }
 

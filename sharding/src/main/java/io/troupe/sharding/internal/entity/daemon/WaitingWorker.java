@@ -52,19 +52,17 @@ final class WaitingWorker extends BehaviorSignalInterceptor<Object> {
 
   @SuppressWarnings("unchecked") // from now on, only the worker's own messages come
   private Behavior<Object> waiting(StashBuffer<Object> early) {
-    return Behaviors.receiveMessage(
-        message -> {
-          if (message instanceof Granted) {
-            return early.unstashAll(
-                (Behavior<Object>) setup.worker().apply(() -> wasForced = true));
-          } else if (setup.stopMessage().filter(message::equals).isPresent()) {
-            return Behaviors.stopped();
-          } else if (early.isFull()) {
-            return Behaviors.unhandled();
-          }
-          early.stash(message);
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      if (message instanceof Granted) {
+        return early.unstashAll((Behavior<Object>) setup.worker().apply(() -> wasForced = true));
+      } else if (setup.stopMessage().filter(message::equals).isPresent()) {
+        return Behaviors.stopped();
+      } else if (early.isFull()) {
+        return Behaviors.unhandled();
+      }
+      early.stash(message);
+      return Behaviors.same();
+    });
   }
 
   @Override

@@ -68,11 +68,10 @@ final class CallHandOver implements ShardHandOver.Entities {
   public void stop(boolean isUrgent, CompletableFuture<Done> stopped) {
     work.schedule(
         isUrgent ? PATIENCE_IF_URGENT : PATIENCE, () -> stopped.complete(Done.getInstance()));
-    work.execute(
-        () -> {
-          waiting.add(stopped);
-          setStopping(true);
-        });
+    work.execute(() -> {
+      waiting.add(stopped);
+      setStopping(true);
+    });
   }
 
   @Override

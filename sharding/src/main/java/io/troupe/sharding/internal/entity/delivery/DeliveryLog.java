@@ -93,12 +93,11 @@ final class DeliveryLog {
    * Returns a request to a shard. Its failure is logged also if this node leads no more by then.
    */
   <T> CompletionStage<T> watch(Shard shard, CompletionStage<T> request) {
-    return request.whenComplete(
-        (result, failure) -> {
-          if (failure != null) {
-            work.execute(() -> shardFailed(shard.number(), Stages.causeOf(failure)));
-          }
-        });
+    return request.whenComplete((result, failure) -> {
+      if (failure != null) {
+        work.execute(() -> shardFailed(shard.number(), Stages.causeOf(failure)));
+      }
+    });
   }
 
   private void shardFailed(int shard, Throwable cause) {

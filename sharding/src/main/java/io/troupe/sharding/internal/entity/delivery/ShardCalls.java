@@ -158,11 +158,10 @@ final class ShardCalls implements CallTurns.Sender {
         return;
       }
       handOver = node.handOverOf(lead.shard());
-      handOver.watch(
-          () -> {
-            lease.drop();
-            lead.wake();
-          });
+      handOver.watch(() -> {
+        lease.drop();
+        lead.wake();
+      });
       catchUp();
     }
     refresh();
@@ -367,10 +366,9 @@ final class ShardCalls implements CallTurns.Sender {
     }
     call.moveTo(Stage.DELIVERING);
     CompletableFuture.completedStage(call.row().toBuilder().setCommand(command).build())
-        .thenCompose(
-            timer ->
-                attempts.make(
-                    timer, SendSeen.getDefaultInstance(), lead.term(), Attempts.Manner.OUTCOME))
+        .thenCompose(timer ->
+            attempts.make(
+                timer, SendSeen.getDefaultInstance(), lead.term(), Attempts.Manner.OUTCOME))
         .whenCompleteAsync(
             (result, failure) ->
                 onDelivery(call, command, failure == null && result.end() == Attempts.End.HANDLED),

@@ -369,9 +369,8 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     withCommand(item.delivery)
         .thenCompose(whole -> setup.attempts().make(whole, seen, lead.term(), manner))
         .exceptionally(cause -> Attempts.Result.failure(Stages.causeOf(cause).toString()))
-        .thenAccept(
-            result ->
-                setup.access().leaderWork().execute(() -> onResult(queue, item, turn, result)));
+        .thenAccept(result ->
+            setup.access().leaderWork().execute(() -> onResult(queue, item, turn, result)));
   }
 
   private Attempts.Manner mannerOf(ReceiverQueue queue, Item item, Turns.Turn turn) {
@@ -399,12 +398,10 @@ public final class ShardDeliveries implements LeaderWork.Duty, Turns.Sender, Sha
     return delivery.hasCommand()
         ? CompletableFuture.completedStage(delivery)
         : readHere(ReadDue.newBuilder().setOnly(delivery.getId()))
-            .thenApply(
-                due ->
-                    due.getDeliveriesList().stream()
-                        .findFirst()
-                        .orElseThrow(
-                            () -> new IllegalStateException("its command cannot be read")));
+            .thenApply(due ->
+                due.getDeliveriesList().stream()
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException("its command cannot be read")));
   }
 
   /** The turn ends also if the term is over, or the delivery has gone meanwhile. */

@@ -55,10 +55,9 @@ public record EntityType(
         ClassicSettings.of(
             entity
                 .settings()
-                .orElseGet(
-                    () ->
-                        org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings.create(
-                            system))),
+                .orElseGet(() ->
+                    org.apache.pekko.cluster.sharding.typed.ClusterShardingSettings.create(
+                        system))),
         once);
   }
 

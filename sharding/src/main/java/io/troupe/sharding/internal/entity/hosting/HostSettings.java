@@ -78,15 +78,14 @@ public record HostSettings(
   private static Optional<Idle> idle(PassivationStrategySettings passivation) {
     return OptionConverters.toJava(passivation.idleEntitySettings())
         .filter(idle -> idle.timeout().toNanos() > 0)
-        .map(
-            idle -> {
-              Duration timeout = DurationConverters.toJava(idle.timeout());
-              return new Idle(
-                  timeout,
-                  OptionConverters.toJava(idle.interval())
-                      .map(DurationConverters::toJava)
-                      .orElse(timeout.dividedBy(2)));
-            });
+        .map(idle -> {
+          Duration timeout = DurationConverters.toJava(idle.timeout());
+          return new Idle(
+              timeout,
+              OptionConverters.toJava(idle.interval())
+                  .map(DurationConverters::toJava)
+                  .orElse(timeout.dividedBy(2)));
+        });
   }
 
   private static Rate startRate(TuningParameters tuning) {

@@ -158,10 +158,9 @@ public final class Hosts {
     ShardHost host = host(origin.shard());
     startHost(origin.shard());
     host.hostId()
-        .ifPresent(
-            id ->
-                post.accept(
-                    origin.node(), new HostFound(origin, id, true, host.leadership().leader())));
+        .ifPresent(id ->
+            post.accept(
+                origin.node(), new HostFound(origin, id, true, host.leadership().leader())));
   }
 
   public void onToHost(ToHost sent) {

@@ -49,17 +49,16 @@ final class KeyedCommands {
         setup
             .type()
             .once()
-            .map(
-                once ->
-                    new OnceHost(
-                        once,
-                        setup.shard(),
-                        setup.term(),
-                        new Tickets(
-                            setup.run().clock(),
-                            setup.run().clockWithSkips(),
-                            setup.settings().maxUnconfirmed(),
-                            askForResend)))
+            .map(once ->
+                new OnceHost(
+                    once,
+                    setup.shard(),
+                    setup.term(),
+                    new Tickets(
+                        setup.run().clock(),
+                        setup.run().clockWithSkips(),
+                        setup.settings().maxUnconfirmed(),
+                        askForResend)))
             .orElse(null);
   }
 

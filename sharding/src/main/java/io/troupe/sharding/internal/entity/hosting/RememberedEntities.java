@@ -55,17 +55,16 @@ final class RememberedEntities {
   /** Forgets an entity that was passivated. */
   void remove(String entityId) {
     change(List.of(entityId), true)
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                LOG.warn(
-                    "entity {} of type {} was passivated but is still remembered. It starts again"
-                        + " when its shard gets another leader",
-                    Printable.of(entityId),
-                    Printable.of(type),
-                    failure);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            LOG.warn(
+                "entity {} of type {} was passivated but is still remembered. It starts again"
+                    + " when its shard gets another leader",
+                Printable.of(entityId),
+                Printable.of(type),
+                failure);
+          }
+        });
   }
 
   private CompletionStage<Done> change(Collection<String> entityIds, boolean isForgotten) {

@@ -93,22 +93,21 @@ final class StoppingEntities {
     long timeoutNanos = timeout.map(Duration::toNanos).orElse(Long.MAX_VALUE);
     List<String> forced = new ArrayList<>();
     List<String> late = new ArrayList<>();
-    entities.forEach(
-        (entityId, entity) -> {
-          long waitedNanos = nowNanos - entity.sinceNanos;
-          if (!entity.isForced && waitedNanos >= timeoutNanos) {
-            entity.isForced = true;
-            host.stop(entity.actor);
-            forced.add(entityId);
-          } else if (!entity.isOverdue && waitedNanos >= OverdueStops.AFTER.toNanos()) {
-            entity.isOverdue = true;
-            overdue.add(type);
-            late.add(entityId);
-          } else if (entity.repeatsSignal && waitedNanos >= entity.repeatAfterNanos) {
-            entity.repeatAfterNanos = waitedNanos + waitedNanos / PAUSES_PER_WAIT;
-            entity.actor.tell(StopSignal.MESSAGE, host.self());
-          }
-        });
+    entities.forEach((entityId, entity) -> {
+      long waitedNanos = nowNanos - entity.sinceNanos;
+      if (!entity.isForced && waitedNanos >= timeoutNanos) {
+        entity.isForced = true;
+        host.stop(entity.actor);
+        forced.add(entityId);
+      } else if (!entity.isOverdue && waitedNanos >= OverdueStops.AFTER.toNanos()) {
+        entity.isOverdue = true;
+        overdue.add(type);
+        late.add(entityId);
+      } else if (entity.repeatsSignal && waitedNanos >= entity.repeatAfterNanos) {
+        entity.repeatAfterNanos = waitedNanos + waitedNanos / PAUSES_PER_WAIT;
+        entity.actor.tell(StopSignal.MESSAGE, host.self());
+      }
+    });
     warn(forced, "are stopped by force, after troupe.sharding.entities.passivation-timeout");
     warn(late, "have not stopped a minute after their stop message, and get no messages");
     if (!entities.isEmpty()) {

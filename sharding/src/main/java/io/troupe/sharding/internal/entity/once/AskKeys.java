@@ -94,10 +94,8 @@ public final class AskKeys {
           .setDigest(
               key.get()
                   .digest()
-                  .orElseGet(
-                      () ->
-                          CommandDigests.ofFields(
-                              command, to.firstValues(), compatibility.level())));
+                  .orElseGet(() ->
+                      CommandDigests.ofFields(command, to.firstValues(), compatibility.level())));
       key.get()
           .call()
           .filter(any -> compatibility.supports(Feature.SEEDS_AND_GROUPS))

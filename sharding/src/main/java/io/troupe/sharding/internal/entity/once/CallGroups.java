@@ -18,12 +18,10 @@ public interface CallGroups {
    */
   static <Q> Optional<String> named(DurableCall<Q, ?> call, Object request) {
     return call.grouping()
-        .map(
-            group ->
-                RowNames.require(
-                    "group of " + call,
-                    Objects.requireNonNullElse(
-                        group.apply(call.requestClass().cast(request)), "")));
+        .map(group ->
+            RowNames.require(
+                "group of " + call,
+                Objects.requireNonNullElse(group.apply(call.requestClass().cast(request)), "")));
   }
 
   /** Returns the group of the asks to an entity, and throws as {@link #named} does. */

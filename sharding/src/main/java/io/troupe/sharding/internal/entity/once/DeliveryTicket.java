@@ -202,11 +202,10 @@ abstract sealed class DeliveryTicket extends Ticket permits SendTicket, TimerTic
   /** A timeout proves nothing: a second envelope would wait beside the first. */
   private boolean isLost() {
     return envelope()
-        .map(
-            it ->
-                it.isLost
-                    || (stage() == Stage.DELIVERED
-                        && it.ageNanos() > RowLimits.SHORT_RETENTION.toNanos()))
+        .map(it ->
+            it.isLost
+                || (stage() == Stage.DELIVERED
+                    && it.ageNanos() > RowLimits.SHORT_RETENTION.toNanos()))
         .orElseGet(this::isAbandoned);
   }
 

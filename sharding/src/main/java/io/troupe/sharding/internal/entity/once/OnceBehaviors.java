@@ -33,14 +33,13 @@ public final class OnceBehaviors {
   /** Returns a behavior with its handlers wrapped, if it starts in an entity that needs that. */
   @SuppressWarnings("unchecked") // the copy takes the same commands
   public static <M> Behavior<M> around(Behavior<M> behavior) {
-    return Behaviors.setup(
-        context -> {
-          Running entity = RUNNING.get();
-          if (entity == null || !context.getSelf().equals(entity.self)) {
-            return behavior;
-          }
-          return (Behavior<M>) InnerBehavior.changed((Behavior<Object>) behavior, entity);
-        });
+    return Behaviors.setup(context -> {
+      Running entity = RUNNING.get();
+      if (entity == null || !context.getSelf().equals(entity.self)) {
+        return behavior;
+      }
+      return (Behavior<M>) InnerBehavior.changed((Behavior<Object>) behavior, entity);
+    });
   }
 
   private static final class Running extends BehaviorInterceptor<Object, Object>

@@ -56,19 +56,18 @@ public record OnceHost(OnceType type, Shard shard, long term, Tickets tickets) {
     }
     return shard
         .readRows(Query.newBuilder().setKeys(query))
-        .thenCompose(
-            reply -> {
-              List<KeyState> states = reply.getKeys().getStatesList();
-              if (states.isEmpty()) {
-                throw new IllegalStateException("a shard has not said whether a key is used");
-              }
-              for (int i = 0; i < states.size(); i++) {
-                tickets.lookedUp(unknown.get(i), states.get(i));
-              }
-              return states.size() == unknown.size()
-                  ? CompletableFuture.completedStage(Done.getInstance())
-                  : read(unknown.subList(states.size(), unknown.size()));
-            });
+        .thenCompose(reply -> {
+          List<KeyState> states = reply.getKeys().getStatesList();
+          if (states.isEmpty()) {
+            throw new IllegalStateException("a shard has not said whether a key is used");
+          }
+          for (int i = 0; i < states.size(); i++) {
+            tickets.lookedUp(unknown.get(i), states.get(i));
+          }
+          return states.size() == unknown.size()
+              ? CompletableFuture.completedStage(Done.getInstance())
+              : read(unknown.subList(states.size(), unknown.size()));
+        });
   }
 
   private EntityKey keyOf(ToHost sent) {

@@ -52,11 +52,10 @@ final class Suspicion {
         thrower
             .entity
             .trialsWithRoom()
-            .ifPresent(
-                trials -> {
-                  trials.suspect(other, notTried);
-                  other.answerAll(notTried);
-                });
+            .ifPresent(trials -> {
+              trials.suspect(other, notTried);
+              other.answerAll(notTried);
+            });
       }
     }
   }

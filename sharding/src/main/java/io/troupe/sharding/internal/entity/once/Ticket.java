@@ -216,11 +216,10 @@ abstract sealed class Ticket permits AskTicket, DeliveryTicket {
   void close() {
     entity
         .trials()
-        .ifPresent(
-            trials -> {
-              trials.leave(this);
-              entity.admitSoon();
-            });
+        .ifPresent(trials -> {
+          trials.leave(this);
+          entity.admitSoon();
+        });
     moveTo(Stage.CLOSED);
     entity.remove(this, 1 + repeats.size());
   }

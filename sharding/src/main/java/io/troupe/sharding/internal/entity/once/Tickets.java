@@ -153,11 +153,10 @@ public final class Tickets {
     setup
         .trials()
         .of(entityId)
-        .ifPresent(
-            trials -> {
-              trials.fallen();
-              setup.askForResend().accept(entityId);
-            });
+        .ifPresent(trials -> {
+          trials.fallen();
+          setup.askForResend().accept(entityId);
+        });
   }
 
   /**

@@ -211,9 +211,8 @@ final class Trials {
     long now = clock.getAsLong();
     suspects
         .entrySet()
-        .removeIf(
-            it ->
-                now - it.getValue().attemptNanos > it.getValue().memoryNanos
-                    && !hasTicket.test(it.getKey()));
+        .removeIf(it ->
+            now - it.getValue().attemptNanos > it.getValue().memoryNanos
+                && !hasTicket.test(it.getKey()));
   }
 }

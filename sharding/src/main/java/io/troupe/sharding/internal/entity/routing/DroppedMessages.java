@@ -73,21 +73,19 @@ public final class DroppedMessages {
 
   /** Logs how many messages were dropped since the last report. */
   public void report() {
-    counts.forEach(
-        (reason, count) ->
-            LOG.warn(
-                "{} messages to entities of type {} are dropped: {}",
-                count,
-                Printable.of(type),
-                reason));
+    counts.forEach((reason, count) ->
+        LOG.warn(
+            "{} messages to entities of type {} are dropped: {}",
+            count,
+            Printable.of(type),
+            reason));
     counts.clear();
-    delayed.forEach(
-        (reason, count) ->
-            LOG.warn(
-                "{} sends or timers to entities of type {} will be tried again: {}",
-                count,
-                Printable.of(type),
-                reason));
+    delayed.forEach((reason, count) ->
+        LOG.warn(
+            "{} sends or timers to entities of type {} will be tried again: {}",
+            count,
+            Printable.of(type),
+            reason));
     delayed.clear();
   }
 }

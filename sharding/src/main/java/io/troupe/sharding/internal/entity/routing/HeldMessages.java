@@ -65,15 +65,14 @@ final class HeldMessages {
 
   /** Fails the sends and timers among the messages. They wait in their shards. */
   void failDeliveries(String why) {
-    held.removeIf(
-        message -> {
-          boolean isDelivery = isDelivery(message);
-          if (isDelivery) {
-            backlog.release();
-            KeyedAnswer.failed(why).sendFor(message);
-          }
-          return isDelivery;
-        });
+    held.removeIf(message -> {
+      boolean isDelivery = isDelivery(message);
+      if (isDelivery) {
+        backlog.release();
+        KeyedAnswer.failed(why).sendFor(message);
+      }
+      return isDelivery;
+    });
   }
 
   /**

@@ -169,13 +169,12 @@ public final class Routes {
     if (!belowLevel.isEmpty()) {
       retryBelowLevel();
     }
-    destinations.forEach(
-        (shard, destination) -> {
-          if (destination.route.isBusy()) {
-            destination.route.retry();
-            seekLeader(shard, destination);
-          }
-        });
+    destinations.forEach((shard, destination) -> {
+      if (destination.route.isBusy()) {
+        destination.route.retry();
+        seekLeader(shard, destination);
+      }
+    });
   }
 
   private void retryBelowLevel() {
@@ -197,13 +196,12 @@ public final class Routes {
   /** Looks after the asks that wait for answers. Returns whether any still do. */
   public boolean checkAnswers() {
     long nowNanos = backlog.nowNanos();
-    destinations.forEach(
-        (shard, destination) -> {
-          if (destination.route.awaitsAnswers()) {
-            destination.route.checkAnswers(nowNanos);
-            seekLeader(shard, destination);
-          }
-        });
+    destinations.forEach((shard, destination) -> {
+      if (destination.route.awaitsAnswers()) {
+        destination.route.checkAnswers(nowNanos);
+        seekLeader(shard, destination);
+      }
+    });
     return destinations.values().stream().anyMatch(it -> it.route.awaitsAnswers());
   }
 }

@@ -46,11 +46,10 @@ public final class KeySearch {
     }
     return Stages.all(pages.stream())
         .thenApply(all -> all.stream().flatMap(it -> it.rows().stream()).limit(limit).toList())
-        .thenCompose(
-            rows ->
-                rows.isEmpty()
-                    ? beginningWith(List.of(text)).thenApply(isOfRightKind -> rows)
-                    : CompletableFuture.completedStage(rows));
+        .thenCompose(rows ->
+            rows.isEmpty()
+                ? beginningWith(List.of(text)).thenApply(isOfRightKind -> rows)
+                : CompletableFuture.completedStage(rows));
   }
 
   /** Returns the rows whose keys have these parts, of which the last is only a beginning. */
@@ -78,31 +77,29 @@ public final class KeySearch {
   private CompletionStage<TypedPart> choose(List<TypedPart> meanings, String text) {
     TypedPart first = meanings.get(0);
     return firstKeyIn(ViewKeys.ofKind(first.key()))
-        .thenCompose(
-            found -> {
-              if (found.isPresent()) {
-                return CompletableFuture.completedStage(first);
-              }
-              return meanings.size() > 1
-                  ? choose(meanings.subList(1, meanings.size()), text)
-                  : refuseIfOtherKind(first, text);
-            });
+        .thenCompose(found -> {
+          if (found.isPresent()) {
+            return CompletableFuture.completedStage(first);
+          }
+          return meanings.size() > 1
+              ? choose(meanings.subList(1, meanings.size()), text)
+              : refuseIfOtherKind(first, text);
+        });
   }
 
   private CompletionStage<TypedPart> refuseIfOtherKind(TypedPart meaning, String text) {
     int index = meaning.key().size() - 1;
     return firstKeyIn(ViewKeys.longerThan(meaning.key().subList(0, index)))
-        .thenApply(
-            other -> {
-              if (other.isEmpty()) {
-                return meaning;
-              }
-              throw Names.refused(
-                  "key",
-                  text,
-                  "does not fit: part %d of this view's keys is %s"
-                      .formatted(index + 1, kindOf(other.get().get(index))));
-            });
+        .thenApply(other -> {
+          if (other.isEmpty()) {
+            return meaning;
+          }
+          throw Names.refused(
+              "key",
+              text,
+              "does not fit: part %d of this view's keys is %s"
+                  .formatted(index + 1, kindOf(other.get().get(index))));
+        });
   }
 
   private static String kindOf(Object part) {

@@ -67,13 +67,12 @@ final class MergedPage {
     rows.sort(Comparator.comparing(KeyedValue::getKey, order));
     rows.subList(Math.min(wanted(), rows.size()), rows.size()).clear();
     open.clear();
-    answers.forEach(
-        (part, answer) -> {
-          Listing listing = answer.join();
-          if (listing.hasCompleteTo() && hasRoomAfter(listing.getCompleteTo())) {
-            open.put(part, request.after(listing.getCompleteTo()));
-          }
-        });
+    answers.forEach((part, answer) -> {
+      Listing listing = answer.join();
+      if (listing.hasCompleteTo() && hasRoomAfter(listing.getCompleteTo())) {
+        open.put(part, request.after(listing.getCompleteTo()));
+      }
+    });
     return !open.isEmpty();
   }
 

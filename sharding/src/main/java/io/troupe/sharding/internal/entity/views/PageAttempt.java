@@ -79,16 +79,15 @@ final class PageAttempt {
     return reading
         .result()
         .apply(parts)
-        .thenCompose(
-            page -> {
-              if (attempt.lacksRows) {
-                return CompletableFuture.completedStage(Optional.empty());
-              } else if (types.containsAll(attempt.otherTypes)) {
-                return CompletableFuture.completedStage(Optional.of(page));
-              }
-              attempt.otherTypes.addAll(types);
-              return read(shards, view, attempt.otherTypes, reading);
-            });
+        .thenCompose(page -> {
+          if (attempt.lacksRows) {
+            return CompletableFuture.completedStage(Optional.empty());
+          } else if (types.containsAll(attempt.otherTypes)) {
+            return CompletableFuture.completedStage(Optional.of(page));
+          }
+          attempt.otherTypes.addAll(types);
+          return read(shards, view, attempt.otherTypes, reading);
+        });
   }
 
   private MergedPage.Part partOf(Shard shard, ReadView which) {

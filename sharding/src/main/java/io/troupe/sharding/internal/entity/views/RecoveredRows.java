@@ -51,13 +51,12 @@ record RecoveredRows(
       return CompletableFuture.completedStage(entity.build());
     }
     return limit
-        .take(
-            () ->
-                pace.runSmall(
-                    BackgroundWork.VIEWS,
-                    () ->
-                        TrialRecovery.run(
-                            system, id, () -> behaviors.apply(entityId), storesFor(marked))))
+        .take(() ->
+            pace.runSmall(
+                BackgroundWork.VIEWS,
+                () ->
+                    TrialRecovery.run(
+                        system, id, () -> behaviors.apply(entityId), storesFor(marked))))
         .handleAsync(
             (recovered, failure) -> {
               for (View<?> view : views.views()) {

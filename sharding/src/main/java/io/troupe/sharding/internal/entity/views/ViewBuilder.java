@@ -357,13 +357,12 @@ final class ViewBuilder implements LeaderWork.Duty {
                       .toList();
               return CompletableFuture.allOf(rows.toArray(CompletableFuture<?>[]::new))
                   .thenApply(all -> rows.stream().map(CompletableFuture::join).toList())
-                  .thenCompose(
-                      made ->
-                          marks
-                              .get()
-                              .thenCompose(
-                                  now -> store(stillMarked(made, view, now), marked.getLastMark()))
-                              .thenRunAsync(() -> goOn(pass, view, marked, made), lead));
+                  .thenCompose(made ->
+                      marks
+                          .get()
+                          .thenCompose(
+                              now -> store(stillMarked(made, view, now), marked.getLastMark()))
+                          .thenRunAsync(() -> goOn(pass, view, marked, made), lead));
             },
             setup.steps().executor());
   }

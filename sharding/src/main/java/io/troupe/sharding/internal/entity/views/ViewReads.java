@@ -95,24 +95,21 @@ public final class ViewReads {
     CompletionStage<?> all =
         Stages.all(
             shards.stream()
-                .map(
-                    it ->
-                        it.answers(isOver::get)
-                            .handle(
-                                (page, failure) -> failure == null && answered.add(it.number()))));
+                .map(it ->
+                    it.answers(isOver::get)
+                        .handle((page, failure) -> failure == null && answered.add(it.number()))));
     return steps
         .atMost(patience, all)
-        .thenApply(
-            ended -> {
-              isOver.set(true);
-              List<Integer> silent =
-                  shards.stream().map(Shard::number).filter(it -> !answered.contains(it)).toList();
-              if (silent.size() == shards.size()) {
-                throw new JournalException.Unavailable(
-                    "no shard has answered within " + patience.toSeconds() + " s");
-              }
-              return silent;
-            });
+        .thenApply(ended -> {
+          isOver.set(true);
+          List<Integer> silent =
+              shards.stream().map(Shard::number).filter(it -> !answered.contains(it)).toList();
+          if (silent.size() == shards.size()) {
+            throw new JournalException.Unavailable(
+                "no shard has answered within " + patience.toSeconds() + " s");
+          }
+          return silent;
+        });
   }
 
   /** Returns the numbers of the shards that these reads leave out. */
@@ -124,11 +121,10 @@ public final class ViewReads {
     return access
         .open()
         .thenCompose(open -> open.all().get(0).awaitViews().thenApply(level -> open.all()))
-        .thenApply(
-            all ->
-                silentShards.isEmpty()
-                    ? all
-                    : all.stream().filter(it -> !silentShards.contains(it.number())).toList());
+        .thenApply(all ->
+            silentShards.isEmpty()
+                ? all
+                : all.stream().filter(it -> !silentShards.contains(it.number())).toList());
   }
 
   /** Reads a page of a view, from the given types and from all others that the shards name. */
@@ -162,25 +158,23 @@ public final class ViewReads {
       long startNanos) {
     return attempt
         .get()
-        .thenCompose(
-            result ->
-                result.isPresent()
-                    ? CompletableFuture.completedStage(result.get())
-                    : waitOrFail(view, types, startNanos)
-                        .thenCompose(waited -> repeat(view, types, attempt, startNanos)));
+        .thenCompose(result ->
+            result.isPresent()
+                ? CompletableFuture.completedStage(result.get())
+                : waitOrFail(view, types, startNanos)
+                    .thenCompose(waited -> repeat(view, types, attempt, startNanos)));
   }
 
   private CompletionStage<?> waitOrFail(String view, Collection<String> types, long startNanos) {
     return state(view, types)
-        .thenCompose(
-            state -> {
-              if (state.total() - state.done() > FEW_ENTITIES
-                  || state.failure().isPresent()
-                  || steps.nowNanos() - startNanos > PATIENCE.toNanos()) {
-                throw state.notReady(view);
-              }
-              return steps.pause(BETWEEN_TRIES);
-            });
+        .thenCompose(state -> {
+          if (state.total() - state.done() > FEW_ENTITIES
+              || state.failure().isPresent()
+              || steps.nowNanos() - startNanos > PATIENCE.toNanos()) {
+            throw state.notReady(view);
+          }
+          return steps.pause(BETWEEN_TRIES);
+        });
   }
 
   /**
@@ -224,18 +218,16 @@ public final class ViewReads {
   public CompletionStage<List<String>> types() {
     ReadEntities which = ReadEntities.newBuilder().setOnlyTypes(true).build();
     return shards()
-        .thenCompose(
-            shards ->
-                Stages.all(
-                    shards.stream().map(it -> it.readRows(Query.newBuilder().setEntities(which)))))
-        .thenApply(
-            replies ->
-                replies.stream()
-                    .flatMap(it -> it.getListing().getRowsList().stream())
-                    .map(it -> it.getKey().toStringUtf8())
-                    .filter(type -> !OwnStates.includeType(type))
-                    .distinct()
-                    .toList());
+        .thenCompose(shards ->
+            Stages.all(
+                shards.stream().map(it -> it.readRows(Query.newBuilder().setEntities(which)))))
+        .thenApply(replies ->
+            replies.stream()
+                .flatMap(it -> it.getListing().getRowsList().stream())
+                .map(it -> it.getKey().toStringUtf8())
+                .filter(type -> !OwnStates.includeType(type))
+                .distinct()
+                .toList());
   }
 
   private CompletionStage<EntityPage> list(
@@ -245,17 +237,15 @@ public final class ViewReads {
         new PageRequest(
             new ViewKeys.Range(start, ALL.until()), false, limit, after.map(cursors::decode));
     return shards()
-        .thenCompose(
-            shards ->
-                MergedPage.read(
-                    shards.stream().map(shard -> entitiesOf(shard, which, start)).toList(),
-                    request,
-                    steps))
-        .thenApply(
-            page ->
-                new EntityPage(
-                    page.rows().stream().map(row -> row.getKey().toStringUtf8()).toList(),
-                    page.next().map(cursors::encode)));
+        .thenCompose(shards ->
+            MergedPage.read(
+                shards.stream().map(shard -> entitiesOf(shard, which, start)).toList(),
+                request,
+                steps))
+        .thenApply(page ->
+            new EntityPage(
+                page.rows().stream().map(row -> row.getKey().toStringUtf8()).toList(),
+                page.next().map(cursors::encode)));
   }
 
   private static MergedPage.Part entitiesOf(Shard shard, ReadEntities which, ByteString prefix) {
@@ -280,13 +270,12 @@ public final class ViewReads {
   /** Returns the views that each shard keeps. */
   public CompletionStage<List<KeptViews>> kept() {
     return shards()
-        .thenCompose(
-            shards -> {
-              List<CompletableFuture<KeptViews>> answers =
-                  shards.stream().map(shard -> keptBy(shard).toCompletableFuture()).toList();
-              return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-                  .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
-            });
+        .thenCompose(shards -> {
+          List<CompletableFuture<KeptViews>> answers =
+              shards.stream().map(shard -> keptBy(shard).toCompletableFuture()).toList();
+          return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+              .thenApply(all -> answers.stream().map(CompletableFuture::join).toList());
+        });
   }
 
   public static CompletionStage<KeptViews> keptBy(Shard shard) {
@@ -302,34 +291,30 @@ public final class ViewReads {
    */
   public CompletionStage<List<String>> leftOut(List<KeptViews> kept, String view, int limit) {
     return shards()
-        .thenCompose(
-            shards -> {
-              List<CompletionStage<List<String>>> parts = new ArrayList<>();
-              for (int at = 0; at < shards.size(); at++) {
-                for (KeptView part : kept.get(at).getViewsList()) {
-                  if (part.getName().equals(view)
-                      && !part.getIsDropped()
-                      && part.getLeftOut() > 0
-                      && parts.size() < limit) {
-                    parts.add(leftOut(shards.get(at), part, limit));
-                  }
-                }
+        .thenCompose(shards -> {
+          List<CompletionStage<List<String>>> parts = new ArrayList<>();
+          for (int at = 0; at < shards.size(); at++) {
+            for (KeptView part : kept.get(at).getViewsList()) {
+              if (part.getName().equals(view)
+                  && !part.getIsDropped()
+                  && part.getLeftOut() > 0
+                  && parts.size() < limit) {
+                parts.add(leftOut(shards.get(at), part, limit));
               }
-              return Stages.all(parts.stream());
-            })
+            }
+          }
+          return Stages.all(parts.stream());
+        })
         .thenApply(parts -> parts.stream().flatMap(List::stream).sorted().limit(limit).toList());
   }
 
   private static CompletionStage<List<String>> leftOut(Shard shard, KeptView view, int limit) {
     return marked(shard, view, ByteString.EMPTY, limit)
-        .thenApply(
-            marked ->
-                marked.getRowsList().stream()
-                    .filter(KeyedValue::getIsLeftOut)
-                    .map(
-                        it ->
-                            ViewLimits.shortened(view.getType() + "|" + it.getKey().toStringUtf8()))
-                    .toList());
+        .thenApply(marked ->
+            marked.getRowsList().stream()
+                .filter(KeyedValue::getIsLeftOut)
+                .map(it -> ViewLimits.shortened(view.getType() + "|" + it.getKey().toStringUtf8()))
+                .toList());
   }
 
   /** Lists the ids of the entities that are marked in a view, from one on. */
@@ -348,19 +333,18 @@ public final class ViewReads {
   public CompletionStage<ViewState> state(
       List<KeptViews> kept, String view, Collection<String> types) {
     return shards()
-        .thenCompose(
-            shards -> {
-              Set<String> all = new TreeSet<>(types);
-              if (shards.get(0).supports(Feature.VIEW_TYPES)) {
-                all.addAll(ViewState.typesByView(kept).getOrDefault(view, Set.of()));
-              }
-              ViewState state = ViewState.of(kept, view, all);
-              // Only a read shows whether the shards that lack a type have entities of it.
-              return state.isListed() || state.done() < state.total()
-                  ? CompletableFuture.completedStage(state)
-                  : PageAttempt.read(shards, view, all, NO_ROWS, steps)
-                      .thenApply(page -> page.isPresent() ? state.listed() : state);
-            });
+        .thenCompose(shards -> {
+          Set<String> all = new TreeSet<>(types);
+          if (shards.get(0).supports(Feature.VIEW_TYPES)) {
+            all.addAll(ViewState.typesByView(kept).getOrDefault(view, Set.of()));
+          }
+          ViewState state = ViewState.of(kept, view, all);
+          // Only a read shows whether the shards that lack a type have entities of it.
+          return state.isListed() || state.done() < state.total()
+              ? CompletableFuture.completedStage(state)
+              : PageAttempt.read(shards, view, all, NO_ROWS, steps)
+                  .thenApply(page -> page.isPresent() ? state.listed() : state);
+        });
   }
 
   /** Completes when a view of some types is ready, and fails if its build is stuck at a failure. */

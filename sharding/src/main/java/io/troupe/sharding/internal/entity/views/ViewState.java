@@ -29,9 +29,8 @@ public record ViewState(
     List<KeptView> parts =
         shards.stream()
             .flatMap(shard -> shard.getViewsList().stream())
-            .filter(
-                it ->
-                    !it.getIsDropped() && it.getName().equals(view) && types.contains(it.getType()))
+            .filter(it ->
+                !it.getIsDropped() && it.getName().equals(view) && types.contains(it.getType()))
             .toList();
     long total = parts.stream().mapToLong(KeptView::getMarked).sum();
     long leftOut = parts.stream().mapToLong(KeptView::getLeftOut).sum();
@@ -45,12 +44,11 @@ public record ViewState(
         parts.stream()
             .filter(it -> !it.getFailure().isEmpty())
             .findFirst()
-            .map(
-                it ->
-                    "the rows of %s cannot be made: %s"
-                        .formatted(
-                            Printable.of(it.getType() + "|" + it.getFailedId()),
-                            Printable.of(it.getFailure()))));
+            .map(it ->
+                "the rows of %s cannot be made: %s"
+                    .formatted(
+                        Printable.of(it.getType() + "|" + it.getFailedId()),
+                        Printable.of(it.getFailure()))));
   }
 
   /** Returns the types of each view that some shard has not withdrawn, all sorted by name. */
@@ -59,9 +57,8 @@ public record ViewState(
     shards.stream()
         .flatMap(shard -> shard.getViewsList().stream())
         .filter(view -> !view.getIsDropped() && !view.getIsWithdrawn())
-        .forEach(
-            view ->
-                types.computeIfAbsent(view.getName(), name -> new TreeSet<>()).add(view.getType()));
+        .forEach(view ->
+            types.computeIfAbsent(view.getName(), name -> new TreeSet<>()).add(view.getType()));
     return types;
   }
 
@@ -76,12 +73,11 @@ public record ViewState(
   ViewNotReadyException notReady(String view) {
     String advice =
         failure
-            .map(
-                why ->
-                    ", but "
-                        + why
-                        + ". Correct the view's function, or the entity. `troupe views leave-out"
-                        + " VIEW TYPE ID` opens the view without the entity")
+            .map(why ->
+                ", but "
+                    + why
+                    + ". Correct the view's function, or the entity. `troupe views leave-out"
+                    + " VIEW TYPE ID` opens the view without the entity")
             .orElse(
                 (isListed ? "" : ", and more may follow")
                     + ": read again later, or wait with Views.whenReady. If this lasts, see that"

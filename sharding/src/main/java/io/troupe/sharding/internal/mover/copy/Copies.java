@@ -289,22 +289,20 @@ public final class Copies {
         PluginDestination destination =
             new PluginDestination(system, plugins, tables, records, /* comparesWriters= */ false)) {
       Copied copied =
-          reader.onLatestCut(
-              () -> {
-                RowsLeftBehind rows =
-                    new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
-                DestinationIndex index = new DestinationIndex(system, plugins);
-                Copied written =
-                    copyTo(
-                        plugins,
-                        destination,
-                        destination.collations(),
-                        index,
-                        rows,
-                        new Refusals(),
-                        job);
-                return withWarnings(written, index.noteOffsets(records, store.run(), job));
-              });
+          reader.onLatestCut(() -> {
+            RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), leaveSendsAndTimers);
+            DestinationIndex index = new DestinationIndex(system, plugins);
+            Copied written =
+                copyTo(
+                    plugins,
+                    destination,
+                    destination.collations(),
+                    index,
+                    rows,
+                    new Refusals(),
+                    job);
+            return withWarnings(written, index.noteOffsets(records, store.run(), job));
+          });
       return withWarnings(copied, tables.warnings(Tables.Use.WRITING, copied));
     }
   }
@@ -320,16 +318,15 @@ public final class Copies {
       Job job)
       throws IOException {
     RowsLeftBehind rows = new RowsLeftBehind(new TypeFilter(plugins), /* mayWait= */ true);
-    reader.onLatestCut(
-        () ->
-            copyTo(
-                plugins,
-                destination,
-                collations,
-                new DestinationIndex(system, plugins),
-                rows,
-                refusals,
-                job));
+    reader.onLatestCut(() ->
+        copyTo(
+            plugins,
+            destination,
+            collations,
+            new DestinationIndex(system, plugins),
+            rows,
+            refusals,
+            job));
   }
 
   private Copied copyTo(

@@ -100,11 +100,9 @@ public final class ExportReader {
     String line =
         lines
             .next()
-            .orElseThrow(
-                () ->
-                    new BadLineException(
-                        lines.number(),
-                        "the file ends here, without its last line: it is cut off"));
+            .orElseThrow(() ->
+                new BadLineException(
+                    lines.number(), "the file ends here, without its last line: it is cut off"));
     try {
       JsonFields fields = JsonFields.ofLine(line);
       String kind = fields.text("kind");
@@ -126,12 +124,11 @@ public final class ExportReader {
     return Stream.of(LineKind.values())
         .filter(kind -> kind.word().equals(word))
         .findFirst()
-        .orElseThrow(
-            () ->
-                JsonFields.wrong(
-                    "kind",
-                    "must be history, event, snapshot, state, remembered, key, send, timer, call or"
-                        + " end"));
+        .orElseThrow(() ->
+            JsonFields.wrong(
+                "kind",
+                "must be history, event, snapshot, state, remembered, key, send, timer, call or"
+                    + " end"));
   }
 
   private BackupRecord record(LineKind kind, JsonFields fields) {

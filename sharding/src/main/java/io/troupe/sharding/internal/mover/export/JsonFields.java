@@ -27,17 +27,16 @@ final class JsonFields {
 
   private JsonFields(String line, JsonScanner scanner) {
     this.line = line;
-    scanner.object(
-        name -> {
-          int from = scanner.position();
-          boolean holdsPayload = HOLDING_PAYLOADS.contains(name) && line.startsWith("{", from);
-          Span span = new Span(from, holdsPayload ? scanner.skipMembers() : scanner.skipValue());
-          if (left.put(name, span) != null) {
-            throw wrong(name, "stands twice");
-          } else if (left.size() > MAX_FIELDS) {
-            throw wrong(name, "is one of too many");
-          }
-        });
+    scanner.object(name -> {
+      int from = scanner.position();
+      boolean holdsPayload = HOLDING_PAYLOADS.contains(name) && line.startsWith("{", from);
+      Span span = new Span(from, holdsPayload ? scanner.skipMembers() : scanner.skipValue());
+      if (left.put(name, span) != null) {
+        throw wrong(name, "stands twice");
+      } else if (left.size() > MAX_FIELDS) {
+        throw wrong(name, "is one of too many");
+      }
+    });
     left.values().removeIf(span -> line.startsWith("null", span.from()));
   }
 
@@ -66,13 +65,12 @@ final class JsonFields {
     List<String> texts = new ArrayList<>();
     if (has(name)) {
       JsonScanner scanner = scannerAt(name, "[", "a list of texts");
-      scanner.array(
-          () -> {
-            if (!line.startsWith("\"", scanner.position())) {
-              throw wrong(name, "must be a list of texts");
-            }
-            texts.add(wellFormed(name, scanner.string()));
-          });
+      scanner.array(() -> {
+        if (!line.startsWith("\"", scanner.position())) {
+          throw wrong(name, "must be a list of texts");
+        }
+        texts.add(wellFormed(name, scanner.string()));
+      });
     }
     return texts;
   }

@@ -118,10 +118,9 @@ public final class StoreReader {
     if (!access.open().toCompletableFuture().isDone()) {
       access.migrationGate().problems().stream()
           .findFirst()
-          .ifPresent(
-              closed -> {
-                throw new Refusal(closed.line());
-              });
+          .ifPresent(closed -> {
+            throw new Refusal(closed.line());
+          });
     }
     return whenOpen(backups.cuts());
   }
@@ -204,10 +203,9 @@ public final class StoreReader {
             .map(StoreReader::keyOfReceipt)
             .collect(groupingBy(key -> shards.numberOf(key.getPersistenceId())));
     Set<Long> numbers = new HashSet<>();
-    byShard.forEach(
-        (shard, keys) ->
-            Blocking.await(cut.receipts(shard, keys))
-                .forEach(found -> numbers.add(found.getReceipt().getKey().getSend().getNumber())));
+    byShard.forEach((shard, keys) ->
+        Blocking.await(cut.receipts(shard, keys))
+            .forEach(found -> numbers.add(found.getReceipt().getKey().getSend().getNumber())));
     return numbers;
   }
 

@@ -83,14 +83,13 @@ public final class TableExport {
         scope.refuseIfNamed();
       }
       TableLines lines = new TableLines(system, files);
-      entities.drain(
-          entity -> {
-            batch.add(entity);
-            batchBytes += entity.bytes();
-            if (batch.size() == ENTITIES_IN_TURN || batchBytes >= BYTES_IN_TURN) {
-              writeBatch(lines, entities.records());
-            }
-          });
+      entities.drain(entity -> {
+        batch.add(entity);
+        batchBytes += entity.bytes();
+        if (batch.size() == ENTITIES_IN_TURN || batchBytes >= BYTES_IN_TURN) {
+          writeBatch(lines, entities.records());
+        }
+      });
       writeBatch(lines, entities.records());
       files.complete();
       if (lines.counts().gaps() > 0) {
@@ -143,10 +142,9 @@ public final class TableExport {
   private Optional<CompletableFuture<Recovered>> recover(SavedEntity entity) {
     return behaviors
         .apply(EntityTypes.of(entity.id()))
-        .map(
-            of ->
-                SavedRecoveries.get(system)
-                    .recover(entity, () -> of.apply(TableLines.entityIdOf(entity.id()))));
+        .map(of ->
+            SavedRecoveries.get(system)
+                .recover(entity, () -> of.apply(TableLines.entityIdOf(entity.id()))));
   }
 
   private static void noteMissingEvents(SavedEntity entity, TableLines lines) throws IOException {

@@ -184,12 +184,11 @@ public final class RehearsalRun {
       return recoverStored(id, stores);
     }
     return TrialRecovery.run(system, id, () -> plan.behaviorOf(id), stores)
-        .exceptionallyCompose(
-            failure ->
-                plan.isOfAll()
-                        && Results.causeOf(failure) instanceof TrialRecovery.UnfitBehaviorException
-                    ? recoverStored(id, stores)
-                    : CompletableFuture.failedStage(failure));
+        .exceptionallyCompose(failure ->
+            plan.isOfAll()
+                    && Results.causeOf(failure) instanceof TrialRecovery.UnfitBehaviorException
+                ? recoverStored(id, stores)
+                : CompletableFuture.failedStage(failure));
   }
 
   private boolean lacksBehavior(String id) {

@@ -48,11 +48,10 @@ final class StoredRecovery {
     return new SnapshotClient(system, snapshots.id(), settingsOf(snapshots), OtherPlugins.TIMEOUT)
         .newest(id, Long.MAX_VALUE)
         .thenCompose(snapshot -> replay(id, snapshot))
-        .thenCompose(
-            replayed ->
-                replayed.number() == 0 && source.stateStore().isPresent()
-                    ? state(id).thenApply(state -> state.number() == 0 ? replayed : state)
-                    : CompletableFuture.completedStage(replayed));
+        .thenCompose(replayed ->
+            replayed.number() == 0 && source.stateStore().isPresent()
+                ? state(id).thenApply(state -> state.number() == 0 ? replayed : state)
+                : CompletableFuture.completedStage(replayed));
   }
 
   private CompletionStage<Recovered> replay(String id, Optional<SelectedSnapshot> snapshot) {
@@ -72,22 +71,19 @@ final class StoredRecovery {
                 events.remove();
               }
             })
-        .thenApply(
-            highest ->
-                new Recovered(
-                    new Replay(
-                        snapshot.map(SelectedSnapshot::snapshot), count[0], List.copyOf(events)),
-                    "sequence number",
-                    Math.max(highest, after)));
+        .thenApply(highest ->
+            new Recovered(
+                new Replay(snapshot.map(SelectedSnapshot::snapshot), count[0], List.copyOf(events)),
+                "sequence number",
+                Math.max(highest, after)));
   }
 
   private CompletionStage<Recovered> state(String id) {
     return stores
         .state(id)
-        .thenApply(
-            found ->
-                new Recovered(
-                    found.value(), "revision", found.value().isEmpty() ? 0 : found.revision()));
+        .thenApply(found ->
+            new Recovered(
+                found.value(), "revision", found.value().isEmpty() ? 0 : found.revision()));
   }
 
   private static Config settingsOf(Plugin plugin) {

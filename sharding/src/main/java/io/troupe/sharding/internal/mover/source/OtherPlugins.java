@@ -72,14 +72,13 @@ public final class OtherPlugins {
             id -> check(system, id, "state store", DurableStateStoreProvider.class, needsNoClass));
     plugins
         .readJournal()
-        .ifPresent(
-            id ->
-                check(
-                    system,
-                    id,
-                    "read journal",
-                    org.apache.pekko.persistence.query.ReadJournalProvider.class,
-                    needsNoClass));
+        .ifPresent(id ->
+            check(
+                system,
+                id,
+                "read journal",
+                org.apache.pekko.persistence.query.ReadJournalProvider.class,
+                needsNoClass));
   }
 
   private static void check(

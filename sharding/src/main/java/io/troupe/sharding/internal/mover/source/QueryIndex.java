@@ -77,14 +77,11 @@ public final class QueryIndex implements SourceIndex {
         source.journal().filter(id -> KnownJournal.keepsNoIds(system, id)).isPresent()
             ? Optional.empty()
             : query(CurrentPersistenceIdsQuery.class);
-    ids.ifPresent(
-        query ->
-            BlockingStreams.forEach(
-                system,
-                query
-                    .currentPersistenceIds()
-                    .filterNot(id -> OtherPlugins.isTagOfLeveldb(query, id)),
-                id -> each.accept(id, 0)));
+    ids.ifPresent(query ->
+        BlockingStreams.forEach(
+            system,
+            query.currentPersistenceIds().filterNot(id -> OtherPlugins.isTagOfLeveldb(query, id)),
+            id -> each.accept(id, 0)));
     source.journal().ifPresent(journal -> noteIds(journal, ids.isPresent()));
   }
 

@@ -122,11 +122,8 @@ public final class Collation {
     }
     return parts.entrySet().stream()
         .filter(it -> it.getValue().size() > 1)
-        .flatMap(
-            it ->
-                it.getKey() % 2 == 1
-                    ? Stream.of(it.getValue())
-                    : groupsAmong(it.getValue()).stream())
+        .flatMap(it ->
+            it.getKey() % 2 == 1 ? Stream.of(it.getValue()) : groupsAmong(it.getValue()).stream())
         .toList();
   }
 }

@@ -35,11 +35,10 @@ public record Collations(
   /** No table shows by which spellings an application asks for an entity. */
   public List<String> warnings() {
     return ofIds()
-        .map(
-            it ->
-                ("the database ignores %s in ids, and Troupe does not: make sure that the"
-                        + " application always spells an id as it is stored")
-                    .formatted(it.ignored()))
+        .map(it ->
+            ("the database ignores %s in ids, and Troupe does not: make sure that the"
+                    + " application always spells an id as it is stored")
+                .formatted(it.ignored()))
         .distinct()
         .toList();
   }

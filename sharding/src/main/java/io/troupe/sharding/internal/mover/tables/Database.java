@@ -67,16 +67,15 @@ final class Database implements AutoCloseable {
 
   /** Runs queries that see the tables as they are at one moment. Only if {@link #isServed}. */
   void readAtOneMoment(Consumer<Transaction> work) {
-    run(
-        transaction -> {
-          if (isPostgres()) { // a setting of the session would outlive it behind a pool like
-            // PgBouncer
-            transaction.update("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
-          } else {
-            transaction.useRepeatableReads();
-          }
-          work.accept(transaction);
-        });
+    run(transaction -> {
+      if (isPostgres()) { // a setting of the session would outlive it behind a pool like
+        // PgBouncer
+        transaction.update("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+      } else {
+        transaction.useRepeatableReads();
+      }
+      work.accept(transaction);
+    });
   }
 
   /** Commits unless the work throws. The work must not begin another transaction. */

@@ -104,13 +104,12 @@ public abstract class EventTable {
   public void readAll(List<String> beginnings, RowListener each) {
     table
         .database()
-        .readAtOneMoment(
-            transaction ->
-                read(
-                    transaction,
-                    Table.idBeginsWithOneOf(beginnings.size()),
-                    each,
-                    beginnings.toArray()));
+        .readAtOneMoment(transaction ->
+            read(
+                transaction,
+                Table.idBeginsWithOneOf(beginnings.size()),
+                each,
+                beginnings.toArray()));
   }
 
   /**
@@ -123,23 +122,22 @@ public abstract class EventTable {
     long[] first = {0};
     table
         .database()
-        .readAtOneMoment(
-            transaction ->
-                transaction.query(
-                    table.sql(
-                        "SELECT (SELECT MIN({sequenceNumber})%1$s AND NOT {deleted}), (SELECT MAX({sequenceNumber})%1$s)"
-                            .formatted(ofId)),
-                    bounds -> {
-                      first[0] = bounds.number(1);
-                      read(
-                          transaction,
-                          "e.{persistenceId} = ? AND e.{sequenceNumber} >= ?",
-                          each,
-                          id,
-                          Math.min(number, bounds.number(2)));
-                    },
-                    id,
-                    id));
+        .readAtOneMoment(transaction ->
+            transaction.query(
+                table.sql(
+                    "SELECT (SELECT MIN({sequenceNumber})%1$s AND NOT {deleted}), (SELECT MAX({sequenceNumber})%1$s)"
+                        .formatted(ofId)),
+                bounds -> {
+                  first[0] = bounds.number(1);
+                  read(
+                      transaction,
+                      "e.{persistenceId} = ? AND e.{sequenceNumber} >= ?",
+                      each,
+                      id,
+                      Math.min(number, bounds.number(2)));
+                },
+                id,
+                id));
     return first[0];
   }
 

@@ -128,15 +128,14 @@ public final class JdbcEventTable extends EventTable {
   public void append(List<NewEvent> events) {
     table
         .database()
-        .run(
-            transaction -> {
-              table.insertAll(
-                  transaction,
-                  events.stream()
-                      .map(it -> rowOf(it.id(), it.record(), /* isDeleted= */ false))
-                      .toList());
-              insertTags(transaction, events);
-            });
+        .run(transaction -> {
+          table.insertAll(
+              transaction,
+              events.stream()
+                  .map(it -> rowOf(it.id(), it.record(), /* isDeleted= */ false))
+                  .toList());
+          insertTags(transaction, events);
+        });
   }
 
   private static SortedMap<String, Object> rowOf(String id, EventRecord record, boolean isDeleted) {
@@ -185,30 +184,24 @@ public final class JdbcEventTable extends EventTable {
     String rows = " WHERE {persistenceId} = ? AND {sequenceNumber}";
     table
         .database()
-        .run(
-            transaction -> {
-              transaction.update(table.sql("DELETE FROM {table}" + rows + " < ?"), id, number);
-              transaction.update(
-                  table.sql(
-                      "UPDATE {table} SET {deleted} = TRUE" + rows + " = ? AND NOT {deleted}"),
-                  id,
-                  number);
-              if (transaction.number(
-                      table.sql("SELECT COUNT(*) FROM {table}" + rows + " = ?"), id, number)
-                  == 0) {
-                Event.Builder empty =
-                    Event.newBuilder()
-                        .setSequenceNr(number)
-                        .setTimestamp(System.currentTimeMillis())
-                        .setEvent(
-                            Serialized.newBuilder().setSerializerId(OwnStates.BYTES_SERIALIZER));
-                table.insert(
-                    transaction,
-                    rowOf(
-                        id,
-                        EventRecord.newBuilder().setEvent(empty).build(),
-                        /* isDeleted= */ true));
-              }
-            });
+        .run(transaction -> {
+          transaction.update(table.sql("DELETE FROM {table}" + rows + " < ?"), id, number);
+          transaction.update(
+              table.sql("UPDATE {table} SET {deleted} = TRUE" + rows + " = ? AND NOT {deleted}"),
+              id,
+              number);
+          if (transaction.number(
+                  table.sql("SELECT COUNT(*) FROM {table}" + rows + " = ?"), id, number)
+              == 0) {
+            Event.Builder empty =
+                Event.newBuilder()
+                    .setSequenceNr(number)
+                    .setTimestamp(System.currentTimeMillis())
+                    .setEvent(Serialized.newBuilder().setSerializerId(OwnStates.BYTES_SERIALIZER));
+            table.insert(
+                transaction,
+                rowOf(id, EventRecord.newBuilder().setEvent(empty).build(), /* isDeleted= */ true));
+          }
+        });
   }
 }

@@ -94,13 +94,12 @@ final class JdbcTables implements PluginTables {
       return JdbcEventTable.TagKey.NUMBER;
     }
     boolean[] hasNumbers = {false};
-    database.run(
-        transaction ->
-            hasNumbers[0] =
-                transaction.isInPrimaryKey(
-                    schemaOf(tags),
-                    tags.getString("tableName"),
-                    tags.getString("columnNames.sequenceNumber")));
+    database.run(transaction ->
+        hasNumbers[0] =
+            transaction.isInPrimaryKey(
+                schemaOf(tags),
+                tags.getString("tableName"),
+                tags.getString("columnNames.sequenceNumber")));
     return hasNumbers[0]
         ? JdbcEventTable.TagKey.NUMBER_AND_ORDERING
         : JdbcEventTable.TagKey.ORDERING_AND_NUMBER;

@@ -60,10 +60,9 @@ public final class NameColumn {
   List<Set<String>> sort(List<String> names) {
     String rows =
         IntStream.range(0, names.size())
-            .mapToObj(
-                it ->
-                    "SELECT COALESCE(MAX(%s), ?) AS n, %s AS i FROM {table} e WHERE 1 = 0"
-                        .formatted(column, it))
+            .mapToObj(it ->
+                "SELECT COALESCE(MAX(%s), ?) AS n, %s AS i FROM {table} e WHERE 1 = 0"
+                    .formatted(column, it))
             .collect(Collectors.joining(" UNION ALL ", " FROM (", ") g "));
     Set<Long> firsts = new HashSet<>();
     table.query(

@@ -44,12 +44,11 @@ final class R2dbcEventTable extends EventTable {
   public List<String> listSkipped(SkipListener each) {
     Optional<String> offsets =
         settings.offsetTables().stream().filter(this::isReadable).findFirst();
-    offsets.ifPresent(
-        name ->
-            table.query(
-                SKIPPED.formatted(name),
-                row -> each.found(row.text(1), row.text(2), row.number(3)),
-                settings.backtrackingWindow().toMillis() + " milliseconds"));
+    offsets.ifPresent(name ->
+        table.query(
+            SKIPPED.formatted(name),
+            row -> each.found(row.text(1), row.text(2), row.number(3)),
+            settings.backtrackingWindow().toMillis() + " milliseconds"));
     return offsets.isEmpty() && settings.hasOffsetStore()
         ? List.of(
             "the offsets of projections cannot be read in the journal's database: let projections"

@@ -114,14 +114,12 @@ final class R2dbcSettings {
     return "jdbc:postgresql://"
         + parsedUrl()
             .map(url -> url.group("place"))
-            .orElseGet(
-                () ->
-                    "%s:%s/%s"
-                        .formatted(
-                            factory.getString("host"),
-                            factory.getString("port"),
-                            URLEncoder.encode(
-                                factory.getString("database"), StandardCharsets.UTF_8)));
+            .orElseGet(() ->
+                "%s:%s/%s"
+                    .formatted(
+                        factory.getString("host"),
+                        factory.getString("port"),
+                        URLEncoder.encode(factory.getString("database"), StandardCharsets.UTF_8)));
   }
 
   Properties jdbcProperties() {
@@ -131,21 +129,19 @@ final class R2dbcSettings {
       properties.setProperty(
           key, url.map(it -> decoded(it.group(key))).orElseGet(() -> factory.getString(key)));
     }
-    url.ifPresent(
-        it ->
-            optionsOf(it)
-                .forEach(
-                    (key, value) -> properties.setProperty(OPTIONS.getOrDefault(key, key), value)));
+    url.ifPresent(it ->
+        optionsOf(it)
+            .forEach(
+                (key, value) -> properties.setProperty(OPTIONS.getOrDefault(key, key), value)));
     url.map(it -> it.group("ssl")).ifPresent(secure -> properties.setProperty("ssl", "true"));
     if (factory.hasPath("ssl.enabled") && factory.getBoolean("ssl.enabled")) {
       properties.setProperty("ssl", "true");
       Map.of("ssl.mode", "sslmode", "ssl.root-cert", "sslrootcert")
-          .forEach(
-              (key, name) -> {
-                if (!text(factory, key).isEmpty()) {
-                  properties.setProperty(name, text(factory, key));
-                }
-              });
+          .forEach((key, name) -> {
+            if (!text(factory, key).isEmpty()) {
+              properties.setProperty(name, text(factory, key));
+            }
+          });
     }
     String mode =
         properties.getProperty(

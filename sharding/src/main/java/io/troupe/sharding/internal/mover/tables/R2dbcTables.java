@@ -115,12 +115,11 @@ final class R2dbcTables implements PluginTables {
     StringJoiner others = new StringJoiner(" AND ").setEmptyValue("TRUE");
     settings
         .customTables()
-        .forEach(
-            (type, table) -> {
-              String literal = "'" + type.replace("'", "''") + "'";
-              all.add(statesIn(table, "entity_type = " + literal));
-              others.add("entity_type <> " + literal);
-            });
+        .forEach((type, table) -> {
+          String literal = "'" + type.replace("'", "''") + "'";
+          all.add(statesIn(table, "entity_type = " + literal));
+          others.add("entity_type <> " + literal);
+        });
     return new StateTable(table(all.add(statesIn(settings.table(), others.toString())).toString()));
   }
 

@@ -64,12 +64,11 @@ public final class SnapshotTable {
             .formatted(Table.objectColumns("snapshot"), Table.objectColumns("meta"), condition);
     table
         .database()
-        .readAtOneMoment(
-            transaction ->
-                transaction.query(
-                    table.sql(query),
-                    row -> each.accept(row.text(1), snapshotIn(transaction, row)),
-                    values));
+        .readAtOneMoment(transaction ->
+            transaction.query(
+                table.sql(query),
+                row -> each.accept(row.text(1), snapshotIn(transaction, row)),
+                values));
   }
 
   private Snapshot snapshotIn(Transaction transaction, Transaction.Row row) {
@@ -91,11 +90,10 @@ public final class SnapshotTable {
     row.put("created", snapshot.getTimestamp());
     table
         .database()
-        .run(
-            transaction -> {
-              transaction.update(table.sql(DELETE + " = ?"), id, snapshot.getSequenceNr());
-              table.insert(transaction, row);
-            });
+        .run(transaction -> {
+          transaction.update(table.sql(DELETE + " = ?"), id, snapshot.getSequenceNr());
+          table.insert(transaction, row);
+        });
   }
 
   /** Deletes the snapshots before a number, but for those that were saved before a time. */

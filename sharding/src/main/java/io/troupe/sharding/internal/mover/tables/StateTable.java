@@ -79,12 +79,11 @@ public final class StateTable {
             .formatted(Table.objectColumns("state"), condition);
     table
         .database()
-        .readAtOneMoment(
-            transaction ->
-                transaction.query(
-                    table.sql(query),
-                    row -> each.accept(row.text(1), stateIn(transaction, row)),
-                    values));
+        .readAtOneMoment(transaction ->
+            transaction.query(
+                table.sql(query),
+                row -> each.accept(row.text(1), stateIn(transaction, row)),
+                values));
   }
 
   private StateRecord stateIn(Transaction transaction, Transaction.Row row) {
@@ -111,23 +110,22 @@ public final class StateTable {
     boolean[] isFree = {false};
     table
         .database()
-        .run(
-            transaction -> {
-              transaction.update(
-                  table.sql(
-                      "DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ? AND"
-                          + " {globalOffset} <= ?"),
-                  id,
-                  state.getRevision(),
-                  lastOffset);
-              isFree[0] =
-                  transaction.number(
-                          table.sql("SELECT COUNT(*) FROM {table} e WHERE {persistenceId} = ?"), id)
-                      == 0;
-              if (isFree[0] && state.hasState()) {
-                table.insert(transaction, row);
-              }
-            });
+        .run(transaction -> {
+          transaction.update(
+              table.sql(
+                  "DELETE FROM {table} WHERE {persistenceId} = ? AND {revision} < ? AND"
+                      + " {globalOffset} <= ?"),
+              id,
+              state.getRevision(),
+              lastOffset);
+          isFree[0] =
+              transaction.number(
+                      table.sql("SELECT COUNT(*) FROM {table} e WHERE {persistenceId} = ?"), id)
+                  == 0;
+          if (isFree[0] && state.hasState()) {
+            table.insert(transaction, row);
+          }
+        });
     return isFree[0];
   }
 }

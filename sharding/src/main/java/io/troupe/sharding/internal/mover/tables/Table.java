@@ -32,12 +32,11 @@ record Table(Database database, String name, UnaryOperator<String> columns) {
   /** Puts names in the place of {@code {table}} and of the keys of columns. */
   String sql(String template) {
     return KEY.matcher(template)
-        .replaceAll(
-            key ->
-                Matcher.quoteReplacement(
-                    key.group(1).equals("table")
-                        ? name
-                        : database.quoted(columns.apply(key.group(1)))));
+        .replaceAll(key ->
+            Matcher.quoteReplacement(
+                key.group(1).equals("table")
+                    ? name
+                    : database.quoted(columns.apply(key.group(1)))));
   }
 
   /** Runs a query in a transaction of its own. */

@@ -101,10 +101,9 @@ public final class Tables implements AutoCloseable {
   }
 
   private Optional<NameColumn> legacyIds(Optional<String> pluginId) {
-    return pluginId.flatMap(
-        id ->
-            Optional.ofNullable(LEGACY_TABLES.get(daoOf(config, id)))
-                .map(key -> ((JdbcTables) connected(id)).legacyIds(key)));
+    return pluginId.flatMap(id ->
+        Optional.ofNullable(LEGACY_TABLES.get(daoOf(config, id)))
+            .map(key -> ((JdbcTables) connected(id)).legacyIds(key)));
   }
 
   private static String daoOf(Config config, String id) {
@@ -187,10 +186,9 @@ public final class Tables implements AutoCloseable {
 
   private Optional<String> warning(String what, String id, Use use) {
     return obstacle(id, use)
-        .map(
-            why ->
-                "%s were serialized again, which drops each stored field that their classes lack. They went through %s, as %s"
-                    .formatted(what, id, why));
+        .map(why ->
+            "%s were serialized again, which drops each stored field that their classes lack. They went through %s, as %s"
+                .formatted(what, id, why));
   }
 
   @Override

@@ -129,16 +129,15 @@ final class Claims {
     int ended = endedWrites.get(counterOf(id));
     return types
         .newest(shard, id, host.term())
-        .thenCompose(
-            reply ->
-                reply.hasRefused() || reply.getDone().getNeedsClaim()
-                    ? claim(shard, id, actor, isAbandoned)
-                    : CompletableFuture.completedStage(
-                        new ByType(
-                            host,
-                            reply.getDone().getNewest(),
-                            reply.getDone().getHasNoSnapshot(),
-                            ended)));
+        .thenCompose(reply ->
+            reply.hasRefused() || reply.getDone().getNeedsClaim()
+                ? claim(shard, id, actor, isAbandoned)
+                : CompletableFuture.completedStage(
+                    new ByType(
+                        host,
+                        reply.getDone().getNewest(),
+                        reply.getDone().getHasNoSnapshot(),
+                        ended)));
   }
 
   private CompletionStage<Taken> claim(
@@ -162,14 +161,13 @@ final class Claims {
             .setTermShard(fence.termShard());
     return shard
         .write(Command.newBuilder().setClaim(claim).build())
-        .thenApply(
-            reply -> {
-              long newest = Results.newest(reply);
-              boolean isFenced = reply.getDone().getIsFenced();
-              return reply.getDone().getIsGuest()
-                  ? new Guest(newest, reply.getDone().getDeletedTo(), isFenced, ended)
-                  : new ByClaim(number, newest, isFenced);
-            });
+        .thenApply(reply -> {
+          long newest = Results.newest(reply);
+          boolean isFenced = reply.getDone().getIsFenced();
+          return reply.getDone().getIsGuest()
+              ? new Guest(newest, reply.getDone().getDeletedTo(), isFenced, ended)
+              : new ByClaim(number, newest, isFenced);
+        });
   }
 
   /**
@@ -193,9 +191,8 @@ final class Claims {
           : plugins
               .shardOf(id)
               .thenCompose(shard -> shard.newest(id, 0))
-              .thenApply(
-                  reply ->
-                      new Guest(Results.newest(reply), guest.deletedTo(), guest.isFenced(), ended));
+              .thenApply(reply ->
+                  new Guest(Results.newest(reply), guest.deletedTo(), guest.isFenced(), ended));
     }
     ByType byType = (ByType) taken;
     if (byType.newest() == snapshotNr && byType.endedWrites() == ended) {
@@ -223,14 +220,13 @@ final class Claims {
         .nowOrAfter(
             id,
             () -> plugins.shardOf(id).thenCompose(shard -> claim(shard, id, entity, isAbandoned)))
-        .thenApply(
-            claimed -> {
-              if (claimed.newest() != taken.newest()) {
-                throw new JournalException.NotContiguous(
-                    id + ": another actor with this persistence id has written meanwhile");
-              }
-              return claimed.newest();
-            });
+        .thenApply(claimed -> {
+          if (claimed.newest() != taken.newest()) {
+            throw new JournalException.NotContiguous(
+                id + ": another actor with this persistence id has written meanwhile");
+          }
+          return claimed.newest();
+        });
   }
 
   private CompletionStage<Long> liftFence(String id, Taken taken) {

@@ -117,23 +117,21 @@ record EventReplay(
                   .forEach(this::passOn);
               return page;
             })
-        .thenCompose(
-            page -> {
-              if (page.getIsEnd()) {
-                return DONE;
-              }
-              int count = page.getItemsCount();
-              long next = page.getItems(count - 1).getNumber() + 1;
-              return room.get()
-                  .thenCompose(
-                      made ->
-                          read(
-                              next,
-                              to,
-                              max - count,
-                              endsWithEvent,
-                              following -> requireFollows(following, next - 1, endsWithEvent)));
-            });
+        .thenCompose(page -> {
+          if (page.getIsEnd()) {
+            return DONE;
+          }
+          int count = page.getItemsCount();
+          long next = page.getItems(count - 1).getNumber() + 1;
+          return room.get()
+              .thenCompose(made ->
+                  read(
+                      next,
+                      to,
+                      max - count,
+                      endsWithEvent,
+                      following -> requireFollows(following, next - 1, endsWithEvent)));
+        });
   }
 
   private void passOn(Item event) {

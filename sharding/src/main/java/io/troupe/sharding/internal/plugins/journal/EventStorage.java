@@ -65,14 +65,13 @@ public final class EventStorage {
       return;
     }
     write(request.writes(), adapter, Claimant.of(request.actor()))
-        .whenComplete(
-            (rejections, failure) -> {
-              if (failure == null) {
-                request.succeed(rejections);
-              } else {
-                request.fail(Stages.causeOf(failure));
-              }
-            });
+        .whenComplete((rejections, failure) -> {
+          if (failure == null) {
+            request.succeed(rejections);
+          } else {
+            request.fail(Stages.causeOf(failure));
+          }
+        });
   }
 
   /** Does the same for the write of an entity whose first event has come with rows. */
@@ -187,17 +186,15 @@ public final class EventStorage {
               takeover.isPresent()
                   ? claims.confirm(id, (Claims.Taken) takeover.get(), snapshotNr)
                   : deleted.thenCompose(done -> claims.take(id, actor, isAbandoned));
-          return taken.thenCompose(
-              it -> {
-                // The rejected events of an entity that runs here do not concern its guest.
-                if (!(it instanceof Claims.Guest)
-                    || plugins.shards().hosted().termOf(id).isEmpty()) {
-                  appends.forgetRejected(id);
-                }
-                return claims
-                    .newest(id, it, snapshotNr, isAbandoned)
-                    .thenApply(number -> new Highest(number, it));
-              });
+          return taken.thenCompose(it -> {
+            // The rejected events of an entity that runs here do not concern its guest.
+            if (!(it instanceof Claims.Guest) || plugins.shards().hosted().termOf(id).isEmpty()) {
+              appends.forgetRejected(id);
+            }
+            return claims
+                .newest(id, it, snapshotNr, isAbandoned)
+                .thenApply(number -> new Highest(number, it));
+          });
         });
   }
 
@@ -224,10 +221,9 @@ public final class EventStorage {
     DONE.thenRun(() -> plugins.idsFromPaths().check(id, actor))
         .thenCompose(
             done -> highest(id, takeover, request.from() - 1, claimant, replay::isAbandoned))
-        .thenCompose(
-            highest ->
-                read(request, highest, send, replay)
-                    .thenApply(done -> RecoveryMessages.replayEnded(highest.number())))
+        .thenCompose(highest ->
+            read(request, highest, send, replay)
+                .thenApply(done -> RecoveryMessages.replayEnded(highest.number())))
         .exceptionally(failure -> RecoveryMessages.replayFailed(Stages.causeOf(failure)))
         .thenAccept(replay::send);
   }

@@ -210,15 +210,14 @@ public final class Plugins implements Extension {
     }
     long startNanos = run.clock().getAsLong();
     CompletionStage<Done> written = write.get();
-    written.whenComplete(
-        (done, failure) -> {
-          Measurements.OfType type = run.measurements().ofPersistenceId(persistenceId);
-          if (failure == null) {
-            type.persisted(1, run.clock().getAsLong() - startNanos);
-          } else {
-            type.persistFailed();
-          }
-        });
+    written.whenComplete((done, failure) -> {
+      Measurements.OfType type = run.measurements().ofPersistenceId(persistenceId);
+      if (failure == null) {
+        type.persisted(1, run.clock().getAsLong() - startNanos);
+      } else {
+        type.persistFailed();
+      }
+    });
     return written;
   }
 

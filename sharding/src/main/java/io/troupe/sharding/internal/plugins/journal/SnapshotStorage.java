@@ -59,16 +59,14 @@ public final class SnapshotStorage {
         .afterDeletions(id)
         .thenCompose(done -> claims.take(id, Claimant.of(actor), recovery::isAbandoned))
         // The fence must stand until it has refused the snapshots of this node's earlier actors.
-        .thenCompose(
-            taken ->
-                taken.isFenced()
-                    ? pending.nowOrAfter(id, () -> send(load, taken, recovery))
-                    : send(load, taken, recovery))
-        .exceptionally(
-            failure -> {
-              recovery.tell(RecoveryMessages.loadFailed(Stages.causeOf(failure)));
-              return null;
-            });
+        .thenCompose(taken ->
+            taken.isFenced()
+                ? pending.nowOrAfter(id, () -> send(load, taken, recovery))
+                : send(load, taken, recovery))
+        .exceptionally(failure -> {
+          recovery.tell(RecoveryMessages.loadFailed(Stages.causeOf(failure)));
+          return null;
+        });
   }
 
   private CompletionStage<Void> send(
@@ -77,12 +75,11 @@ public final class SnapshotStorage {
         taken.hasNoSnapshot()
             ? CompletableFuture.completedStage(Optional.empty())
             : load(load.persistenceId(), load.limited(), recovery::isAbandoned);
-    return snapshot.thenAccept(
-        found ->
-            recovery.tell(
-                RecoveryMessages.loaded(load, found),
-                new Recovery.LoadedSnapshot(
-                    taken, found.map(it -> it.metadata().sequenceNr()).orElse(0L))));
+    return snapshot.thenAccept(found ->
+        recovery.tell(
+            RecoveryMessages.loaded(load, found),
+            new Recovery.LoadedSnapshot(
+                taken, found.map(it -> it.metadata().sequenceNr()).orElse(0L))));
   }
 
   /** Returns the newest snapshot that fulfils the criteria. */
@@ -173,15 +170,14 @@ public final class SnapshotStorage {
             () ->
                 plugins
                     .shardOf(id)
-                    .thenCompose(
-                        shard ->
-                            shard.write(
-                                Command.newBuilder()
-                                    .setDeleteSnapshots(
-                                        delete
-                                            .setActor(actor.inChange(id, shard))
-                                            .setKeepsMend(shard.supports(Feature.MEND_HOLDS)))
-                                    .build()))
+                    .thenCompose(shard ->
+                        shard.write(
+                            Command.newBuilder()
+                                .setDeleteSnapshots(
+                                    delete
+                                        .setActor(actor.inChange(id, shard))
+                                        .setKeepsMend(shard.supports(Feature.MEND_HOLDS)))
+                                .build()))
                     .thenApply(Results::done));
     return plugins.claims().noteDeletion(id, deleted);
   }

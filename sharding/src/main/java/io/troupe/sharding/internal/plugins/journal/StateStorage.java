@@ -150,13 +150,12 @@ public final class StateStorage {
   public CompletionStage<Done> delete(String id, long revision) {
     CompletionStage<Done> deleted =
         revision < 1 ? refused(id, revision) : write(change(id, revision));
-    return deleted.exceptionally(
-        failure -> {
-          Throwable cause = Stages.causeOf(failure);
-          throw cause instanceof JournalException.NotContiguous
-              ? new DeleteRevisionException(cause.getMessage())
-              : new CompletionException(cause);
-        });
+    return deleted.exceptionally(failure -> {
+      Throwable cause = Stages.causeOf(failure);
+      throw cause instanceof JournalException.NotContiguous
+          ? new DeleteRevisionException(cause.getMessage())
+          : new CompletionException(cause);
+    });
   }
 
   private static CompletionStage<Done> refused(String id, long revision) {

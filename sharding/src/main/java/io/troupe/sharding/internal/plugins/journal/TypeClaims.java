@@ -69,11 +69,10 @@ final class TypeClaims {
     access
         .placedNow()
         .map(shards -> shards.numberOf(persistenceId))
-        .ifPresent(
-            shard -> {
-              countDeletions(shard, 1);
-              deletion.whenComplete((done, failure) -> countDeletions(shard, -1));
-            });
+        .ifPresent(shard -> {
+          countDeletions(shard, 1);
+          deletion.whenComplete((done, failure) -> countDeletions(shard, -1));
+        });
   }
 
   private synchronized void countDeletions(int shard, int change) {
@@ -86,12 +85,11 @@ final class TypeClaims {
    */
   CompletionStage<Reply> newest(Shard shard, String persistenceId, long term) {
     return claim(shard, EntityTypes.of(persistenceId), term)
-        .thenCompose(
-            claimed ->
-                claimed.hasRefused()
-                    ? CompletableFuture.completedStage(claimed)
-                    : shard.newest(
-                        ReadNewest.newBuilder().setPersistenceId(persistenceId).setTerm(term)));
+        .thenCompose(claimed ->
+            claimed.hasRefused()
+                ? CompletableFuture.completedStage(claimed)
+                : shard.newest(
+                    ReadNewest.newBuilder().setPersistenceId(persistenceId).setTerm(term)));
   }
 
   /**

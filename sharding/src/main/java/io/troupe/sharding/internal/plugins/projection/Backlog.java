@@ -53,15 +53,12 @@ public record Backlog(
     CompletionStage<Long> after =
         feed.hasTag() && !feed.getOfStates() && CopiedOffsets.mayBeOfOtherJournal(offset)
             ? CopiedOffsets.read(shards)
-                .thenApply(
-                    it ->
-                        CopiedOffsets.translate(
-                            CopiedOffsets.journalsIn(it), feed.getTag(), offset))
+                .thenApply(it ->
+                    CopiedOffsets.translate(CopiedOffsets.journalsIn(it), feed.getTag(), offset))
             : CompletableFuture.completedStage(Math.max(0, position.getSequence()));
     return after
-        .thenCompose(
-            start ->
-                Stages.all(shards.all().stream().map(it -> count(it, position, start, hasTime))))
+        .thenCompose(start ->
+            Stages.all(shards.all().stream().map(it -> count(it, position, start, hasTime))))
         .thenApply(all -> all.stream().reduce(Backlog::plus).orElseThrow());
   }
 
@@ -74,11 +71,10 @@ public record Backlog(
             hasTime.getAsBoolean()
                 ? read(shard, position, after, PageBuilder.MAX_ITEMS, MAX_EMPTY_PAGES)
                 : first;
-    return first.thenCompose(
-        few ->
-            few.isComplete() || !hasTime.getAsBoolean()
-                ? first
-                : shard.pace().run(BackgroundWork.SEARCHES, more));
+    return first.thenCompose(few ->
+        few.isComplete() || !hasTime.getAsBoolean()
+            ? first
+            : shard.pace().run(BackgroundWork.SEARCHES, more));
   }
 
   private static CompletionStage<Backlog> read(
@@ -100,22 +96,21 @@ public record Backlog(
     }
     return shard
         .read(shard.pageOf(which, limit))
-        .thenCompose(
-            page -> {
-              List<Item> items =
-                  page.getItemsList().stream().filter(it -> waits(position, it)).toList();
-              if (items.isEmpty() && !page.getIsEnd() && pages > 1) {
-                return read(shard, position, page.getCompleteTo(), limit, pages - 1);
-              }
-              long oldest = items.isEmpty() ? Long.MAX_VALUE : millisOf(items.get(0), feed);
-              Optional<Item> first = items.stream().findFirst();
-              long firstOffset =
-                  first
-                      .map(Item::getOffset)
-                      .orElse(page.getIsEnd() ? Long.MAX_VALUE : page.getCompleteTo());
-              return CompletableFuture.completedStage(
-                  new Backlog(items.size(), page.getIsEnd(), oldest, firstOffset, first));
-            });
+        .thenCompose(page -> {
+          List<Item> items =
+              page.getItemsList().stream().filter(it -> waits(position, it)).toList();
+          if (items.isEmpty() && !page.getIsEnd() && pages > 1) {
+            return read(shard, position, page.getCompleteTo(), limit, pages - 1);
+          }
+          long oldest = items.isEmpty() ? Long.MAX_VALUE : millisOf(items.get(0), feed);
+          Optional<Item> first = items.stream().findFirst();
+          long firstOffset =
+              first
+                  .map(Item::getOffset)
+                  .orElse(page.getIsEnd() ? Long.MAX_VALUE : page.getCompleteTo());
+          return CompletableFuture.completedStage(
+              new Backlog(items.size(), page.getIsEnd(), oldest, firstOffset, first));
+        });
   }
 
   private static boolean waits(Position position, Item item) {

@@ -95,13 +95,10 @@ public record Layouts(Positions positions) {
   public CompletionStage<Layout> readOrCreate(String name, int ranges) {
     requireRanges(ranges);
     return read(name)
-        .thenCompose(
-            layout ->
-                layout.getRanges() > 0
-                    ? CompletableFuture.completedStage(layout)
-                    : positions
-                        .listWithRetired(name)
-                        .thenCompose(left -> create(name, ranges, left)));
+        .thenCompose(layout ->
+            layout.getRanges() > 0
+                ? CompletableFuture.completedStage(layout)
+                : positions.listWithRetired(name).thenCompose(left -> create(name, ranges, left)));
   }
 
   /** A layout that was erased may have left retired ranges, which must halt no new range. */
@@ -130,10 +127,9 @@ public record Layouts(Positions positions) {
   public CompletionStage<Layout> change(String name, int ranges) {
     requireRanges(ranges);
     return readSettled(name)
-        .thenCompose(
-            layout ->
-                Stages.all(slots(name, layout).map(positions::read))
-                    .thenAccept(all -> all.forEach(Layouts::requireDivisible)))
+        .thenCompose(layout ->
+            Stages.all(slots(name, layout).map(positions::read))
+                .thenAccept(all -> all.forEach(Layouts::requireDivisible)))
         .thenCompose(checked -> update(name, it -> begin(name, it, ranges), Positions.MAX_ATTEMPTS))
         .thenCompose(layout -> complete(name, layout));
   }
@@ -168,13 +164,11 @@ public record Layouts(Positions positions) {
     }
     UnaryOperator<Position> retire = it -> it.toBuilder().setIsRetired(true).build();
     return Stages.all(slots(name, old).map(slot -> positions.halt(slot, retire)))
-        .thenCompose(
-            ends ->
-                update(name, it -> it.equals(old) ? next(old, ends) : it, Positions.MAX_ATTEMPTS))
-        .thenCompose(
-            next ->
-                Stages.all(slots(name, next).map(slot -> positions.update(slot, it -> it)))
-                    .thenApply(stored -> next));
+        .thenCompose(ends ->
+            update(name, it -> it.equals(old) ? next(old, ends) : it, Positions.MAX_ATTEMPTS))
+        .thenCompose(next ->
+            Stages.all(slots(name, next).map(slot -> positions.update(slot, it -> it)))
+                .thenApply(stored -> next));
   }
 
   private static Layout next(Layout old, List<Positions.Read> ends) {
@@ -202,19 +196,17 @@ public record Layouts(Positions positions) {
     ProjectionStates states = positions.states();
     return states
         .read(id)
-        .thenCompose(
-            state -> {
-              Layout stored = ProjectionStates.layoutIn(id, state);
-              Layout next = change.apply(stored);
-              return next.equals(stored)
-                  ? CompletableFuture.completedStage(stored)
-                  : states
-                      .replace(id, state.getRevision(), next)
-                      .thenCompose(
-                          isDone ->
-                              isDone
-                                  ? CompletableFuture.completedStage(next)
-                                  : update(name, change, attempts - 1));
-            });
+        .thenCompose(state -> {
+          Layout stored = ProjectionStates.layoutIn(id, state);
+          Layout next = change.apply(stored);
+          return next.equals(stored)
+              ? CompletableFuture.completedStage(stored)
+              : states
+                  .replace(id, state.getRevision(), next)
+                  .thenCompose(isDone ->
+                      isDone
+                          ? CompletableFuture.completedStage(next)
+                          : update(name, change, attempts - 1));
+        });
   }
 }

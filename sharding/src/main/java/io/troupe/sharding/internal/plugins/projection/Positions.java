@@ -47,9 +47,8 @@ public record Positions(ProjectionStates states, Steps steps) {
   public CompletionStage<Read> read(Slot slot) {
     return states
         .read(slot.id())
-        .thenApply(
-            state ->
-                new Read(slot, state.getRevision(), ProjectionStates.positionIn(slot.id(), state)));
+        .thenApply(state ->
+            new Read(slot, state.getRevision(), ProjectionStates.positionIn(slot.id(), state)));
   }
 
   /** Changes a position. The function runs again if another change was faster. */
@@ -76,11 +75,10 @@ public record Positions(ProjectionStates states, Steps steps) {
     }
     return states
         .replace(slot.id(), known.revision(), next)
-        .thenCompose(
-            isDone ->
-                isDone
-                    ? CompletableFuture.completedStage(new Read(slot, known.revision() + 1, next))
-                    : read(slot).thenCompose(read -> update(read, change, attempts - 1)));
+        .thenCompose(isDone ->
+            isDone
+                ? CompletableFuture.completedStage(new Read(slot, known.revision() + 1, next))
+                : read(slot).thenCompose(read -> update(read, change, attempts - 1)));
   }
 
   /**
@@ -88,11 +86,10 @@ public record Positions(ProjectionStates states, Steps steps) {
    */
   public CompletionStage<Boolean> removeIf(Slot slot, Predicate<Position> condition) {
     return read(slot)
-        .thenCompose(
-            read ->
-                condition.test(read.stored())
-                    ? states.delete(slot.id(), read.revision())
-                    : CompletableFuture.completedStage(false));
+        .thenCompose(read ->
+            condition.test(read.stored())
+                ? states.delete(slot.id(), read.revision())
+                : CompletableFuture.completedStage(false));
   }
 
   /**
@@ -150,25 +147,21 @@ public record Positions(ProjectionStates states, Steps steps) {
     return states
         .access()
         .open()
-        .thenCompose(
-            shards ->
-                Stages.all(
-                    shards.all().stream()
-                        .filter(which)
-                        .map(
-                            it ->
-                                ProjectionStates.ids(
-                                    it, mayBeStale, prefix, prefix, new ArrayList<>()))))
-        .thenCompose(
-            ids ->
-                Stages.all(
-                    ids.stream()
-                        .flatMap(List::stream)
-                        .flatMap(id -> Slot.ofId(id).stream())
-                        .sorted(
-                            Comparator.comparing(Slot::name)
-                                .thenComparingInt(slot -> slot.key().length())
-                                .thenComparing(Slot::key))
-                        .map(this::read)));
+        .thenCompose(shards ->
+            Stages.all(
+                shards.all().stream()
+                    .filter(which)
+                    .map(it ->
+                        ProjectionStates.ids(it, mayBeStale, prefix, prefix, new ArrayList<>()))))
+        .thenCompose(ids ->
+            Stages.all(
+                ids.stream()
+                    .flatMap(List::stream)
+                    .flatMap(id -> Slot.ofId(id).stream())
+                    .sorted(
+                        Comparator.comparing(Slot::name)
+                            .thenComparingInt(slot -> slot.key().length())
+                            .thenComparing(Slot::key))
+                    .map(this::read)));
   }
 }

@@ -60,11 +60,10 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
     return access
         .open()
         .thenCompose(shards -> shards.of(id).read(query))
-        .thenApply(
-            page ->
-                page.getItemsCount() == 0
-                    ? StateRecord.getDefaultInstance()
-                    : StateStorage.parse(page.getItems(0)));
+        .thenApply(page ->
+            page.getItemsCount() == 0
+                ? StateRecord.getDefaultInstance()
+                : StateStorage.parse(page.getItems(0)));
   }
 
   /** Replaces a revision, and returns false if that is no longer the newest. */
@@ -85,11 +84,10 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
     return access
         .open()
         .thenApply(shards -> shards.of(id))
-        .thenCompose(
-            shard ->
-                shard
-                    .await(Feature.PROJECTIONS, "the offsets of projections need")
-                    .thenCompose(level -> shard.write(command(id, revision + 1, change))))
+        .thenCompose(shard ->
+            shard
+                .await(Feature.PROJECTIONS, "the offsets of projections need")
+                .thenCompose(level -> shard.write(command(id, revision + 1, change))))
         .thenApply(reply -> !reply.hasRefused());
   }
 
@@ -109,23 +107,22 @@ public record ProjectionStates(ShardAccess access, NodeRun run) {
       Shard shard, boolean mayBeStale, String prefix, String from, List<String> found) {
     Query query = Query.newBuilder().setStateIds(ReadStateIds.newBuilder().setFrom(from)).build();
     return (mayBeStale ? shard.readHere(query) : shard.read(query))
-        .thenCompose(
-            page -> {
-              String last = from;
-              for (Item item : page.getItemsList()) {
-                last = item.getPersistenceId();
-                if (last.startsWith(prefix) && item.getNumber() > 0) {
-                  found.add(last);
-                }
-              }
-              if (found.size() > MAX_IDS_OF_SHARD) {
-                throw new IllegalStateException(
-                    "shard %d has more than %d offsets of projections: erase those of no use"
-                        .formatted(shard.number(), MAX_IDS_OF_SHARD));
-              }
-              return page.getIsEnd() || !last.startsWith(prefix)
-                  ? CompletableFuture.completedStage(found)
-                  : ids(shard, mayBeStale, prefix, last + '\0', found);
-            });
+        .thenCompose(page -> {
+          String last = from;
+          for (Item item : page.getItemsList()) {
+            last = item.getPersistenceId();
+            if (last.startsWith(prefix) && item.getNumber() > 0) {
+              found.add(last);
+            }
+          }
+          if (found.size() > MAX_IDS_OF_SHARD) {
+            throw new IllegalStateException(
+                "shard %d has more than %d offsets of projections: erase those of no use"
+                    .formatted(shard.number(), MAX_IDS_OF_SHARD));
+          }
+          return page.getIsEnd() || !last.startsWith(prefix)
+              ? CompletableFuture.completedStage(found)
+              : ids(shard, mayBeStale, prefix, last + '\0', found);
+        });
   }
 }

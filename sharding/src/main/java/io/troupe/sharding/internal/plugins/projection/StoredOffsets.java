@@ -73,8 +73,7 @@ public final class StoredOffsets {
   /** Returns whether an earlier slice range has handled what a slice has at this offset. */
   public static boolean isHandledAhead(Position position, int slice, long offset) {
     return position.getAheadList().stream()
-        .anyMatch(
-            it ->
-                it.getMinSlice() <= slice && slice <= it.getMaxSlice() && offset <= it.getOffset());
+        .anyMatch(it ->
+            it.getMinSlice() <= slice && slice <= it.getMaxSlice() && offset <= it.getOffset());
   }
 }

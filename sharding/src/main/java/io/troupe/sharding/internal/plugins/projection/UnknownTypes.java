@@ -59,14 +59,13 @@ public final class UnknownTypes implements Extension {
       steps
           .pause(PATIENCE)
           .thenCompose(later -> isKnown(type))
-          .whenComplete(
-              (isKnown, failure) -> {
-                if (failure != null) {
-                  checked.remove(type); // the worker's next start looks again
-                } else if (!isKnown) {
-                  warn(reader, type);
-                }
-              });
+          .whenComplete((isKnown, failure) -> {
+            if (failure != null) {
+              checked.remove(type); // the worker's next start looks again
+            } else if (!isKnown) {
+              warn(reader, type);
+            }
+          });
     }
   }
 

@@ -159,11 +159,10 @@ final class ChangeFeed {
               ? shard.read(next)
               : shard
                   .readHere(next)
-                  .thenCompose(
-                      here ->
-                          here.getPassed() >= wanted
-                              ? CompletableFuture.completedStage(here)
-                              : shard.read(next));
+                  .thenCompose(here ->
+                      here.getPassed() >= wanted
+                          ? CompletableFuture.completedStage(here)
+                          : shard.read(next));
       return page.thenApply(it -> advance(it, wanted, next.hasByOffset()));
     }
 
@@ -252,16 +251,14 @@ final class ChangeFeed {
       interval = cursors.stream().map(it -> it.query.refreshInterval()).min(Duration::compareTo);
       isRefreshing = interval.isPresent();
     }
-    interval.ifPresent(
-        pause ->
-            ask(true)
-                .whenComplete(
-                    (done, failure) -> {
-                      if (failure != null) {
-                        haveAllRead();
-                      }
-                      shard.schedule(pause, this::refresh);
-                    }));
+    interval.ifPresent(pause ->
+        ask(true)
+            .whenComplete((done, failure) -> {
+              if (failure != null) {
+                haveAllRead();
+              }
+              shard.schedule(pause, this::refresh);
+            }));
   }
 
   /** The shard does not answer. Each query finds that out by itself, and fails if it lasts. */
@@ -312,15 +309,14 @@ final class ChangeFeed {
     promises
         .ask(shard, needed)
         .thenCompose(promise -> promise.map(this::accept).orElseGet(() -> passByWrite(needed)))
-        .whenComplete(
-            (done, failure) -> {
-              if (failure != null) {
-                failWaiters(failure);
-              }
-              if (goesOnPassing()) {
-                shard.schedule(passInterval, this::pass);
-              }
-            });
+        .whenComplete((done, failure) -> {
+          if (failure != null) {
+            failWaiters(failure);
+          }
+          if (goesOnPassing()) {
+            shard.schedule(passInterval, this::pass);
+          }
+        });
   }
 
   private synchronized boolean goesOnPassing() {
@@ -334,13 +330,12 @@ final class ChangeFeed {
 
   private CompletionStage<Void> passByWrite(long needed) {
     return (shard.isHere() ? KNOWN : ask(false))
-        .thenCompose(
-            asked ->
-                passed() >= needed
-                    ? KNOWN
-                    : shard
-                        .passAndReserve(needed, run.currentMicros())
-                        .thenCompose(done -> ask(false)));
+        .thenCompose(asked ->
+            passed() >= needed
+                ? KNOWN
+                : shard
+                    .passAndReserve(needed, run.currentMicros())
+                    .thenCompose(done -> ask(false)));
   }
 
   private void failWaiters(Throwable failure) {

@@ -38,11 +38,10 @@ public final class CopiedOffsets {
     return shards
         .of(ID)
         .read(Query.newBuilder().setState(ReadState.newBuilder().setPersistenceId(ID)).build())
-        .thenApply(
-            page ->
-                ShardQueries.last(page)
-                    .map(StateStorage::parse)
-                    .orElse(StateRecord.getDefaultInstance()));
+        .thenApply(page ->
+            ShardQueries.last(page)
+                .map(StateStorage::parse)
+                .orElse(StateRecord.getDefaultInstance()));
   }
 
   public static CopiedJournals journalsIn(StateRecord record) {
@@ -98,15 +97,14 @@ public final class CopiedOffsets {
     return copied.stream()
         .filter(end -> compare(offset, decode(end.getThere())) >= 0)
         .findFirst()
-        .orElseThrow(
-            () ->
-                Names.refused(
-                    "tag",
-                    tag,
-                    ("was copied up to offset %s of another journal, but this reader has only"
-                            + " reached %s there: let it catch up on that journal, or store that"
-                            + " offset to skip the events between, or clear its offset to read all")
-                        .formatted(decode(copied.get(0).getThere()), offset)))
+        .orElseThrow(() ->
+            Names.refused(
+                "tag",
+                tag,
+                ("was copied up to offset %s of another journal, but this reader has only"
+                        + " reached %s there: let it catch up on that journal, or store that"
+                        + " offset to skip the events between, or clear its offset to read all")
+                    .formatted(decode(copied.get(0).getThere()), offset)))
         .getHere();
   }
 

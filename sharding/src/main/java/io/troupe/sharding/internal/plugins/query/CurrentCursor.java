@@ -40,22 +40,20 @@ final class CurrentCursor implements ShardCursor {
   public CompletionStage<Done> awaitPassed(long offset) {
     return shard
         .pass(offset)
-        .thenApply(
-            passed -> {
-              hasMore = true;
-              return Done.getInstance();
-            });
+        .thenApply(passed -> {
+          hasMore = true;
+          return Done.getInstance();
+        });
   }
 
   @Override
   public CompletionStage<Page> read(Query next) {
     return shard
         .read(next)
-        .thenApply(
-            page -> {
-              hasMore = !page.getIsEnd();
-              readTo = Math.max(readTo, page.getCompleteTo());
-              return page;
-            });
+        .thenApply(page -> {
+          hasMore = !page.getIsEnd();
+          readTo = Math.max(readTo, page.getCompleteTo());
+          return page;
+        });
   }
 }

@@ -60,12 +60,11 @@ public final class EventQueries {
 
   public Source<String, NotUsed> liveIds() {
     return shards
-        .withShards(
-            all ->
-                Source.from(all.all())
-                    .flatMapMerge(
-                        all.all().size(),
-                        shard -> shards.live(shard, Topics.NEW_ID, ids(Optional.empty()))))
+        .withShards(all ->
+            Source.from(all.all())
+                .flatMapMerge(
+                    all.all().size(),
+                    shard -> shards.live(shard, Topics.NEW_ID, ids(Optional.empty()))))
         .map(Item::getPersistenceId);
   }
 
@@ -198,12 +197,10 @@ public final class EventQueries {
   }
 
   private List<EventEnvelope> envelopes(Item item, long offset) {
-    return plugins.mayBlock(
-        () ->
-            UnreadableException.naming(
-                "event",
-                item,
-                () ->
-                    envelopes.of(codec.decode(item.getPersistenceId(), item.getBytes()), offset)));
+    return plugins.mayBlock(() ->
+        UnreadableException.naming(
+            "event",
+            item,
+            () -> envelopes.of(codec.decode(item.getPersistenceId(), item.getBytes()), offset)));
   }
 }

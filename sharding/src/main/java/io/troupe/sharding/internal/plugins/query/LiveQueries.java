@@ -63,10 +63,9 @@ final class LiveQueries implements Extension {
               // Without an executor, a stage that comes from Scala would use the common pool.
               return source
                   .apply(query)
-                  .watchTermination(
-                      (none, end) ->
-                          end.whenCompleteAsync(
-                              (done, failure) -> close(query, topics), Runnable::run));
+                  .watchTermination((none, end) ->
+                      end.whenCompleteAsync(
+                          (done, failure) -> close(query, topics), Runnable::run));
             })
         .mapMaterializedValue(end -> NotUsed.getInstance());
   }

@@ -60,13 +60,12 @@ final class OffsetReader {
 
       return pages
           .read(() -> cursor.read(next))
-          .thenApply(
-              page -> {
-                items.addAll(page.getItemsList());
-                limit = itemsAfter(page);
-                moreUpTo = page.getIsEnd() ? 0 : Math.min(page.getPassed(), which.getTo());
-                return Done.getInstance();
-              });
+          .thenApply(page -> {
+            items.addAll(page.getItemsList());
+            limit = itemsAfter(page);
+            moreUpTo = page.getIsEnd() ? 0 : Math.min(page.getPassed(), which.getTo());
+            return Done.getInstance();
+          });
     }
 
     /** A shard whose items wait is beyond the first item that waits. */

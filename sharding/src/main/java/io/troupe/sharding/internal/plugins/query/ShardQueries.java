@@ -57,13 +57,10 @@ final class ShardQueries {
         query ->
             pages
                 .read(() -> shard.read(query))
-                .thenApply(
-                    page ->
-                        new Batch<>(
-                            page.getItemsList(),
-                            page.getIsEnd()
-                                ? Optional.empty()
-                                : paging.next().apply(query, page))));
+                .thenApply(page ->
+                    new Batch<>(
+                        page.getItemsList(),
+                        page.getIsEnd() ? Optional.empty() : paging.next().apply(query, page))));
   }
 
   /** Reads again whenever the shard has a change of the topic. */
@@ -96,18 +93,17 @@ final class ShardQueries {
    * @param isLive whether it goes on with what comes
    */
   Source<Item, NotUsed> byOffset(Selection selection, long after, boolean isLive) {
-    return withShards(
-        shards -> {
-          ReadByOffset which = selection.query();
-          return isLive
-              ? live.subscribed(
-                  shards.all(),
-                  Topics.of(which),
-                  after,
-                  refreshInterval,
-                  subscription -> OffsetReader.live(subscription, which))
-              : OffsetReader.current(shards.all(), which, after);
-        });
+    return withShards(shards -> {
+      ReadByOffset which = selection.query();
+      return isLive
+          ? live.subscribed(
+              shards.all(),
+              Topics.of(which),
+              after,
+              refreshInterval,
+              subscription -> OffsetReader.live(subscription, which))
+          : OffsetReader.current(shards.all(), which, after);
+    });
   }
 
   /**
@@ -136,11 +132,9 @@ final class ShardQueries {
                           .thenApply(level -> shards.all()),
                   all ->
                       Source.from(all.subList(first, all.size()))
-                          .flatMapConcat(
-                              shard ->
-                                  ofShard.apply(
-                                      shard,
-                                      shard.number() == first ? afterId : Optional.empty())));
+                          .flatMapConcat(shard ->
+                              ofShard.apply(
+                                  shard, shard.number() == first ? afterId : Optional.empty())));
             })
         .take(limit)
         .map(Item::getPersistenceId);

@@ -29,13 +29,12 @@ public final class SliceOffsets {
             .filter(journal -> journal.containsSlices(type))
             .map(journal -> journal.getSlicesOrThrow(type))
             .max(Comparator.comparingLong(CopiedSlices::getHere))
-            .orElseThrow(
-                () ->
-                    Names.refused(
-                        "entity type",
-                        type,
-                        "was not copied from the tables of R2DBC, so a TimestampOffset belongs to"
-                            + " another journal; use NoOffset or a Sequence from this one"));
+            .orElseThrow(() ->
+                Names.refused(
+                    "entity type",
+                    type,
+                    "was not copied from the tables of R2DBC, so a TimestampOffset belongs to"
+                        + " another journal; use NoOffset or a Sequence from this one"));
     Optional<Instant> missed =
         copied.getThereMap().entrySet().stream()
             .filter(slice -> slices.getMin() <= slice.getKey() && slice.getKey() <= slices.getMax())
@@ -54,11 +53,10 @@ public final class SliceOffsets {
     }
     long micros = ChronoUnit.MICROS.between(Instant.EPOCH, offset.timestamp());
     if (copied.getSkippedMap().entrySet().stream()
-        .anyMatch(
-            it ->
-                slices.getMin() <= it.getKey()
-                    && it.getKey() <= slices.getMax()
-                    && micros <= it.getValue())) {
+        .anyMatch(it ->
+            slices.getMin() <= it.getKey()
+                && it.getKey() <= slices.getMax()
+                && micros <= it.getValue())) {
       throw Names.refused(
           "entity type",
           type,
@@ -78,10 +76,8 @@ public final class SliceOffsets {
     Map<String, Long> seen = offset.getSeen();
     return seen.isEmpty()
         || seen.entrySet().stream()
-            .anyMatch(
-                it ->
-                    it.getKey().hashCode() == end.getIdHash()
-                        && it.getValue() >= end.getSequenceNr());
+            .anyMatch(it ->
+                it.getKey().hashCode() == end.getIdHash() && it.getValue() >= end.getSequenceNr());
   }
 
   private static Instant timeOf(SliceEnd end) {

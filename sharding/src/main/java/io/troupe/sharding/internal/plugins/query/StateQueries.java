@@ -88,19 +88,16 @@ public final class StateQueries {
   /** All steps complete the same future: a chain of them would overflow the stack. */
   private static void indexAfter(
       CompletionStage<Reply> step, Shard shard, CompletableFuture<Done> done) {
-    step.whenComplete(
-        (reply, failure) -> {
-          if (failure != null) {
-            done.completeExceptionally(failure);
-          } else if (reply.getDone().getNewest() > 0) {
-            done.complete(Done.getInstance());
-          } else {
-            indexAfter(
-                shard.pace().run(BackgroundWork.QUERIES, () -> shard.write(INDEX_STATES)),
-                shard,
-                done);
-          }
-        });
+    step.whenComplete((reply, failure) -> {
+      if (failure != null) {
+        done.completeExceptionally(failure);
+      } else if (reply.getDone().getNewest() > 0) {
+        done.complete(Done.getInstance());
+      } else {
+        indexAfter(
+            shard.pace().run(BackgroundWork.QUERIES, () -> shard.write(INDEX_STATES)), shard, done);
+      }
+    });
   }
 
   private DurableStateChange<Object> change(Item item) {
@@ -111,10 +108,9 @@ public final class StateQueries {
       return new DeletedDurableState<>(id, state.getRevision(), offset, state.getTimestamp());
     }
     Object value =
-        plugins.mayBlock(
-            () ->
-                UnreadableException.naming(
-                    "revision", item, () -> payloads.deserialize(state.getState())));
+        plugins.mayBlock(() ->
+            UnreadableException.naming(
+                "revision", item, () -> payloads.deserialize(state.getState())));
     return new UpdatedDurableState<>(id, state.getRevision(), value, offset, state.getTimestamp());
   }
 

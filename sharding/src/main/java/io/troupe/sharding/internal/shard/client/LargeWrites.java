@@ -92,20 +92,19 @@ final class LargeWrites {
     byte[] id =
         ByteBuffer.allocate(2 * Long.BYTES).putLong(run).putLong(uploads.incrementAndGet()).array();
     return sendFrom(0, encoded, ByteString.copyFrom(id))
-        .thenCompose(
-            reply -> {
-              if (!isLost(reply)) {
-                return CompletableFuture.completedStage(reply);
-              } else if (attempt < MAX_ATTEMPTS) {
-                return upload(encoded, attempt + 1);
-              }
-              throw new JournalException.Unavailable(
-                  "a large write was given up: more than "
-                      + Uploads.MAX_OPEN
-                      + " others were under way to its shard, "
-                      + MAX_ATTEMPTS
-                      + " times");
-            });
+        .thenCompose(reply -> {
+          if (!isLost(reply)) {
+            return CompletableFuture.completedStage(reply);
+          } else if (attempt < MAX_ATTEMPTS) {
+            return upload(encoded, attempt + 1);
+          }
+          throw new JournalException.Unavailable(
+              "a large write was given up: more than "
+                  + Uploads.MAX_OPEN
+                  + " others were under way to its shard, "
+                  + MAX_ATTEMPTS
+                  + " times");
+        });
   }
 
   /**
@@ -125,11 +124,10 @@ final class LargeWrites {
             .mapToObj(piece -> sendPiece(piece, encoded, id).toCompletableFuture())
             .toList();
     return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
-        .thenCompose(
-            all -> {
-              int kept = (int) replies.stream().takeWhile(reply -> !isLost(reply.join())).count();
-              return kept == 0 ? replies.get(0) : sendFrom(first + kept, encoded, id);
-            });
+        .thenCompose(all -> {
+          int kept = (int) replies.stream().takeWhile(reply -> !isLost(reply.join())).count();
+          return kept == 0 ? replies.get(0) : sendFrom(first + kept, encoded, id);
+        });
   }
 
   private CompletionStage<Reply> sendPiece(int piece, ByteString encoded, ByteString id) {

@@ -33,23 +33,21 @@ public final class PageRead {
   /** Fails with {@link JournalException.NotContiguous} if the shard refuses the query. */
   public CompletionStage<Page> whole() {
     return read(query)
-        .thenCompose(
-            first ->
-                isWhole(first)
-                    ? CompletableFuture.completedStage(first)
-                    : largeReads.take(() -> rest(first, 1)));
+        .thenCompose(first ->
+            isWhole(first)
+                ? CompletableFuture.completedStage(first)
+                : largeReads.take(() -> rest(first, 1)));
   }
 
   private CompletionStage<Page> read(Query next) {
     return reader
         .apply(next)
-        .thenApply(
-            reply -> {
-              if (reply.hasRefused()) {
-                throw new JournalException.NotContiguous(reply.getRefused().getMessage());
-              }
-              return reply.getPage();
-            });
+        .thenApply(reply -> {
+          if (reply.hasRefused()) {
+            throw new JournalException.NotContiguous(reply.getRefused().getMessage());
+          }
+          return reply.getPage();
+        });
   }
 
   private static boolean isWhole(Page page) {
@@ -65,15 +63,14 @@ public final class PageRead {
     Item item = begun.getItems(0);
     Item continued = PageBuilder.asContinued(item);
     return read(query.toBuilder().setSkip(item.getBytes().size()).setContinued(continued).build())
-        .thenCompose(
-            next -> {
-              if (next.getItemsCount() == 0 || !isSame(continued, next.getItems(0))) {
-                return again(attempt + 1);
-              }
-              ByteString more = item.getBytes().concat(next.getItems(0).getBytes());
-              return rest(
-                  begun.toBuilder().setItems(0, item.toBuilder().setBytes(more)).build(), attempt);
-            });
+        .thenCompose(next -> {
+          if (next.getItemsCount() == 0 || !isSame(continued, next.getItems(0))) {
+            return again(attempt + 1);
+          }
+          ByteString more = item.getBytes().concat(next.getItems(0).getBytes());
+          return rest(
+              begun.toBuilder().setItems(0, item.toBuilder().setBytes(more)).build(), attempt);
+        });
   }
 
   /** Replicas at level 1 send no checksum. */

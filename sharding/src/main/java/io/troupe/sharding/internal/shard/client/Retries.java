@@ -134,14 +134,13 @@ final class Retries {
     public void run() {
       request
           .get()
-          .whenComplete(
-              (outcome, failure) -> {
-                if (failure == null) {
-                  accept(outcome);
-                } else {
-                  onFailure(failure);
-                }
-              });
+          .whenComplete((outcome, failure) -> {
+            if (failure == null) {
+              accept(outcome);
+            } else {
+              onFailure(failure);
+            }
+          });
     }
 
     @Override

@@ -233,12 +233,11 @@ public final class Shard {
    * @param whatNeeds see {@link Feature#refusal}
    */
   public CompletionStage<?> await(Feature feature, String whatNeeds) {
-    return retries.untilAnswered(
-        () ->
-            CompletableFuture.completedStage(
-                supports(feature)
-                    ? new Outcome.Committed<>(Reply.getDefaultInstance(), 0)
-                    : new Outcome.Unknown<>(feature.refusal(whatNeeds))));
+    return retries.untilAnswered(() ->
+        CompletableFuture.completedStage(
+            supports(feature)
+                ? new Outcome.Committed<>(Reply.getDefaultInstance(), 0)
+                : new Outcome.Unknown<>(feature.refusal(whatNeeds))));
   }
 
   /** Returns the compatibility level that all nodes understand. */

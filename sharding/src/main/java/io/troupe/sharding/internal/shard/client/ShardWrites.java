@@ -121,14 +121,13 @@ final class ShardWrites {
   private void sendInPieces(Command command, long number, WriteCallback callback) {
     largeWrites
         .write(command)
-        .whenComplete(
-            (reply, failure) -> {
-              if (failure == null) {
-                answered(number, reply, callback);
-              } else {
-                failed(number, Stages.causeOf(failure), callback);
-              }
-            });
+        .whenComplete((reply, failure) -> {
+          if (failure == null) {
+            answered(number, reply, callback);
+          } else {
+            failed(number, Stages.causeOf(failure), callback);
+          }
+        });
   }
 
   private CompletionStage<Reply> sendPiece(Command piece) {
@@ -206,16 +205,15 @@ final class ShardWrites {
     private void answerOnceRecorded(Reply reply) {
       begun
           .add(shard)
-          .whenComplete(
-              (recorded, failure) -> {
-                if (failure == null) {
-                  answer(reply);
-                } else {
-                  repeat(
-                      "the group ring has not recorded that this shard has begun, and needs a"
-                          + " majority for that: see `troupe status`");
-                }
-              });
+          .whenComplete((recorded, failure) -> {
+            if (failure == null) {
+              answer(reply);
+            } else {
+              repeat(
+                  "the group ring has not recorded that this shard has begun, and needs a"
+                      + " majority for that: see `troupe status`");
+            }
+          });
     }
 
     private void answer(Reply reply) {

@@ -48,21 +48,19 @@ public final class ScanActor {
   }
 
   public static Behavior<Event> create(ShardDatabase database, StoreSettings settings, Pace pace) {
-    return Behaviors.withTimers(
-        timers -> {
-          ScanActor scan = new ScanActor(database, settings, timers);
-          timers.startSingleTimer(new Next(), PAUSE);
-          return Behaviors.receive(
-              (context, event) -> {
-                if (event instanceof Turn turn) {
-                  scan.onTurn(turn);
-                } else {
-                  ActorRef<Event> self = context.getSelf();
-                  pace.turn(BackgroundWork.SCANS).thenAccept(end -> self.tell(new Turn(end)));
-                }
-                return Behaviors.same();
-              });
-        });
+    return Behaviors.withTimers(timers -> {
+      ScanActor scan = new ScanActor(database, settings, timers);
+      timers.startSingleTimer(new Next(), PAUSE);
+      return Behaviors.receive((context, event) -> {
+        if (event instanceof Turn turn) {
+          scan.onTurn(turn);
+        } else {
+          ActorRef<Event> self = context.getSelf();
+          pace.turn(BackgroundWork.SCANS).thenAccept(end -> self.tell(new Turn(end)));
+        }
+        return Behaviors.same();
+      });
+    });
   }
 
   private void onTurn(Turn turn) {

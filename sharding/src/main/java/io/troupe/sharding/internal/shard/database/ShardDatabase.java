@@ -299,12 +299,11 @@ public final class ShardDatabase implements AutoCloseable {
     String reason = now == null || isClosed ? null : why.or(now::whyLost).orElse(null);
     if (now != null && reason != null && now.fail(new JournalException.Unavailable(reason))) {
       LOG.error("The replicas in {} stop, and wait: {}", directory, reason);
-      blocking.execute(
-          () -> {
-            synchronized (this) {
-              close(now);
-            }
-          });
+      blocking.execute(() -> {
+        synchronized (this) {
+          close(now);
+        }
+      });
     }
   }
 
@@ -312,9 +311,8 @@ public final class ShardDatabase implements AutoCloseable {
   public boolean hasState(int shard) {
     try {
       return inUse()
-          .filter(
-              now ->
-                  guarded(now, () -> new Transfer(new ShardKeys(shard), now.database()).hasState()))
+          .filter(now ->
+              guarded(now, () -> new Transfer(new ShardKeys(shard), now.database()).hasState()))
           .isPresent();
     } catch (JournalException unreadable) {
       return false;
@@ -442,11 +440,10 @@ public final class ShardDatabase implements AutoCloseable {
     return inUse()
         .filter(now -> !isRefilled())
         .map(now -> now.database().scrub(prefixes(shards)))
-        .orElseGet(
-            () ->
-                CompletableFuture.failedStage(
-                    new IOException(
-                        problems().stream().map(Finding::line).collect(Collectors.joining("; ")))));
+        .orElseGet(() ->
+            CompletableFuture.failedStage(
+                new IOException(
+                    problems().stream().map(Finding::line).collect(Collectors.joining("; ")))));
   }
 
   /** Returns whether damage was found, and not all replicas have a state again. */
@@ -459,27 +456,24 @@ public final class ShardDatabase implements AutoCloseable {
     List<Finding> problems = new ArrayList<>();
     damage
         .sign()
-        .map(
-            sign ->
-                (hasOtherReplicas && damage.lastCopies().isEmpty()
-                        ? FindingCode.STATE_DAMAGED
-                        : FindingCode.LAST_COPY_DAMAGED)
-                    .of("the state on this node is damaged: " + sign, whatHappens()))
+        .map(sign ->
+            (hasOtherReplicas && damage.lastCopies().isEmpty()
+                    ? FindingCode.STATE_DAMAGED
+                    : FindingCode.LAST_COPY_DAMAGED)
+                .of("the state on this node is damaged: " + sign, whatHappens()))
         .ifPresent(problems::add);
     Optional.ofNullable(hindrance)
-        .or(
-            () ->
-                Optional.ofNullable(opening)
-                    .flatMap(Opening::failure)
-                    .filter(cause -> !(cause instanceof JournalException.Damaged))
-                    .map(cause -> String.valueOf(cause.getMessage())))
-        .ifPresent(
-            cause ->
-                problems.add(
-                    FindingCode.DISK_FAILS.of(
-                        "the disk of this node fails or is full, and its replicas wait for it: "
-                            + cause,
-                        "check the volume")));
+        .or(() ->
+            Optional.ofNullable(opening)
+                .flatMap(Opening::failure)
+                .filter(cause -> !(cause instanceof JournalException.Damaged))
+                .map(cause -> String.valueOf(cause.getMessage())))
+        .ifPresent(cause ->
+            problems.add(
+                FindingCode.DISK_FAILS.of(
+                    "the disk of this node fails or is full, and its replicas wait for it: "
+                        + cause,
+                    "check the volume")));
     List<Path> kept = copies;
     if (!kept.isEmpty()) {
       problems.add(

@@ -72,11 +72,10 @@ public final class Sessions {
     unstored.clear();
     overlay
         .startingWith(keys.sessions())
-        .forEach(
-            (key, value) ->
-                byRun.put(
-                    ShardKeys.lastLong(key),
-                    new Session(Overlay.parse(value, SessionRecord.parser()))));
+        .forEach((key, value) ->
+            byRun.put(
+                ShardKeys.lastLong(key),
+                new Session(Overlay.parse(value, SessionRecord.parser()))));
   }
 
   /** Stores the sessions that have changed. Call it before the overlay is written. */

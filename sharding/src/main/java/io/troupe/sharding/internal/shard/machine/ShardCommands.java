@@ -79,10 +79,9 @@ record ShardCommands(ShardParts parts, ReplicaLink link) {
         command
             .getCopyEvents()
             .getPartsList()
-            .forEach(
-                part ->
-                    changingHistory(
-                        part.getAppend().getPersistenceId(), /* keepsState= */ false, reply));
+            .forEach(part ->
+                changingHistory(
+                    part.getAppend().getPersistenceId(), /* keepsState= */ false, reply));
         yield reply;
       }
       case SAVE_SNAPSHOT -> apply(command.getSaveSnapshot());

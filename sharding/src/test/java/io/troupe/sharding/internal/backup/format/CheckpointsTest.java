@@ -147,13 +147,12 @@ class CheckpointsTest {
   private List<String> read(Manifest backup) throws IOException, InterruptedException {
     List<String> states = new ArrayList<>();
     ChainReader.of(new Catalog(backups.target), backup, LaterErasures.NONE, step -> {})
-        .readInto(
-            (id, record, replacesNothing) ->
-                states.add(
-                    id
-                        + " "
-                        + record.getState().getState().getState().getPayload().size()
-                        + (replacesNothing ? " in the base" : "")));
+        .readInto((id, record, replacesNothing) ->
+            states.add(
+                id
+                    + " "
+                    + record.getState().getState().getState().getPayload().size()
+                    + (replacesNothing ? " in the base" : "")));
     return states;
   }
 }

@@ -116,16 +116,15 @@ class RetryingTargetTest {
     public Optional<InputStream> read(String name) throws IOException {
       return ifThere()
           .read(name)
-          .map(
-              stored ->
-                  new FilterInputStream(stored) {
-                    @Override
-                    public int read(byte[] into, int offset, int length) throws IOException {
-                      int count = super.read(into, offset, Math.min(1, length));
-                      ifThere();
-                      return count;
-                    }
-                  });
+          .map(stored ->
+              new FilterInputStream(stored) {
+                @Override
+                public int read(byte[] into, int offset, int length) throws IOException {
+                  int count = super.read(into, offset, Math.min(1, length));
+                  ifThere();
+                  return count;
+                }
+              });
     }
 
     @Override

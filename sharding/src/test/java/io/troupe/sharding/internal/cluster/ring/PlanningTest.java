@@ -311,13 +311,11 @@ class PlanningTest {
     found("a", "b", "c");
 
     Map.of("a", "left", "b", "left", "c", "right")
-        .forEach(
-            (node, rack) ->
-                write(
-                    RingCommand.newBuilder()
-                        .setJoin(
-                            RingRecords.record(
-                                new RingMember(new NodeId(node), 1, new Rack(rack))))));
+        .forEach((node, rack) ->
+            write(
+                RingCommand.newBuilder()
+                    .setJoin(
+                        RingRecords.record(new RingMember(new NodeId(node), 1, new Rack(rack))))));
 
     assertThat(health().problems())
         .singleElement()

@@ -30,9 +30,8 @@ class DiskSorterTest {
         added.add(entry);
         sorter.add(entry.key(), ByteBuffer.allocate(entry.bytes()).putInt(place).array());
       }
-      sorter.drain(
-          (key, value) ->
-              sorted.add(new Entry(key, ByteBuffer.wrap(value).getInt(), value.length)));
+      sorter.drain((key, value) ->
+          sorted.add(new Entry(key, ByteBuffer.wrap(value).getInt(), value.length)));
     }
 
     added.sort(Comparator.comparingLong(Entry::key));

@@ -361,13 +361,12 @@ class BacklogsTest {
 
   private void attempt(ReceiverQueue queue, ReceiverQueue.Item item, Turns.Turn turn) {
     queues.change(queue, () -> queue.begin(item));
-    underWay.add(
-        () -> {
-          if (index.remove(item.place()) != null) {
-            queues.remove(item.delivery);
-          }
-          turn.end(true);
-        });
+    underWay.add(() -> {
+      if (index.remove(item.place()) != null) {
+        queues.remove(item.delivery);
+      }
+      turn.end(true);
+    });
   }
 
   private List<Delivery> send(String sender, String prefix, int first, int count) {

@@ -187,15 +187,14 @@ class DueQueuesTest {
   private void read() {
     queues
         .nextRead(now)
-        .ifPresent(
-            from -> {
-              ReadDue.Builder due = ReadDue.newBuilder().setNow(now);
-              due.getRangeBuilder()
-                  .setIndex(DueOrder.TIMED)
-                  .setTime(from.time())
-                  .setNumber(from.number());
-              shard.machine().query(Query.newBuilder().setDue(due).build());
-            });
+        .ifPresent(from -> {
+          ReadDue.Builder due = ReadDue.newBuilder().setNow(now);
+          due.getRangeBuilder()
+              .setIndex(DueOrder.TIMED)
+              .setTime(from.time())
+              .setNumber(from.number());
+          shard.machine().query(Query.newBuilder().setDue(due).build());
+        });
     follow();
   }
 

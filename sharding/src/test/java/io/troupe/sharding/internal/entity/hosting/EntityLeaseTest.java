@@ -72,15 +72,14 @@ class EntityLeaseTest {
   private ActorRef spawn(Props props) {
     TestProbe<ActorRef> started = KIT.createTestProbe();
     KIT.spawn(
-        Behaviors.setup(
-            parent -> {
-              started
-                  .ref()
-                  .tell(
-                      GatedMailbox.actorOf(
-                          Adapter.toClassic(parent), props, "entity", lease, new NoRecoveries()));
-              return Behaviors.ignore();
-            }));
+        Behaviors.setup(parent -> {
+          started
+              .ref()
+              .tell(
+                  GatedMailbox.actorOf(
+                      Adapter.toClassic(parent), props, "entity", lease, new NoRecoveries()));
+          return Behaviors.ignore();
+        }));
     return started.receiveMessage();
   }
 
@@ -88,12 +87,11 @@ class EntityLeaseTest {
   private Props typed(org.apache.pekko.actor.typed.Props props) {
     return Adapter.props(
         () ->
-            Behaviors.<String>receiveMessage(
-                message -> {
-                  handled.ref().tell(message + clock.get());
-                  clock.addAndGet(message.equals("pause") ? 100 : 0);
-                  return Behaviors.same();
-                }),
+            Behaviors.<String>receiveMessage(message -> {
+              handled.ref().tell(message + clock.get());
+              clock.addAndGet(message.equals("pause") ? 100 : 0);
+              return Behaviors.same();
+            }),
         props);
   }
 

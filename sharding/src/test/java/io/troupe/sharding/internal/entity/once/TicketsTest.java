@@ -118,27 +118,24 @@ class TicketsTest {
     assertThat(answerAfter(envelope -> envelope.fail("unreadable")).isUnseen()).isTrue();
 
     KeyedAnswer afterStash =
-        answerAfter(
-            envelope -> {
-              envelope.ticket.seenByHandler();
-              envelope.stash(new StashedTimers(0));
-              tickets.failAll("a", "unfit");
-            });
+        answerAfter(envelope -> {
+          envelope.ticket.seenByHandler();
+          envelope.stash(new StashedTimers(0));
+          tickets.failAll("a", "unfit");
+        });
     assertThat(afterStash).isEqualTo(KeyedAnswer.failed("unfit"));
   }
 
   @Test
   void a_command_that_throws_after_a_write_that_may_be_stored_has_an_unknown_outcome() {
     KeyedAnswer answer =
-        answerAfter(
-            first -> {
-              first.beginWrite();
-              first.writeFailed("timeout");
-              Envelope second =
-                  (Envelope) tickets.deliver(tickets.resend("a").get(0)).orElseThrow();
-              second.take();
-              second.threw(new IllegalStateException("already paid"));
-            });
+        answerAfter(first -> {
+          first.beginWrite();
+          first.writeFailed("timeout");
+          Envelope second = (Envelope) tickets.deliver(tickets.resend("a").get(0)).orElseThrow();
+          second.take();
+          second.threw(new IllegalStateException("already paid"));
+        });
 
     assertThat(answer.outcome().getKind()).isEqualTo(KeyOutcome.Kind.INTERRUPTED);
   }
@@ -224,10 +221,8 @@ class TicketsTest {
     Tickets roomy = new Tickets(clock::get, 1_000, resends::add);
     List<ToHost> timers =
         IntStream.range(0, 100)
-            .mapToObj(
-                i ->
-                    command(
-                        CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t" + i))))
+            .mapToObj(i ->
+                command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName("t" + i))))
             .toList();
     List<ToHost> admitted = new ArrayList<>(timers.stream().filter(roomy::admit).toList());
     assertThat(admitted).hasSize(Arrivals.MAX_ADMITTED);
@@ -288,12 +283,11 @@ class TicketsTest {
     tickets.lookedUp(sends.get(2), KeyState.newBuilder().setMayHaveExpired(false).build());
 
     assertThat(sends.stream().flatMap(it -> tickets.deliver(it).stream()))
-        .extracting(
-            it -> {
-              Rows.Builder rows = Rows.newBuilder();
-              ((Envelope) it).ticket.addKeyTo(rows);
-              return rows.getSeen().getPassed();
-            })
+        .extracting(it -> {
+          Rows.Builder rows = Rows.newBuilder();
+          ((Envelope) it).ticket.addKeyTo(rows);
+          return rows.getSeen().getPassed();
+        })
         .containsExactly(0L, Long.MAX_VALUE);
   }
 
@@ -301,9 +295,8 @@ class TicketsTest {
   void stashed_timers_keep_their_order_while_their_entity_stops_again_and_again() {
     List<ToHost> timers =
         Stream.of("t", "u")
-            .map(
-                name ->
-                    command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName(name))))
+            .map(name ->
+                command(CommandKey.newBuilder().setTimer(TimerKey.newBuilder().setName(name))))
             .toList();
     timers.forEach(tickets::admit);
     List<ToHost> next = timers;

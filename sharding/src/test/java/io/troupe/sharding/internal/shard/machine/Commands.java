@@ -60,13 +60,12 @@ public final class Commands {
               .setAfter(after)
               .setClock(CLOCK);
       LongStream.rangeClosed(from, to)
-          .forEach(
-              number ->
-                  append.addEvents(
-                      Event.newBuilder()
-                          .setSequenceNr(number)
-                          .addAllTags(List.of(tags))
-                          .setEvent(object(name + "-" + number))));
+          .forEach(number ->
+              append.addEvents(
+                  Event.newBuilder()
+                      .setSequenceNr(number)
+                      .addAllTags(List.of(tags))
+                      .setEvent(object(name + "-" + number))));
       return Command.newBuilder().setAppend(append).build();
     }
 

@@ -104,15 +104,10 @@ class CostTest {
         };
 
     long cost =
-        shard.costOf(
-            () ->
-                assertThat(
-                        read(query, this::answer)
-                            .getItems(0)
-                            .getBytes()
-                            .toStringUtf8()
-                            .contains(large))
-                    .isTrue());
+        shard.costOf(() ->
+            assertThat(
+                    read(query, this::answer).getItems(0).getBytes().toStringUtf8().contains(large))
+                .isTrue());
 
     assertThat(cost).isLessThan(5L * LARGE);
   }
@@ -280,10 +275,9 @@ class CostTest {
     write(WRITER.append("a", 2, 10_000, "red"));
 
     long cost =
-        shard.costOf(
-            () ->
-                LongStream.rangeClosed(10_001, 10_100)
-                    .forEach(number -> write(WRITER.append("a", number, number, "red"))));
+        shard.costOf(() ->
+            LongStream.rangeClosed(10_001, 10_100)
+                .forEach(number -> write(WRITER.append("a", number, number, "red"))));
 
     assertThat(cost / 100).isLessThan(10_000);
     List<Long> offsets = shard.offsets("red", 0);

@@ -147,12 +147,11 @@ class MendedShardTest {
     ErasedTraces traces = shard.link().erasedTraces();
 
     assertThat(late)
-        .allSatisfy(
-            command -> {
-              traces.droppedUpTo(Long.MAX_VALUE);
-              shard.apply(command);
-              assertThat(traces.exist()).isTrue();
-            });
+        .allSatisfy(command -> {
+          traces.droppedUpTo(Long.MAX_VALUE);
+          shard.apply(command);
+          assertThat(traces.exist()).isTrue();
+        });
   }
 
   @Test
@@ -190,9 +189,7 @@ class MendedShardTest {
 
     shard
         .content()
-        .forEach(
-            (key, value) ->
-                assertThat(UTF_8.decode(key) + " " + UTF_8.decode(value))
-                    .doesNotContain("SECRET", ID));
+        .forEach((key, value) ->
+            assertThat(UTF_8.decode(key) + " " + UTF_8.decode(value)).doesNotContain("SECRET", ID));
   }
 }

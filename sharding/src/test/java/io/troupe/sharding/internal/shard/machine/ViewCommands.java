@@ -53,12 +53,11 @@ public final class ViewCommands {
 
   public static RowsOfView rows(String view, Map<ViewKey, String> rows) {
     RowsOfView.Builder all = RowsOfView.newBuilder().setView(view);
-    rows.forEach(
-        (key, value) ->
-            all.addRows(
-                KeyedValue.newBuilder()
-                    .setKey(ViewKeys.encode(key.parts()))
-                    .setValue(Commands.object(value))));
+    rows.forEach((key, value) ->
+        all.addRows(
+            KeyedValue.newBuilder()
+                .setKey(ViewKeys.encode(key.parts()))
+                .setValue(Commands.object(value))));
     return all.build();
   }
 }

@@ -63,11 +63,10 @@ class ArteryStreamsTest {
     awaitArrival(remote, target, 0);
     TestProbe<String> ends = here.createTestProbe();
     here.spawn(
-        Behaviors.<String>setup(
-            context -> {
-              context.watchWith(remote, "ended");
-              return Behaviors.monitor(String.class, ends.ref(), Behaviors.ignore());
-            }));
+        Behaviors.<String>setup(context -> {
+          context.watchWith(remote, "ended");
+          return Behaviors.monitor(String.class, ends.ref(), Behaviors.ignore());
+        }));
 
     for (int round = 1; round <= 4; round++) {
       streams.reconnect(there.system().address());
@@ -83,15 +82,12 @@ class ArteryStreamsTest {
   }
 
   private static void awaitArrival(ActorRef<Integer> remote, TestProbe<Integer> target, int round) {
-    untilAsserted(
-        () -> {
-          remote.tell(round);
-          target.fishForMessage(
-              Duration.ofMillis(20),
-              arrived ->
-                  arrived == round
-                      ? FishingOutcomes.complete()
-                      : FishingOutcomes.continueAndIgnore());
-        });
+    untilAsserted(() -> {
+      remote.tell(round);
+      target.fishForMessage(
+          Duration.ofMillis(20),
+          arrived ->
+              arrived == round ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore());
+    });
   }
 }

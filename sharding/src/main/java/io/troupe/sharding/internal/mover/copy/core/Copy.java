@@ -77,16 +77,15 @@ public final class Copy implements Closeable {
 
   private long forEach(StagedIds all, Counter done, Consumer<Entity> work) throws IOException {
     long count =
-        all.drain(
-            staged -> {
-              String id = staged.getId();
-              Entity entity = new Entity(staged, staging.spool());
-              if (staged.hasHistory() && all != checked) {
-                histories.increment();
-              }
-              tasks.add(List.of(), 0, () -> refusals.unlessRefused(id, () -> work.accept(entity)));
-              done.count();
-            });
+        all.drain(staged -> {
+          String id = staged.getId();
+          Entity entity = new Entity(staged, staging.spool());
+          if (staged.hasHistory() && all != checked) {
+            histories.increment();
+          }
+          tasks.add(List.of(), 0, () -> refusals.unlessRefused(id, () -> work.accept(entity)));
+          done.count();
+        });
     tasks.awaitAll();
     return count;
   }
@@ -102,14 +101,13 @@ public final class Copy implements Closeable {
     long[] order = {0};
     entity
         .events(stored)
-        .forEachOrdered(
-            event -> {
-              EventRecord.Builder record = event.toBuilder().setPrevious(previous[0]);
-              notScanned.add(rows.complete(record) ? 0 : 1);
-              previous[0] = Entity.numberOf(event);
-              order[0] = Math.max(order[0], record.getOffset());
-              addMissing(order[0], history.toBuilder().addEvents(record).build());
-            });
+        .forEachOrdered(event -> {
+          EventRecord.Builder record = event.toBuilder().setPrevious(previous[0]);
+          notScanned.add(rows.complete(record) ? 0 : 1);
+          previous[0] = Entity.numberOf(event);
+          order[0] = Math.max(order[0], record.getOffset());
+          addMissing(order[0], history.toBuilder().addEvents(record).build());
+        });
     checked.add(
         entity.staged().setStored(stored).clearRowNumbers().clearRowOrders().clearRowTags());
   }
@@ -143,19 +141,18 @@ public final class Copy implements Closeable {
         new Destination.Written(new LongAdder(), new LongAdder(), new LongAdder());
     Destination.Appender appender = destination.appender(tasks, refusals, written);
     Counter events = new Counter(job::report, "writing events", missingCount.sum());
-    missing.drain(
-        (order, value) -> {
-          if (marks.hasBefore(order)) {
-            appender.flush();
-            tasks.awaitAll();
-            marks.reach(order);
-          }
-          History one = History.parseFrom(value);
-          if (!refusals.has(one.getPersistenceId())) {
-            appender.add(one, one.getEvents(0));
-          }
-          events.count();
-        });
+    missing.drain((order, value) -> {
+      if (marks.hasBefore(order)) {
+        appender.flush();
+        tasks.awaitAll();
+        marks.reach(order);
+      }
+      History one = History.parseFrom(value);
+      if (!refusals.has(one.getPersistenceId())) {
+        appender.add(one, one.getEvents(0));
+      }
+      events.count();
+    });
     appender.flush();
     tasks.awaitAll();
     if (marks.hasBefore(Long.MAX_VALUE)) {

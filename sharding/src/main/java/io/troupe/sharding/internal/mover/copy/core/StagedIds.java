@@ -49,21 +49,20 @@ public final class StagedIds implements Closeable {
           withHash.values().forEach(visitor);
           withHash.clear();
         };
-    sorter.drain(
-        (key, value) -> {
-          if (key != hash[0]) {
-            endHash.run();
-            hash[0] = key;
-          }
-          StagedId fragment = StagedId.parseFrom(value);
-          StagedId.Builder merged =
-              withHash.computeIfAbsent(fragment.getId(), id -> StagedId.newBuilder());
-          if (merged.hasHistory() && fragment.hasHistory()) {
-            throw new IllegalArgumentException(
-                JsonLine.shown(fragment.getId()) + " has two histories: leave one out");
-          }
-          merged.mergeFrom(fragment);
-        });
+    sorter.drain((key, value) -> {
+      if (key != hash[0]) {
+        endHash.run();
+        hash[0] = key;
+      }
+      StagedId fragment = StagedId.parseFrom(value);
+      StagedId.Builder merged =
+          withHash.computeIfAbsent(fragment.getId(), id -> StagedId.newBuilder());
+      if (merged.hasHistory() && fragment.hasHistory()) {
+        throw new IllegalArgumentException(
+            JsonLine.shown(fragment.getId()) + " has two histories: leave one out");
+      }
+      merged.mergeFrom(fragment);
+    });
     endHash.run();
     return count[0];
   }

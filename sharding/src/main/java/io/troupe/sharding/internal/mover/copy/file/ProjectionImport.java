@@ -88,15 +88,14 @@ public final class ProjectionImport implements Copy.Marks {
 
   /** Halts the projections that take their offsets from the file. */
   public void hold() {
-    byName.forEach(
-        (name, arrivals) -> {
-          if (isInUse(name, arrivals)) {
-            leftOut.add(name);
-          } else {
-            Layout layout = layoutsOfFile.get(name);
-            held.addAll(layout == null ? arrivals : inRanges(name, layout, arrivals));
-          }
-        });
+    byName.forEach((name, arrivals) -> {
+      if (isInUse(name, arrivals)) {
+        leftOut.add(name);
+      } else {
+        Layout layout = layoutsOfFile.get(name);
+        held.addAll(layout == null ? arrivals : inRanges(name, layout, arrivals));
+      }
+    });
     List<Positions.Read> halted = Blocking.await(Stages.all(held.stream().map(this::halt)));
     for (int index = 0; index < held.size(); index++) {
       if (halted.get(index).position().getImportStep() == Import.HELD) {

@@ -199,13 +199,12 @@ public final class RowImport implements Closeable {
     }
     Counter done = new Counter(progress, step, rows.count());
     try (OrderedTasks tasks = new OrderedTasks(destination.pace())) {
-      rows.drain(
-          (id, batch, isLastOfId) -> {
-            Runnable task = work.prepare(id, batch, isLastOfId);
-            long bytes = batch.stream().mapToLong(BackupRecord::getSerializedSize).sum();
-            tasks.add(Set.of(id), bytes, task);
-            batch.forEach(record -> done.count());
-          });
+      rows.drain((id, batch, isLastOfId) -> {
+        Runnable task = work.prepare(id, batch, isLastOfId);
+        long bytes = batch.stream().mapToLong(BackupRecord::getSerializedSize).sum();
+        tasks.add(Set.of(id), bytes, task);
+        batch.forEach(record -> done.count());
+      });
       tasks.awaitAll();
     }
   }
@@ -296,13 +295,12 @@ public final class RowImport implements Closeable {
     try (DiskSorter byTime = new DiskSorter(directory, SORTED_BYTES_OF_ID)) {
       forHeld(id, held -> addConfirmed(held, byTime));
       List<DeliveryId> batch = new ArrayList<>();
-      byTime.drain(
-          (time, value) -> {
-            batch.add(DeliveryId.parseFrom(value));
-            if (batch.size() == RELEASES_IN_WRITE) {
-              releaseBatch(id, batch);
-            }
-          });
+      byTime.drain((time, value) -> {
+        batch.add(DeliveryId.parseFrom(value));
+        if (batch.size() == RELEASES_IN_WRITE) {
+          releaseBatch(id, batch);
+        }
+      });
       releaseBatch(id, batch);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

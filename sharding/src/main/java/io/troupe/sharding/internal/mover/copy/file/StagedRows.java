@@ -45,19 +45,18 @@ final class StagedRows implements Closeable {
   void drain(Visitor visitor) throws IOException {
     List<BackupRecord> batch = new ArrayList<>();
     long[] bytes = {0};
-    sorter.drain(
-        (hash, value) -> {
-          BackupRecord record = BackupRecord.parseFrom(value);
-          if (!batch.isEmpty()) {
-            boolean isOtherId = !Scope.idOf(batch.get(0)).equals(Scope.idOf(record));
-            if (isOtherId || batch.size() == RECORDS_IN_BATCH || bytes[0] >= BYTES_IN_BATCH) {
-              end(batch, isOtherId, visitor);
-              bytes[0] = 0;
-            }
-          }
-          batch.add(record);
-          bytes[0] += value.length;
-        });
+    sorter.drain((hash, value) -> {
+      BackupRecord record = BackupRecord.parseFrom(value);
+      if (!batch.isEmpty()) {
+        boolean isOtherId = !Scope.idOf(batch.get(0)).equals(Scope.idOf(record));
+        if (isOtherId || batch.size() == RECORDS_IN_BATCH || bytes[0] >= BYTES_IN_BATCH) {
+          end(batch, isOtherId, visitor);
+          bytes[0] = 0;
+        }
+      }
+      batch.add(record);
+      bytes[0] += value.length;
+    });
     if (!batch.isEmpty()) {
       end(batch, /* isLastOfId= */ true, visitor);
     }

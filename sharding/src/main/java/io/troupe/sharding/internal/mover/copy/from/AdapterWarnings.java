@@ -22,10 +22,9 @@ public final class AdapterWarnings {
     return source.journal().stream()
         .flatMap(journal -> adaptersOf(config, journal).stream())
         .filter(adapter -> !here.contains(adapter))
-        .map(
-            adapter ->
-                "events were copied as they are stored: add %s to %s.event-adapters, with its bindings"
-                    .formatted(adapter, own))
+        .map(adapter ->
+            "events were copied as they are stored: add %s to %s.event-adapters, with its bindings"
+                .formatted(adapter, own))
         .sorted()
         .toList();
   }

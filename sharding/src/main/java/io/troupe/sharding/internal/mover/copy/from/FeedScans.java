@@ -73,24 +73,22 @@ final class FeedScans {
 
   /** Scans the feeds, and lists the changed ids unless all ids are copied. It stages nothing. */
   void scanForChanges(Listing.Marks marks) {
-    scanAndNote(
-        (id, number, tag, offset) -> {
-          if (isWhole) {
-            marks.count();
-          } else {
-            markChanged(marks, id, number);
-          }
-        });
+    scanAndNote((id, number, tag, offset) -> {
+      if (isWhole) {
+        marks.count();
+      } else {
+        markChanged(marks, id, number);
+      }
+    });
   }
 
   /** Scans the feeds, lists their ids and stages their rows. The next scan goes on from there. */
   void scanAndStageRows(Listing.Marks marks) {
     starts.putAll(
-        scanAndNote(
-            (id, number, tag, offset) -> {
-              markChanged(marks, id, number);
-              stageRow(id, number, tag, offset);
-            }));
+        scanAndNote((id, number, tag, offset) -> {
+          markChanged(marks, id, number);
+          stageRow(id, number, tag, offset);
+        }));
   }
 
   private static void markChanged(Listing.Marks marks, String id, long number) {

@@ -17,9 +17,8 @@ record OrderedSource(FeedScans feeds, SourceIndex index) implements JournalSourc
 
   @Override
   public void listRemainingIds(Listing listing, Listing.Marks marks) {
-    index.listEvents(
-        (id, highest) ->
-            marks.add(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
+    index.listEvents((id, highest) ->
+        marks.add(id, it -> it.setHasEventsInSource(true).setListedHighest(highest)));
   }
 
   @Override

@@ -154,12 +154,11 @@ public final class PluginSource {
       store.listEvents(id -> marks.add(id, it -> it.setHasEventsInDestination(true)));
     }
     if (hasStates && source.stateStore().isPresent()) {
-      store.listStates(
-          id -> {
-            if (types.includes(id) && !cleaned.keeps(id)) {
-              marks.add(id, it -> it.setHasStateInDestination(true));
-            }
-          });
+      store.listStates(id -> {
+        if (types.includes(id) && !cleaned.keeps(id)) {
+          marks.add(id, it -> it.setHasStateInDestination(true));
+        }
+      });
       warnings.addAll(cleaned.warnings());
     } else if (!isEmpty && source.stateStore().isPresent() && hasStatesHere()) {
       warnings.add("the state store lists no state, so none was deleted here: check its settings");
@@ -172,14 +171,13 @@ public final class PluginSource {
     long before = listing.offered();
     SharedTags tags = new SharedTags(types);
     TagSpellings spelled = new TagSpellings(collations.stateTags());
-    index.listStates(
-        (id, tag, timestamp) -> {
-          tags.add(id, tag);
-          spelled.add(tag, types.includes(id));
-          cleaned.noteInSource(id);
-          marks.add(
-              id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
-        });
+    index.listStates((id, tag, timestamp) -> {
+      tags.add(id, tag);
+      spelled.add(tag, types.includes(id));
+      cleaned.noteInSource(id);
+      marks.add(
+          id, it -> it.setHasStateInSource(true).setStateTag(tag).setStateTimestamp(timestamp));
+    });
     warnings.addAll(tags.requireNone());
     warnings.addAll(spelled.requireOneOfEach());
     reads.tables().scanStates(types, job, listing::add);

@@ -74,12 +74,11 @@ public final class ReadJournalEvents implements SourceEvents {
           readJournal.getClass().getName());
     } else {
       KnownJournal.hiddenFromQueries(system, journalId)
-          .ifPresent(
-              limit ->
-                  LOG.warn(
-                      "{}. EventCopy leaves them behind: use `troupe copy --from JOURNAL --ids"
-                          + " FILE`",
-                      limit));
+          .ifPresent(limit ->
+              LOG.warn(
+                  "{}. EventCopy leaves them behind: use `troupe copy --from JOURNAL --ids"
+                      + " FILE`",
+                  limit));
     }
   }
 

@@ -55,17 +55,15 @@ final class SourceSpellings {
 
   /** Refuses an id of each type that the source takes for a chosen one. */
   void checkTypes() {
-    ofOtherTypes.forEach(
-        (type, id) ->
-            source.types().stream()
-                .filter(chosen -> collations.ofIds().anyMatch(it -> areSameType(it, chosen, type)))
-                .findFirst()
-                .ifPresent(
-                    chosen ->
-                        refuse(
-                            id,
-                            "the source takes the types %s for one: spell the type of all their ids alike there"
-                                .formatted(Collations.shown(Set.of(chosen, type))))));
+    ofOtherTypes.forEach((type, id) ->
+        source.types().stream()
+            .filter(chosen -> collations.ofIds().anyMatch(it -> areSameType(it, chosen, type)))
+            .findFirst()
+            .ifPresent(chosen ->
+                refuse(
+                    id,
+                    "the source takes the types %s for one: spell the type of all their ids alike there"
+                        .formatted(Collations.shown(Set.of(chosen, type))))));
   }
 
   private static boolean areSameType(Collation collation, String one, String other) {
@@ -117,12 +115,11 @@ final class SourceSpellings {
     }
     Collation ids = collations.eventIds().orElseThrow();
     List<String> batch = new ArrayList<>();
-    store.listEvents(
-        id -> {
-          if (types.includes(id) && batch.add(id) && batch.size() == Collation.BATCH) {
-            checkReplaced(ids, batch);
-          }
-        });
+    store.listEvents(id -> {
+      if (types.includes(id) && batch.add(id) && batch.size() == Collation.BATCH) {
+        checkReplaced(ids, batch);
+      }
+    });
     checkReplaced(ids, batch);
   }
 

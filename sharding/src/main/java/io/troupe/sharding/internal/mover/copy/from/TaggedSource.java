@@ -60,16 +60,15 @@ final class TaggedSource implements JournalSource {
         store.listEvents(id -> listing.addTo(all, StagedId.newBuilder().setId(id)));
       }
       Counter done = new Counter(job::report, "reading sequence numbers", 0);
-      all.drain(
-          found -> {
-            tasks.add(
-                List.of(),
-                0,
-                () ->
-                    refusals.unlessRefused(
-                        found.getId(), () -> listHighestNumber(found, listing.ids())));
-            done.count();
-          });
+      all.drain(found -> {
+        tasks.add(
+            List.of(),
+            0,
+            () ->
+                refusals.unlessRefused(
+                    found.getId(), () -> listHighestNumber(found, listing.ids())));
+        done.count();
+      });
       tasks.awaitAll();
     }
   }

@@ -43,18 +43,17 @@ record RememberedEntities(StoreRecords store, StoredObjects objects) {
         .remembered()
         .ifPresent(one -> change(one.getType(), Set.of(one.getEntityId()), /* forget= */ false));
     typeOf(entity)
-        .ifPresent(
-            type -> {
-              Set<String> now = new HashSet<>();
-              replay(
-                  entity.id(),
-                  entity.snapshots().findFirst().or(() -> store.snapshotFrom(entity.id(), 0)),
-                  stored -> RememberedByPekko.apply(stored, now));
-              Set<String> stopped = new HashSet<>(entity.staged().getRememberedBeforeList());
-              stopped.removeAll(now);
-              change(type, stopped, /* forget= */ true);
-              change(type, now, /* forget= */ false);
-            });
+        .ifPresent(type -> {
+          Set<String> now = new HashSet<>();
+          replay(
+              entity.id(),
+              entity.snapshots().findFirst().or(() -> store.snapshotFrom(entity.id(), 0)),
+              stored -> RememberedByPekko.apply(stored, now));
+          Set<String> stopped = new HashSet<>(entity.staged().getRememberedBeforeList());
+          stopped.removeAll(now);
+          change(type, stopped, /* forget= */ true);
+          change(type, now, /* forget= */ false);
+        });
   }
 
   private static Optional<String> typeOf(Entity entity) {

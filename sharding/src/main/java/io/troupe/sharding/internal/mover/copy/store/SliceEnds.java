@@ -78,11 +78,10 @@ final class SliceEnds {
       }
     }
     return skippingProjections.stream()
-        .map(
-            name ->
-                ("the projection %s has not handled some events before its offset: let it run until"
-                        + " a copy no longer says so")
-                    .formatted(JsonLine.shown(name)))
+        .map(name ->
+            ("the projection %s has not handled some events before its offset: let it run until"
+                    + " a copy no longer says so")
+                .formatted(JsonLine.shown(name)))
         .toList();
   }
 
@@ -101,18 +100,17 @@ final class SliceEnds {
           "projections by slices get no offsets below compatibility level %s: upgrade all nodes, and copy again"
               .formatted(Feature.COPIES_BY_TYPE.level()));
     }
-    byType.forEach(
-        (type, ends) -> {
-          Map<Integer, SliceEnd> before =
-              notes.getSlicesOrDefault(type, CopiedSlices.getDefaultInstance()).getThereMap();
-          Map<Integer, SliceEnd> now = new HashMap<>(before);
-          ends.forEach((slice, end) -> now.merge(slice, end, LATER));
-          if (before.isEmpty() && notes.getSlicesCount() >= MAX_TYPES) {
-            hasTooManyTypes = true;
-          } else if (hasNewEvents || !now.equals(before)) {
-            notes.putSlices(type, CopiedSlices.newBuilder().putAllThere(now).setHere(here).build());
-          }
-        });
+    byType.forEach((type, ends) -> {
+      Map<Integer, SliceEnd> before =
+          notes.getSlicesOrDefault(type, CopiedSlices.getDefaultInstance()).getThereMap();
+      Map<Integer, SliceEnd> now = new HashMap<>(before);
+      ends.forEach((slice, end) -> now.merge(slice, end, LATER));
+      if (before.isEmpty() && notes.getSlicesCount() >= MAX_TYPES) {
+        hasTooManyTypes = true;
+      } else if (hasNewEvents || !now.equals(before)) {
+        notes.putSlices(type, CopiedSlices.newBuilder().putAllThere(now).setHere(here).build());
+      }
+    });
     return hasTooManyTypes
         ? List.of(
             "the offsets of only %s entity types are kept: projections by slices of the others must begin again"

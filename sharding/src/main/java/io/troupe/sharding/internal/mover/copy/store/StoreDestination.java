@@ -187,11 +187,9 @@ public final class StoreDestination implements Destination {
         && (theirs.getMendsCount() == 0
             || ours.getMendsList().stream()
                 .filter(ListedMend::hasTo)
-                .allMatch(
-                    mend ->
-                        theirs.getMendsList().stream()
-                            .anyMatch(
-                                it -> it.getTo() <= mend.getTo() && it.getAt() >= mend.getAt())));
+                .allMatch(mend ->
+                    theirs.getMendsList().stream()
+                        .anyMatch(it -> it.getTo() <= mend.getTo() && it.getAt() >= mend.getAt())));
   }
 
   private void requireSame(Entity entity, long number) {

@@ -130,18 +130,17 @@ public record StoreRecords(Shards shards) {
   /** Reads one shard after the other, a page at a time. */
   private Stream<Item> list(Function<Item, Query.Builder> after) {
     return shards.all().stream()
-        .mapMulti(
-            (shard, each) -> {
-              Item last = Item.getDefaultInstance();
-              Page page;
-              do {
-                page = read(shard, after.apply(last));
-                for (Item item : page.getItemsList()) {
-                  each.accept(item);
-                  last = item;
-                }
-              } while (!page.getIsEnd());
-            });
+        .mapMulti((shard, each) -> {
+          Item last = Item.getDefaultInstance();
+          Page page;
+          do {
+            page = read(shard, after.apply(last));
+            for (Item item : page.getItemsList()) {
+              each.accept(item);
+              last = item;
+            }
+          } while (!page.getIsEnd());
+        });
   }
 
   private Optional<Item> first(String id, Query.Builder query) {
@@ -171,11 +170,10 @@ public record StoreRecords(Shards shards) {
         Blocking.await(
             Stages.all(
                 all.stream()
-                    .map(
-                        shard ->
-                            shard
-                                .read(from.apply(after).build())
-                                .thenApply(page -> page.getIsEnd() && page.getItemsCount() == 0))));
+                    .map(shard ->
+                        shard
+                            .read(from.apply(after).build())
+                            .thenApply(page -> page.getIsEnd() && page.getItemsCount() == 0))));
     for (int shard = 0; shard < all.size(); shard++) {
       Page page = Page.newBuilder().setCompleteTo(after).setIsEnd(areEmpty.get(shard)).build();
       while (!page.getIsEnd()) {

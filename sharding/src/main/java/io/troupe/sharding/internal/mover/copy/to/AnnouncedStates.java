@@ -147,12 +147,9 @@ public final class AnnouncedStates {
       long checked = announcer.announce(fingerprints);
       written = Set.copyOf(fingerprints);
       try (OrderedTasks tasks = OrderedTasks.unpaced()) {
-        batch.forEach(
-            (id, state) ->
-                tasks.add(
-                    List.of(),
-                    0,
-                    () -> refusals.unlessRefused(id, () -> save(id, state, checked))));
+        batch.forEach((id, state) ->
+            tasks.add(
+                List.of(), 0, () -> refusals.unlessRefused(id, () -> save(id, state, checked))));
         tasks.awaitAll();
       }
     }

@@ -66,14 +66,12 @@ public final class DestinationIndex {
   /** Lists the ids there, among which may be some that were erased here. */
   public void listInto(StagedIds ids) {
     try (SourceIndex index = SourceIndex.of(system, plugins)) {
-      index.listEvents(
-          (id, highest) ->
-              addIfChosen(ids, StagedId.newBuilder().setId(id).setHasEventsInDestination(true)));
-      index.listStates(
-          (id, tag, timestamp) -> {
-            ofStates.add(id, tag);
-            addIfChosen(ids, StagedId.newBuilder().setId(id).setHasStateInDestination(true));
-          });
+      index.listEvents((id, highest) ->
+          addIfChosen(ids, StagedId.newBuilder().setId(id).setHasEventsInDestination(true)));
+      index.listStates((id, tag, timestamp) -> {
+        ofStates.add(id, tag);
+        addIfChosen(ids, StagedId.newBuilder().setId(id).setHasStateInDestination(true));
+      });
     } catch (CancellationException stopping) {
       throw stopping;
     } catch (RuntimeException failure) {

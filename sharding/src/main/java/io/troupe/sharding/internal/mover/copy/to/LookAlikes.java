@@ -105,15 +105,14 @@ public final class LookAlikes implements Closeable {
   private static void inRuns(DiskSorter sorter, Consumer<List<String>> each) throws IOException {
     Set<String> run = new HashSet<>();
     long[] last = {0};
-    sorter.drain(
-        (key, id) -> {
-          if (key != last[0] && run.size() >= Collation.BATCH) {
-            each.accept(List.copyOf(run));
-            run.clear();
-          }
-          last[0] = key;
-          run.add(new String(id, UTF_8));
-        });
+    sorter.drain((key, id) -> {
+      if (key != last[0] && run.size() >= Collation.BATCH) {
+        each.accept(List.copyOf(run));
+        run.clear();
+      }
+      last[0] = key;
+      run.add(new String(id, UTF_8));
+    });
     each.accept(List.copyOf(run));
   }
 

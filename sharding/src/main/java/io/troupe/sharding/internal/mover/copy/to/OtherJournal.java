@@ -147,11 +147,10 @@ final class OtherJournal implements Targets.Journal {
 
   private void write(List<PersistentRepr> events) {
     Blocking.await(journal.write(events))
-        .ifPresent(
-            why -> {
-              throw new RefusedIdException(
-                  "the journal rejects its event " + events.get(0).sequenceNr() + ": " + why);
-            });
+        .ifPresent(why -> {
+          throw new RefusedIdException(
+              "the journal rejects its event " + events.get(0).sequenceNr() + ": " + why);
+        });
   }
 
   @Override

@@ -72,9 +72,8 @@ public final class PluginDestination implements Destination, AutoCloseable {
         tables
             .snapshots(Tables.Use.WRITING)
             .<Targets.Snapshots>map(table -> new TableSnapshots(table, objects))
-            .or(
-                () ->
-                    plugins.snapshotStore().map(id -> new OtherSnapshotStore(system, id, objects)))
+            .or(() ->
+                plugins.snapshotStore().map(id -> new OtherSnapshotStore(system, id, objects)))
             .orElse(null);
     this.states =
         tables

@@ -45,10 +45,9 @@ record TableJournal(
           }
         });
     return found.stream()
-        .anyMatch(
-            theirs ->
-                objects.areSameSerialized(ours.getEvent(), theirs.getEvent())
-                    || recoverAlike(id, ours, theirs));
+        .anyMatch(theirs ->
+            objects.areSameSerialized(ours.getEvent(), theirs.getEvent())
+                || recoverAlike(id, ours, theirs));
   }
 
   /** {@code EventCopy} may have put an event through an adapter of the journal. */

@@ -549,12 +549,9 @@ public final class Events {
     return overlay
         .get(keys.name(stream))
         .map(Events::nameIn)
-        .orElseThrow(
-            () ->
-                new JournalException.Damaged(
-                    "persistence id number "
-                        + stream
-                        + " is missing in this node's state database"));
+        .orElseThrow(() ->
+            new JournalException.Damaged(
+                "persistence id number " + stream + " is missing in this node's state database"));
   }
 
   /** Returns the persistence id in what is stored under {@link ShardKeys#name}. */

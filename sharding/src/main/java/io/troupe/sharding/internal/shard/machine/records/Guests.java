@@ -98,10 +98,8 @@ public final class Guests {
     boolean mayBeReader = isOtherEntity(owner.getActor());
     return stream.getGuestsList().stream()
         .filter(guest -> guest.getActor() != owner.getActor())
-        .filter(
-            guest ->
-                guest.getRun() == owner.getRun()
-                    || (mayBeReader && isOtherEntity(guest.getActor())))
+        .filter(guest ->
+            guest.getRun() == owner.getRun() || (mayBeReader && isOtherEntity(guest.getActor())))
         .toList();
   }
 

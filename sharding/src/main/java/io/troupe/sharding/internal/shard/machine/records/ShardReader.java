@@ -291,13 +291,12 @@ public final class ShardReader {
   private Page.Builder state(String id, PageBuilder page) {
     overlay
         .get(keys.state(id))
-        .ifPresent(
-            value ->
-                page.add(
-                    id,
-                    Overlay.parse(value.duplicate(), StateRecord.parser()).getRevision(),
-                    0,
-                    value));
+        .ifPresent(value ->
+            page.add(
+                id,
+                Overlay.parse(value.duplicate(), StateRecord.parser()).getRevision(),
+                0,
+                value));
     return page.build(true);
   }
 }

@@ -88,10 +88,9 @@ public final class Uploads {
   }
 
   private void delete(NavigableMap<byte[], ByteBuffer> parts) {
-    parts.forEach(
-        (key, value) -> {
-          overlay.freed(value.remaining());
-          overlay.delete(key);
-        });
+    parts.forEach((key, value) -> {
+      overlay.freed(value.remaining());
+      overlay.delete(key);
+    });
   }
 }

@@ -253,13 +253,10 @@ final class DueIndex {
                 place.time() <= lastTime
                     && entries.size() < ENTRIES_IN_RANGE
                     && entries.put(place, parse(entry)) == null);
-    entries.replaceAll(
-        (place, entry) ->
-            range.getIndex() == DueOrder.UNTRIED && !entry.hasCommand() && !entry.getId().hasTimer()
-                ? entry.toBuilder()
-                    .setDue(place.time())
-                    .build() // all that a send has before it fails
-                : small(whole(entry)));
+    entries.replaceAll((place, entry) ->
+        range.getIndex() == DueOrder.UNTRIED && !entry.hasCommand() && !entry.getId().hasTimer()
+            ? entry.toBuilder().setDue(place.time()).build() // all that a send has before it fails
+            : small(whole(entry)));
     unpublished.add(
         new DueFeed.Range(range.getIndex(), from, until, List.copyOf(entries.values())));
   }

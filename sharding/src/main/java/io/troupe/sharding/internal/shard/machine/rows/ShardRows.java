@@ -107,10 +107,8 @@ public final class ShardRows implements RowWriter {
   public Optional<Reply> refusal(String id, Rows rows) {
     return RowSizes.excess(id, rows)
         .or(() -> rows.hasKey() ? refusalOfKey(id, rows) : Optional.empty())
-        .map(
-            why ->
-                Replies.refused(
-                    Refused.Reason.NOT_NEXT, "a write of " + id + " is refused: " + why));
+        .map(why ->
+            Replies.refused(Refused.Reason.NOT_NEXT, "a write of " + id + " is refused: " + why));
   }
 
   private Optional<String> refusalOfKey(String id, Rows rows) {
@@ -213,23 +211,20 @@ public final class ShardRows implements RowWriter {
     waiting
         .timer(id, change.getName())
         .filter(it -> CallRows.isOpen(it) && !CallRows.isGivenUp(it))
-        .ifPresent(
-            call ->
-                waiting.replace(
-                    call, CallRows.givenUp(call, change.getGivesUp(), counters.nextOffset(clock))));
+        .ifPresent(call ->
+            waiting.replace(
+                call, CallRows.givenUp(call, change.getGivesUp(), counters.nextOffset(clock))));
   }
 
   private void storeOutcome(CallOutcome outcome) {
     waiting
         .get(outcome.getId())
         .filter(it -> CallRows.isOpen(it) && it.getHeld() == 0)
-        .ifPresent(
-            call -> {
-              long clock = TimeUnit.MILLISECONDS.toMicros(Math.max(0, outcome.getTime()));
-              waiting.replace(
-                  call, CallRows.withOutcome(call, outcome, counters.nextOffset(clock)));
-              noteChange(call.getId().getPersistenceId());
-            });
+        .ifPresent(call -> {
+          long clock = TimeUnit.MILLISECONDS.toMicros(Math.max(0, outcome.getTime()));
+          waiting.replace(call, CallRows.withOutcome(call, outcome, counters.nextOffset(clock)));
+          noteChange(call.getId().getPersistenceId());
+        });
   }
 
   /** Backups need neither the failures of attempts nor the expiry of receipts. */

@@ -91,26 +91,25 @@ final class LargeValues {
     Changes stored = new Changes();
     Map<byte[], Boolean> listed = new TreeMap<>(Arrays::compareUnsigned);
     List<byte[]> unlisted = new ArrayList<>();
-    changes.forEach(
-        (key, value) -> {
-          boolean wasListed = isListed(key, listed);
-          if (value.isPresent() && belongsApart(value.get())) {
-            putContent(stored.put(key, MARK), key, value.get());
-            if (!wasListed) {
-              stored.put(listKey(key), NO_BYTES);
-              listed.put(key, true);
-              count(hashOf(key, Integer.BYTES), 1);
-            }
-            return;
-          }
-          value.ifPresentOrElse(bytes -> stored.put(key, bytes), () -> stored.delete(key));
-          if (wasListed) {
-            stored.delete(listKey(key)).delete(contentKey(key, BEFORE));
-            stored.delete(contentKey(key, VALUE)).delete(contentKey(key, BEHIND));
-            listed.put(key, false);
-            unlisted.add(key);
-          }
-        });
+    changes.forEach((key, value) -> {
+      boolean wasListed = isListed(key, listed);
+      if (value.isPresent() && belongsApart(value.get())) {
+        putContent(stored.put(key, MARK), key, value.get());
+        if (!wasListed) {
+          stored.put(listKey(key), NO_BYTES);
+          listed.put(key, true);
+          count(hashOf(key, Integer.BYTES), 1);
+        }
+        return;
+      }
+      value.ifPresentOrElse(bytes -> stored.put(key, bytes), () -> stored.delete(key));
+      if (wasListed) {
+        stored.delete(listKey(key)).delete(contentKey(key, BEFORE));
+        stored.delete(contentKey(key, VALUE)).delete(contentKey(key, BEHIND));
+        listed.put(key, false);
+        unlisted.add(key);
+      }
+    });
     database.write(stored);
     unlisted.forEach(key -> count(hashOf(key, Integer.BYTES), -1)); // not if the write has failed
     return stored;

@@ -54,12 +54,9 @@ final class EntityList {
     this.streams = streams;
     byte[] allStreams = keys.allStreams();
     this.skippingDeleted =
-        overlay.skipping(
-            (key, value) ->
-                value.remaining() <= MAX_DELETED_BYTES
-                    && !(ShardKeys.hasPrefix(key, allStreams)
-                        ? hasEvents(value)
-                        : hasState(value)));
+        overlay.skipping((key, value) ->
+            value.remaining() <= MAX_DELETED_BYTES
+                && !(ShardKeys.hasPrefix(key, allStreams) ? hasEvents(value) : hasState(value)));
   }
 
   boolean exists(String persistenceId) {

@@ -324,16 +324,15 @@ public final class ShardViews {
 
   public Reply drop(DropView drop) {
     find(drop.getNumber())
-        .ifPresent(
-            view -> {
-              view.drop();
-              if (view.removeSome()) {
-                views.remove(view);
-              }
-              overlay.put(stored);
-              // The drop may be a former leader's, and the present leader may need the view.
-              hasNewWork = true;
-            });
+        .ifPresent(view -> {
+          view.drop();
+          if (view.removeSome()) {
+            views.remove(view);
+          }
+          overlay.put(stored);
+          // The drop may be a former leader's, and the present leader may need the view.
+          hasNewWork = true;
+        });
     return Replies.DONE;
   }
 

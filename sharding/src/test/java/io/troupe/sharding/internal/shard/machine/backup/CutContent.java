@@ -53,12 +53,11 @@ final class CutContent {
       ByteString id = IdHashes.of(range.getPersistenceId());
       facts
           .keySet()
-          .removeIf(
-              key ->
-                  is(key, id, "snapshot")
-                      && key.number >= range.getFrom()
-                      && key.number <= range.getTo()
-                      && !range.getKeptList().contains(key.number));
+          .removeIf(key ->
+              is(key, id, "snapshot")
+                  && key.number >= range.getFrom()
+                  && key.number <= range.getTo()
+                  && !range.getKeptList().contains(key.number));
     } else if (record.hasState()) {
       facts.put(new Key(IdHashes.of(record.getState().getPersistenceId()), "state", 0), record);
     } else if (record.hasRemembered()) {

@@ -414,9 +414,8 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
       }
     }
     return all.stream()
-        .flatMap(
-            which ->
-                Stream.of(which.setTo(Long.MAX_VALUE).build(), which.setOfStates(true).build()))
+        .flatMap(which ->
+            Stream.of(which.setTo(Long.MAX_VALUE).build(), which.setOfStates(true).build()))
         .toList();
   }
 
@@ -446,11 +445,10 @@ final class MachineStore implements Destination, Replicas, AutoCloseable {
   /** Returns the largest offset that a shard has passed. */
   long passed() {
     return IntStream.range(0, shards())
-        .mapToLong(
-            shard ->
-                read(shard, Query.newBuilder().setState(ReadState.getDefaultInstance()))
-                    .getPage()
-                    .getPassed())
+        .mapToLong(shard ->
+            read(shard, Query.newBuilder().setState(ReadState.getDefaultInstance()))
+                .getPage()
+                .getPassed())
         .max()
         .orElseThrow();
   }

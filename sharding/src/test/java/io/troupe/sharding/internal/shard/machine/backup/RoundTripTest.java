@@ -123,12 +123,11 @@ class RoundTripTest {
   private void requireSameWithoutRestore(
       Map<String, Object> view, BackupTarget target, Manifest backup) throws IOException {
     Map<String, List<ByteString>> stored = new TreeMap<>();
-    view.forEach(
-        (key, items) -> {
-          if (key.matches("(events|snapshots|state) of .*")) {
-            stored.put(key, ((List<?>) items).stream().map(it -> ((Item) it).getBytes()).toList());
-          }
-        });
+    view.forEach((key, items) -> {
+      if (key.matches("(events|snapshots|state) of .*")) {
+        stored.put(key, ((List<?>) items).stream().map(it -> ((Item) it).getBytes()).toList());
+      }
+    });
     Map<String, List<ByteString>> saved = new TreeMap<>();
     MachineStore.saved(target, backup, directory, RoundTripTest::viewOf)
         .values()

@@ -71,10 +71,9 @@ class ErasedIdsTest {
     assertThat(shard.offsets("red", 0)).hasSize(2);
     shard
         .content()
-        .forEach(
-            (key, value) ->
-                assertThat(ISO_8859_1.decode(key) + " " + ISO_8859_1.decode(value))
-                    .doesNotContain("SECRET"));
+        .forEach((key, value) ->
+            assertThat(ISO_8859_1.decode(key) + " " + ISO_8859_1.decode(value))
+                .doesNotContain("SECRET"));
   }
 
   @Test

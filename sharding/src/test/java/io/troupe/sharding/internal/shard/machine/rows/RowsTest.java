@@ -391,10 +391,9 @@ class RowsTest {
     assertThat(stateOf(shard, "Account|bob", keyOf(send)).getIsUsed()).isTrue();
     shard
         .content()
-        .forEach(
-            (key, value) ->
-                assertThat(ISO_8859_1.decode(key.duplicate()) + " " + ISO_8859_1.decode(value))
-                    .doesNotContain("anna"));
+        .forEach((key, value) ->
+            assertThat(ISO_8859_1.decode(key.duplicate()) + " " + ISO_8859_1.decode(value))
+                .doesNotContain("anna"));
   }
 
   @Test

@@ -50,14 +50,13 @@ class DigestTest {
   /** Returns the nodes whose replica stops at this command. */
   private List<String> commit(Command command) {
     List<String> stopped = new ArrayList<>();
-    replicas.forEach(
-        (node, replica) -> {
-          try {
-            replica.apply(command);
-          } catch (JournalException.Damaged e) {
-            stopped.add(node);
-          }
-        });
+    replicas.forEach((node, replica) -> {
+      try {
+        replica.apply(command);
+      } catch (JournalException.Damaged e) {
+        stopped.add(node);
+      }
+    });
     return stopped;
   }
 

@@ -118,11 +118,10 @@ class DirectPortTest {
     Set<Thread> readers = ConcurrentHashMap.newKeySet();
     try (DirectPort here = open(0);
         DirectPort there = open(0)) {
-      there.receive(
-          envelope -> {
-            readers.add(Thread.currentThread());
-            probe.ref().tell(envelope);
-          });
+      there.receive(envelope -> {
+        readers.add(Thread.currentThread());
+        probe.ref().tell(envelope);
+      });
       for (int peer = 0; peer < 4; peer++) {
         sendFirst(here.connect(THERE, here.hostOf(ADDRESS), there.access(), 6), probe);
       }
@@ -168,11 +167,10 @@ class DirectPortTest {
         old.accept().close();
       }
 
-      untilAsserted(
-          () -> {
-            connection.send(envelope(1));
-            probe.expectMessage(Duration.ofMillis(20), envelope(1));
-          });
+      untilAsserted(() -> {
+        connection.send(envelope(1));
+        probe.expectMessage(Duration.ofMillis(20), envelope(1));
+      });
     }
   }
 
@@ -256,35 +254,26 @@ class DirectPortTest {
       sendFirst(connection, probe);
       CompletableFuture<Done> thawed = new CompletableFuture<>();
       AtomicInteger arrived = new AtomicInteger();
-      there.receive(
-          envelope -> {
-            thawed.join();
-            if (envelope.items().isEmpty()) {
-              probe.ref().tell(envelope);
-            } else {
-              arrived.incrementAndGet();
-            }
-          });
+      there.receive(envelope -> {
+        thawed.join();
+        if (envelope.items().isEmpty()) {
+          probe.ref().tell(envelope);
+        } else {
+          arrived.incrementAndGet();
+        }
+      });
 
       IntStream.range(0, sent)
-          .forEach(
-              i ->
-                  connection.send(
-                      new Envelope(
-                          HERE,
-                          i,
-                          THERE,
-                          List.of(request),
-                          Optional.empty(),
-                          1,
-                          SharedRound.NONE)));
+          .forEach(i ->
+              connection.send(
+                  new Envelope(
+                      HERE, i, THERE, List.of(request), Optional.empty(), 1, SharedRound.NONE)));
       thawed.complete(Done.getInstance());
 
-      untilAsserted(
-          () -> {
-            connection.send(envelope(1));
-            probe.expectMessage(Duration.ofMillis(100), envelope(1));
-          });
+      untilAsserted(() -> {
+        connection.send(envelope(1));
+        probe.expectMessage(Duration.ofMillis(100), envelope(1));
+      });
       // The buffers of the two sockets hold some, too.
       assertThat(arrived.get()).isBetween(250, sent * 2 / 3);
     }
@@ -306,11 +295,10 @@ class DirectPortTest {
       sendFirst(connection, probe);
       int before = attempts.get();
 
-      untilAsserted(
-          () -> {
-            connection.reconnect(); // does nothing while the connection is young
-            assertThat(attempts).hasValueGreaterThan(before);
-          });
+      untilAsserted(() -> {
+        connection.reconnect(); // does nothing while the connection is young
+        assertThat(attempts).hasValueGreaterThan(before);
+      });
       untilAsserted(() -> assertThat(connection.send(envelope(2))).isTrue());
       probe.fishForMessage(
           Duration.ofSeconds(30),

@@ -177,11 +177,10 @@ class EffectOrderTest {
     onlyOrderOf(format, it -> new Charge(uuid(), it));
     onlyOrderOf(format, it -> new Charge("payment-" + uuid(), it));
     onlyOrderOf(format, it -> new Charge(set(List.of(uuid() + it, uuid() + "zip")), 5));
-    onlyOrderOf(
-        it -> {
-          String name = "payment" + random.nextLong();
-          return place(format, new Charge(name, it), 0, name);
-        });
+    onlyOrderOf(it -> {
+      String name = "payment" + random.nextLong();
+      return place(format, new Charge(name, it), 0, name);
+    });
   }
 
   @ParameterizedTest

@@ -39,22 +39,20 @@ class StopMessageInterceptorTest {
     Source<Integer, NotUsed> events =
         Source.single(1)
             .concat(Source.never())
-            .watchTermination(
-                (unused, end) -> {
-                  end.whenComplete((done, failure) -> heard.ref().tell("ended"));
-                  return unused;
-                });
+            .watchTermination((unused, end) -> {
+              end.whenComplete((done, failure) -> heard.ref().tell("ended"));
+              return unused;
+            });
     Behavior<ProjectionBehavior.Command> projection =
         ProjectionBehavior.create(
             TestProjection.create(
                 ProjectionId.of("name", "key"),
                 TestSourceProvider.<Integer, Integer>create(events, event -> event),
                 () ->
-                    Handler.<Integer>fromFunction(
-                        event -> {
-                          heard.ref().tell("handled");
-                          return CompletableFuture.completedStage(Done.getInstance());
-                        })));
+                    Handler.<Integer>fromFunction(event -> {
+                      heard.ref().tell("handled");
+                      return CompletableFuture.completedStage(Done.getInstance());
+                    })));
     ActorRef<ProjectionBehavior.Command> worker =
         KIT.spawn(
             StopMessageInterceptor.around(projection, ProjectionBehavior.stopMessage(), () -> {}));
@@ -73,11 +71,10 @@ class StopMessageInterceptorTest {
             () -> {
               throw new IllegalStateException("as the test asks");
             })
-        .onAnyMessage(
-            message -> {
-              heard.ref().tell(message + messages);
-              return worker(messages + 1);
-            })
+        .onAnyMessage(message -> {
+          heard.ref().tell(message + messages);
+          return worker(messages + 1);
+        })
         .onSignal(
             PostStop.class,
             stop -> {

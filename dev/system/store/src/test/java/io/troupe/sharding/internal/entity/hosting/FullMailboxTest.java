@@ -66,14 +66,13 @@ class FullMailboxTest {
   private Behavior<String> entity(EntityContext<String> context) {
     firstHost.complete(context.getShard());
     events.ref().tell("started " + context.getEntityId());
-    return Behaviors.receiveMessage(
-        message -> {
-          events.ref().tell(message);
-          if (message.equals("block")) {
-            released.acquire();
-          }
-          return Behaviors.same();
-        });
+    return Behaviors.receiveMessage(message -> {
+      events.ref().tell(message);
+      if (message.equals("block")) {
+        released.acquire();
+      }
+      return Behaviors.same();
+    });
   }
 
   private void fill(ActorRef<Object> region) {

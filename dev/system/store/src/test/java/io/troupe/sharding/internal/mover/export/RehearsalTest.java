@@ -411,14 +411,12 @@ class RehearsalTest {
                 "Busy|",
                 rest ->
                     Behaviors.supervise(
-                            Behaviors.<Long>setup(
-                                context ->
-                                    Behaviors.withTimers(
-                                        timers -> {
-                                          context.getSelf().tell(5L);
-                                          timers.startSingleTimer(6L, Duration.ZERO);
-                                          return Behaviors.logMessages(started("Busy", rest));
-                                        })))
+                            Behaviors.<Long>setup(context ->
+                                Behaviors.withTimers(timers -> {
+                                  context.getSelf().tell(5L);
+                                  timers.startSingleTimer(6L, Duration.ZERO);
+                                  return Behaviors.logMessages(started("Busy", rest));
+                                })))
                         .onFailure(SupervisorStrategy.restart()));
 
     Rehearsal.Result result = rehearse(rehearsal);
