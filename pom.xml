@@ -58,7 +58,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -69,18 +69,18 @@
     <pekko-projection.version>1.0.0</pekko-projection.version>
     <pekko-http.version>1.3.0</pekko-http.version>
     <pekko-management.version>1.1.1</pekko-management.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <leveldbjni.version>1.8</leveldbjni.version>
     <pcmind-leveldb.version>1.2</pcmind-leveldb.version>
     <!-- Only for tests and benchmarks, with Pekko's own LevelDB plugin. -->
     <iq80-leveldb.version>0.12</iq80-leveldb.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <netty.version>4.2.22.Final</netty.version>
     <tink.version>1.24.0</tink.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <picocli.version>4.7.7</picocli.version>
     <j2html.version>1.6.0</j2html.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <slf4j.version>2.0.20</slf4j.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
@@ -91,8 +91,8 @@
     <archunit.version>1.5.1</archunit.version>
     <asm.version>9.11.1</asm.version>
 
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
     <!-- The files of one module that its Javadoc leaves out: patterns, separated by commas. -->
@@ -420,27 +420,27 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-javadoc-plugin</artifactId>
-          <version>3.11.2</version>
+          <version>3.12.0</version>
           <configuration>
             <doclint>all,-missing</doclint>
             <notimestamp>true</notimestamp>
@@ -457,7 +457,7 @@
           <!-- Writes a POM that needs no parent, and has values where this one has properties. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.7.0</version>
+          <version>1.10.2</version>
           <configuration>
             <flattenMode>ossrh</flattenMode>
             <outputDirectory>${project.build.directory}</outputDirectory>
@@ -475,7 +475,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -485,8 +485,11 @@
             <showWarnings>true</showWarnings>
             <parameters>true</parameters>
             <compilerArgs>
-              <!-- "serial" objects to each of Pekko's lambdas in a package below "internal". -->
-              <arg>-Xlint:all,-processing,-classfile,-serial</arg>
+              <!--
+                "serial" objects to each of Pekko's lambdas in a package below "internal", and "fallthrough" to the
+                code that protoc generates. Error Prone finds a fall-through in all other code.
+              -->
+              <arg>-Xlint:all,-processing,-classfile,-serial,-fallthrough</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
@@ -494,7 +497,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${surefire.forks}</forkCount>
@@ -525,7 +528,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
@@ -535,22 +538,21 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <!-- The last line that runs on Maven 3.8; 4.x and later want 3.9.6. -->
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
           </configuration>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
         </plugin>
         <plugin>
           <!-- Points generated code at the copy of Protocol Buffers in troupe-shaded. -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-antrun-plugin</artifactId>
-          <version>3.1.0</version>
+          <version>3.2.0</version>
           <executions>
             <execution>
               <id>shaded-protobuf</id>
@@ -590,12 +592,12 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8.7,)</version>
-                  <message>Troupe builds with Maven 3.8.7 or later.</message>
+                  <version>[3.10,)</version>
+                  <message>Troupe builds with Maven 3.10 or later.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Troupe builds with JDK 17 or later.</message>
+                  <version>[25,)</version>
+                  <message>Troupe builds with JDK 25 or later.</message>
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <requirePluginVersions>
@@ -628,11 +630,11 @@
   </build>
 
   <profiles>
-    <!-- Each JDK has new warnings. Those of 17 fail the build; those of a later one must not. -->
+    <!-- Each JDK has new warnings. Those of 25 fail the build; those of a later one must not. -->
     <profile>
       <id>later-jdk</id>
       <activation>
-        <jdk>[18,)</jdk>
+        <jdk>[26,)</jdk>
       </activation>
       <build>
         <pluginManagement>
@@ -877,7 +879,7 @@
             <!-- The name that Java derives from the jar's file name, which programs may already require. -->
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.0</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <id>module-name</id>
@@ -907,7 +909,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>

@@ -19,7 +19,7 @@
     <maven.javadoc.skip>true</maven.javadoc.skip>
     <maven.source.skip>true</maven.source.skip>
     <sofajraft.version>1.4.1</sofajraft.version>
-    <jgroups.raft.version>1.1.4.Final</jgroups.raft.version>
+    <jgroups.raft.version>1.1.6.Final</jgroups.raft.version>
     <sofajraft.protobuf.version>3.25.5</sofajraft.protobuf.version>
     <asm.version>9.7.1</asm.version>
     <pekko.persistence.jdbc.version>1.1.1</pekko.persistence.jdbc.version>

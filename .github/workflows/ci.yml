@@ -50,11 +50,12 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last version is the default. JDK 25 is for dev/setups/run.
-          java-version: |
-            25
-            17
+          java-version: 25
           cache: maven
+      - name: Install Maven 3.10
+        run: |
+          mvn -B -ntp -N -Denforcer.skip dependency:unpack -Dartifact=org.apache.maven:apache-maven:3.10.3:tar.gz:bin -DoutputDirectory="$RUNNER_TEMP"
+          echo "$RUNNER_TEMP/apache-maven-3.10.3/bin" >> "$GITHUB_PATH"
       - name: Keep the jars of the releases
         uses: actions/cache@v4
         with:
@@ -66,7 +67,7 @@ jobs:
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - if: matrix.command == 'full s3' || matrix.command == 'full kubernetes'
         uses: mamba-org/setup-micromamba@v2
-      - run: JDK_25_HOME="$JAVA_HOME_25_X64" .ci/${{ matrix.command }}
+      - run: .ci/${{ matrix.command }}
       - name: Keep Troupe's own artifacts out of the cache
         run: rm -rf ~/.m2/repository/io/troupe
       - name: Keep the test reports, which have the seeds

@@ -141,7 +141,7 @@
             <!-- Packs troupe.jar with a script that starts it. Not attached, as the repository has that jar already. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
-            <version>3.7.1</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <phase>package</phase>

@@ -16,7 +16,7 @@
   <description>RocksDB as the storage engine for the state of the shards.</description>
 
   <properties>
-    <rocksdb.version>10.10.1.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <!-- It has no API. -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
   </properties>

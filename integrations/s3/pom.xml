@@ -16,7 +16,7 @@
   <description>Backups in a bucket of Amazon S3, or of a server with the same API.</description>
 
   <properties>
-    <awssdk.version>2.59.7</awssdk.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <javadoc.internalSources>**/internal/**</javadoc.internalSources>
   </properties>
 

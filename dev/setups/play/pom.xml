@@ -14,7 +14,7 @@
   <artifactId>play</artifactId>
 
   <properties>
-    <play.version>3.0.10</play.version>
+    <play.version>3.0.11</play.version>
   </properties>
 
   <!-- Play brings older versions of these, and of Pekko, whose BOM the parent imports. -->

@@ -57,19 +57,19 @@
                 <artifactItem>
                   <groupId>io.opentelemetry</groupId>
                   <artifactId>opentelemetry-api</artifactId>
-                  <version>1.68.0</version>
+                  <version>1.69.1</version>
                   <destFileName>api/api.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.opentelemetry</groupId>
                   <artifactId>opentelemetry-context</artifactId>
-                  <version>1.68.0</version>
+                  <version>1.69.1</version>
                   <destFileName>api/context.jar</destFileName>
                 </artifactItem>
                 <artifactItem>
                   <groupId>io.opentelemetry</groupId>
                   <artifactId>opentelemetry-common</artifactId>
-                  <version>1.68.0</version>
+                  <version>1.69.1</version>
                   <destFileName>api/common.jar</destFileName>
                 </artifactItem>
               </artifactItems>

@@ -1,7 +1,7 @@
 # In examples/bank:
 #   mvn -Pkubernetes package
 #   docker build -f kubernetes/Dockerfile -t bank:1 .
-FROM eclipse-temurin:17-jre
+FROM eclipse-temurin:25-jre
 
 # The operator's command: kubectl exec bank-0 -- troupe status
 COPY kubernetes/troupe /usr/local/bin/troupe
@@ -17,4 +17,4 @@ USER 10001:10001
 
 # No shell in between, so that the JVM gets SIGTERM. Half of the memory is left to LevelDB and the page cache.
 # The pod has no CPU limit, so the JVM would otherwise count all cores of the machine.
-ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-XX:+UseG1GC", "-XX:ActiveProcessorCount=4", "-XX:+ExitOnOutOfMemoryError", "-XX:SharedArchiveFile=/app/bank.jsa", "-XX:+VerifySharedSpaces", "-Xlog:cds*=off", "-cp", "/app/bank-1.jar", "bank.Pod"]
+ENTRYPOINT ["java", "-XX:MaxRAMPercentage=50", "-XX:+UseG1GC", "-XX:ActiveProcessorCount=4", "-XX:+ExitOnOutOfMemoryError", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", "-XX:SharedArchiveFile=/app/bank.jsa", "-XX:+VerifySharedSpaces", "-Xlog:cds*=off", "-Xlog:aot*=off", "-cp", "/app/bank-1.jar", "bank.Pod"]

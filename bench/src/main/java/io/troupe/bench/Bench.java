@@ -61,7 +61,6 @@ final class Bench {
   }
 
   public static void main(String[] args) {
-    ForkedJvm.shareTheCommonPool();
     CommandLine commands = commands();
     if (args.length == 0) {
       commands.usage(System.out);

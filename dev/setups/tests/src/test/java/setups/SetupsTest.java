@@ -50,16 +50,6 @@ class SetupsTest {
   }
 
   @Test
-  void it_runs_on_jdk_25() throws Exception {
-    String home = System.getenv("JDK_25_HOME");
-    assertThat(home).as("JDK_25_HOME, which dev/setups/run sets").isNotBlank();
-
-    assertThat(
-            passes(Path.of(home), "-showversion", "-cp", classPath("trial", jar("trial")), TRIAL))
-        .contains("version \"25");
-  }
-
-  @Test
   void it_runs_under_play_and_keeps_its_data_through_a_reload() throws Exception {
     List<String> jars = new ArrayList<>(libraries("play"));
     jars.add(0, jar("play"));

@@ -80,7 +80,7 @@ public final class DelayedNetwork implements AutoCloseable {
   /** Returns the CPU time that the proxies have taken. */
   public long cpuNanos() {
     return threads.stream()
-        .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId()))
+        .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()))
         .sum();
   }
 

@@ -105,11 +105,6 @@ public final class ForkedJvm implements AutoCloseable {
     this.answers = process.inputReader(UTF_8);
   }
 
-  /** Call this first: with a smaller pool, the JVM starts a thread for each answer to an ask. */
-  public static void shareTheCommonPool() {
-    System.setProperty("java.util.concurrent.ForkJoinPool.common.parallelism", "2");
-  }
-
   /** In the forked JVM, answers requests until they end. Returns whether all went well. */
   public static boolean serve(Starter starter) {
     PrintStream answers = System.out;

@@ -45,7 +45,6 @@ public final class EntityBenchmark extends Benchmark {
 
   /** Runs this command alone: the others need classes that an earlier commit lacks. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     System.exit(new CommandLine(new EntityBenchmark()).execute(arguments));
   }
 

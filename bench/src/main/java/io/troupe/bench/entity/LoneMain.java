@@ -72,7 +72,6 @@ final class LoneMain implements ForkedJvm.Program {
 
   /** The arguments are those of a {@link Nodes.Place}. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     Nodes.Place place = Nodes.Place.of(arguments);
     System.exit(ForkedJvm.serve(directory -> new LoneMain(place, directory)) ? 0 : 1);
   }

@@ -95,7 +95,6 @@ final class BusyMain implements ForkedJvm.Program {
 
   /** Arguments: settings, port, and the components of a {@link BusyNode}. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     int[] numbers = Stream.of(arguments).skip(1).mapToInt(Integer::parseInt).toArray();
     BusyNode node = new BusyNode(numbers[1], numbers[2], numbers[3], numbers[4]);
     System.exit(

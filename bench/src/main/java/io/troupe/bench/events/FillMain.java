@@ -66,7 +66,6 @@ final class FillMain implements ForkedJvm.Program {
 
   /** Arguments: bytes of all events, number of sleeping entities, number of shards. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     long bytes = Long.parseLong(arguments[0]);
     int ids = Integer.parseInt(arguments[1]);
     int shards = Integer.parseInt(arguments[2]);

@@ -42,7 +42,6 @@ final class JoiningMain implements ForkedJvm.Program {
 
   /** Arguments: the node's number, and the cluster's settings. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     int node = Integer.parseInt(arguments[0]);
     System.exit(
         ForkedJvm.serve(directory -> new JoiningMain(node, arguments[1], directory)) ? 0 : 1);

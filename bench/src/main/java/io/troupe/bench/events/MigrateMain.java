@@ -94,7 +94,6 @@ final class MigrateMain implements ForkedJvm.Program {
 
   /** Arguments: the node's number, the number of entities, settings. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     int node = Integer.parseInt(arguments[0]);
     int entities = Integer.parseInt(arguments[1]);
     System.exit(ForkedJvm.serve(it -> new MigrateMain(it, node, entities, arguments[2])) ? 0 : 1);

@@ -69,7 +69,6 @@ final class MoveMain implements ForkedJvm.Program {
 
   /** Arguments: the URL of the database, the number of nodes. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     int count = Integer.parseInt(arguments[1]);
     System.exit(ForkedJvm.serve(directory -> new MoveMain(directory, arguments[0], count)) ? 0 : 1);
   }

@@ -60,7 +60,6 @@ final class NodeMain implements ForkedJvm.Program {
 
   /** Arguments: store, the node's number, numbers of nodes and of entities, port, settings. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     System.exit(ForkedJvm.serve(directory -> new NodeMain(arguments, directory)) ? 0 : 1);
   }
 

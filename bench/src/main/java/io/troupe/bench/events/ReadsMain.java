@@ -66,7 +66,6 @@ final class ReadsMain implements ForkedJvm.Program {
 
   /** Arguments: the store's directory, the port, and the components of a {@link History.Shape}. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     Path store = Path.of(arguments[0]);
     int port = Integer.parseInt(arguments[1]);
     History.Shape shape =

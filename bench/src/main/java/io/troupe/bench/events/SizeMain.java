@@ -101,7 +101,6 @@ final class SizeMain implements ForkedJvm.Program {
 
   /** Arguments: the node's number, its port, the number of old entities, the settings. */
   public static void main(String[] arguments) {
-    ForkedJvm.shareTheCommonPool();
     System.exit(ForkedJvm.serve(directory -> new SizeMain(arguments)) ? 0 : 1);
   }
 

@@ -35,7 +35,7 @@ public final class CpuTimeListener implements TestExecutionListener {
 
   /** A class, method or test that has begun. */
   private static final class Running {
-    final long threadId = Thread.currentThread().getId();
+    final long threadId = Thread.currentThread().threadId();
     final long startNanos = System.nanoTime();
     final String name;
     long threadNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(threadId);

@@ -130,7 +130,7 @@ class RingTrapsTest {
     byte[][] keys = IntStream.range(0, 1_000).mapToObj(Members::key).toArray(byte[][]::new);
     List<List<NodeId>> before = List.copyOf(table.replicas());
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    long self = Thread.currentThread().getId();
+    long self = Thread.currentThread().threadId();
     int found = lookUp(table, ring, keys);
 
     long allocated = threads.getThreadAllocatedBytes(self);

@@ -23,7 +23,8 @@ class LauncherTest {
   @CsvSource({
     "echo Unable to locate a Java Runtime >&2; exit 1, Unable to locate a Java Runtime",
     "exit 0, does not tell its version",
-    "echo java.specification.version = 11, Java 11 is too old"
+    "echo java.specification.version = 11, Java 11 is too old",
+    "echo java.specification.version = 24, Java 24 is too old"
   })
   void it_says_what_to_install(String stub, String reason) throws Exception {
     Path java = Files.createDirectory(home.resolve("bin")).resolve("java");
@@ -35,7 +36,7 @@ class LauncherTest {
     Process troupe = command.redirectErrorStream(true).start();
 
     assertThat(new String(troupe.getInputStream().readAllBytes(), UTF_8))
-        .contains(reason, "install JDK 17 or later");
+        .contains(reason, "install JDK 25 or later");
     assertThat(troupe.waitFor()).isEqualTo(2);
   }
 }

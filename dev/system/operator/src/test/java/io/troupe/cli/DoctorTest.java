@@ -31,8 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DoctorTest {
 
   private static final String OF_MACHINE =
-      "unsafe-file-system, too-few-open-files, serial-collector, common-pool-too-small,"
-          + " too-many-cores";
+      "unsafe-file-system, too-few-open-files, serial-collector, too-many-cores";
 
   private static final String PRODUCTION =
       "troupe.management.doctor { production = on, accept = [" + OF_MACHINE + "] }\n";

@@ -2,7 +2,6 @@ package io.troupe.cli.console;
 
 import java.io.Console;
 import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 
 /** The surroundings of the process, partly as the launcher {@code ./troupe} describes them. */
 public final class Launcher {
@@ -17,17 +16,8 @@ public final class Launcher {
   /** Returns whether standard output is a terminal. */
   public static boolean hasTerminal() {
     String told = System.getenv("TROUPE_TTY");
-    return told == null ? isTerminal(System.console()) : told.equals("1");
-  }
-
-  /** Some JDKs after 21 have a console without a terminal, and a method that says so. */
-  private static boolean isTerminal(@Nullable Console console) {
-    try {
-      return console != null
-          && Boolean.TRUE.equals(Console.class.getMethod("isTerminal").invoke(console));
-    } catch (ReflectiveOperationException earlierJdk) {
-      return true;
-    }
+    Console console = System.console();
+    return told == null ? console != null && console.isTerminal() : told.equals("1");
   }
 
   /**

@@ -87,7 +87,7 @@ final class Ingestion {
     try (IngestExternalFileOptions options = new IngestExternalFileOptions()) {
       table.finish();
       closeTable();
-      options.setMoveFiles(true).setAllowBlockingFlush(false).setWriteGlobalSeqno(false);
+      options.setMoveFiles(true).setAllowBlockingFlush(false);
       handle.run(db -> db.ingestExternalFile(List.of(file.toString()), options));
       Files.deleteIfExists(file); // the next table must not be written into a link to this one
     } catch (RocksDBException e) {

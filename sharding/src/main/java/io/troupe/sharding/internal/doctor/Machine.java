@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ForkJoinPool;
 
 /**
  * The facts of a node's process and machine that the doctor judges.
@@ -16,8 +15,6 @@ import java.util.concurrent.ForkJoinPool;
  * @param fileSystem the type of the data directory's; empty if it cannot be found
  * @param limits the text of Linux's {@code /proc/self/limits}
  * @param collectors the JVM's names for its garbage collectors; none if it does not tell them
- * @param commonPool the parallelism of Java's common pool
- * @param java the feature number of the JDK, such as 17
  * @param cores those that the JVM counts
  * @param coresOfHost empty unless the node is known to run in a container
  */
@@ -27,8 +24,6 @@ public record Machine(
     long storedBytes,
     List<String> collectors,
     long heapBytes,
-    int commonPool,
-    int java,
     int cores,
     OptionalLong coresOfHost) {
 
@@ -44,8 +39,6 @@ public record Machine(
         storedBytes,
         collectorsOfJvm(),
         Runtime.getRuntime().maxMemory(),
-        ForkJoinPool.getCommonPoolParallelism(),
-        Runtime.version().feature(),
         Runtime.getRuntime().availableProcessors(),
         counters.stream()
             .mapToLong(text -> text.lines().filter(line -> line.matches("cpu\\d.*")).count())

@@ -24,9 +24,6 @@ public final class MachineChecks {
   /** Up to this heap, the pauses of the serial collector are short, and it saves memory. */
   private static final long SMALL_HEAP_BYTES = 256 << 20;
 
-  /** From this version on, Java uses its common pool whatever its parallelism is. */
-  private static final int JAVA_WITH_ANY_POOL = 25;
-
   private static final int USABLE_CORES = 16;
 
   private MachineChecks() {}
@@ -54,15 +51,6 @@ public final class MachineChecks {
                   "the JVM has the serial collector for a heap of %d MiB, whose pauses can cost the node its shards"
                       .formatted(machine.heapBytes() >> 20),
                   "start Java with `-XX:+UseG1GC`"));
-    }
-    if (machine.commonPool() < 2 && machine.java() < JAVA_WITH_ANY_POOL) {
-      results
-          .findings()
-          .add(
-              FindingCode.COMMON_POOL_TOO_SMALL.of(
-                  "Java's common pool has one thread, so Java starts a thread for each asynchronous"
-                      + " step, which delays heartbeats",
-                  "start Java with `-Djava.util.concurrent.ForkJoinPool.common.parallelism=2`"));
     }
     if (machine.cores() > USABLE_CORES && machine.coresOfHost().orElse(0) == machine.cores()) {
       results

@@ -31,8 +31,6 @@ class DoctorChecksTest {
     long storedBytes;
     List<String> collectors = List.of("G1 Young Generation", "G1 Old Generation");
     long heapBytes = 1L << 30;
-    int commonPool = 3;
-    int java = 17;
     int cores = 4;
     OptionalLong coresOfHost = OptionalLong.empty();
   }
@@ -48,8 +46,6 @@ class DoctorChecksTest {
             it.storedBytes,
             it.collectors,
             it.heapBytes,
-            it.commonPool,
-            it.java,
             it.cores,
             it.coresOfHost),
         results);
@@ -113,17 +109,6 @@ class DoctorChecksTest {
             codes(it -> {
               it.collectors = serial;
               it.heapBytes = 128 << 20;
-            }))
-        .isEmpty();
-  }
-
-  @Test
-  void a_common_pool_of_one_thread_matters_before_java_25() {
-    assertThat(codes(it -> it.commonPool = 1)).containsExactly("common-pool-too-small");
-    assertThat(
-            codes(it -> {
-              it.commonPool = 1;
-              it.java = 25;
             }))
         .isEmpty();
   }

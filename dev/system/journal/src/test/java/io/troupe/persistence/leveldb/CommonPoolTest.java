@@ -29,8 +29,6 @@ class CommonPoolTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
-                "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2", // with 1, it is not
-                // used
                 "-cp",
                 System.getProperty("java.class.path"),
                 Application.class.getName(),

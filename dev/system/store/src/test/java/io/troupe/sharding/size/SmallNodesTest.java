@@ -209,7 +209,6 @@ class SmallNodesTest {
             "-XX:+UseSerialGC",
             "-XX:MetaspaceSize=128m",
             "-XX:TieredStopAtLevel=1",
-            "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
             "-Dlogback.configurationFile=" + LOGBACK)
         .withArguments(
             node, directory.toString(), String.valueOf(pauseNanos), config(node, number));
