@@ -1,6 +1,5 @@
 package io.troupe.bench;
 
-import io.troupe.bench.driver.ForkedJvm;
 import io.troupe.bench.engines.EnginesBenchmark;
 import io.troupe.bench.entity.BackupBenchmark;
 import io.troupe.bench.entity.EntityBenchmark;

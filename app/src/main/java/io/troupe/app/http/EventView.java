@@ -25,19 +25,17 @@ record EventView(
     @JsonProperty("amount") @JsonInclude(JsonInclude.Include.NON_DEFAULT) long amount) {
 
   static EventView of(AccountEvent event) {
-    if (event instanceof PaidIn paid) {
-      return new EventView("deposited", paid.id(), "", paid.amount());
-    } else if (event instanceof PaidOut paid) {
-      return new EventView("withdrawn", paid.id(), paid.to(), paid.amount());
-    } else if (event instanceof Released released) {
-      return new EventView("released", released.id(), released.to(), 0);
-    } else if (event instanceof Credited credit) {
-      return new EventView("deposited", credit.from() + "/" + credit.id(), "", credit.amount());
-    } else if (event instanceof Deposited deposited) {
-      return new EventView("deposited", deposited.id(), "", deposited.amount());
-    } else if (event instanceof Withdrawn withdrawn) {
-      return new EventView("withdrawn", withdrawn.id(), withdrawn.to(), withdrawn.amount());
-    }
-    return new EventView("delivered", event.id(), "", 0);
+    return switch (event) {
+      case PaidIn paid -> new EventView("deposited", paid.id(), "", paid.amount());
+      case PaidOut paid -> new EventView("withdrawn", paid.id(), paid.to(), paid.amount());
+      case Released released -> new EventView("released", released.id(), released.to(), 0);
+      case Credited credit ->
+          new EventView("deposited", credit.from() + "/" + credit.id(), "", credit.amount());
+      case Deposited deposited ->
+          new EventView("deposited", deposited.id(), "", deposited.amount());
+      case Withdrawn withdrawn ->
+          new EventView("withdrawn", withdrawn.id(), withdrawn.to(), withdrawn.amount());
+      default -> new EventView("delivered", event.id(), "", 0);
+    };
   }
 }

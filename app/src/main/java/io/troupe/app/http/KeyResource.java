@@ -96,16 +96,13 @@ final class KeyResource {
   }
 
   private static HttpResponse written(Key key, KvReply reply) {
-    if (reply instanceof Stored stored) {
-      return tagged(stored.created() ? 201 : 204, stored.version());
-    } else if (reply instanceof Removed) {
-      return HttpResponse.create().withStatus(204);
-    } else if (reply instanceof NotFound) {
-      return noSuchKey(key.value()).toResponse();
-    } else if (reply instanceof ConditionFailed failed) {
-      return conditionFailed(failed.version());
-    }
-    throw new IllegalStateException("not a reply to a write: " + reply);
+    return switch (reply) {
+      case Stored stored -> tagged(stored.created() ? 201 : 204, stored.version());
+      case Removed _ -> HttpResponse.create().withStatus(204);
+      case NotFound _ -> noSuchKey(key.value()).toResponse();
+      case ConditionFailed failed -> conditionFailed(failed.version());
+      default -> throw new IllegalStateException("not a reply to a write: " + reply);
+    };
   }
 
   private static HttpResponse conditionFailed(long version) {

@@ -62,14 +62,13 @@ final class JournalWork {
 
   /** Explains an exception of the file system, whose message is often only the file's name. */
   private static String reason(IOException e) {
-    if (e instanceof AccessDeniedException) {
-      return "user " + System.getProperty("user.name") + " may not use " + e.getMessage();
-    } else if (e instanceof NoSuchFileException) {
-      return "there is no " + e.getMessage();
-    } else if (e instanceof NotDirectoryException) {
-      return e.getMessage() + " is not a directory";
-    }
-    return message(e) + " (" + e.getClass().getSimpleName() + ")";
+    return switch (e) {
+      case AccessDeniedException _ ->
+          "user " + System.getProperty("user.name") + " may not use " + e.getMessage();
+      case NoSuchFileException _ -> "there is no " + e.getMessage();
+      case NotDirectoryException _ -> e.getMessage() + " is not a directory";
+      default -> message(e) + " (" + e.getClass().getSimpleName() + ")";
+    };
   }
 
   private static String message(Exception e) {

@@ -74,7 +74,7 @@ public abstract class Comparison extends ForkingBenchmark {
   }
 
   private static void haltAfter(ProcessHandle parent) {
-    var unused = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
+    var _ = parent.onExit().thenRun(() -> Runtime.getRuntime().halt(1));
   }
 
   private List<Turn> turns(Plan plan) {

@@ -80,7 +80,8 @@ public final class DelayedNetwork implements AutoCloseable {
   /** Returns the CPU time that the proxies have taken. */
   public long cpuNanos() {
     return threads.stream()
-        .mapToLong(thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()))
+        .mapToLong(
+            thread -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId()))
         .sum();
   }
 

@@ -25,7 +25,7 @@ public final class HeapWatch {
   public HeapWatch() {
     for (var collector : ManagementFactory.getGarbageCollectorMXBeans()) {
       ((NotificationEmitter) collector)
-          .addNotificationListener((collection, unused) -> note(collection), null, null);
+          .addNotificationListener((collection, _) -> note(collection), null, null);
     }
   }
 

@@ -57,7 +57,7 @@ enum ShardingContestant {
       return Cluster.get(system).selfMember().status().equals(MemberStatus.up());
     }
 
-    /** A rebalance takes minutes, and no deployment waits for it. */
+    // A rebalance takes minutes, and no deployment waits for it.
     @Override
     boolean areShardsSpread(ActorSystem<?> system) {
       return StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)

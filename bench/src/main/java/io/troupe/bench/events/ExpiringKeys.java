@@ -34,6 +34,7 @@ final class ExpiringKeys {
   }
 
   /** Writes a file for an import, with one key for each of so many entities. */
+  @SuppressWarnings("InlineFormatString") // the lines are too long to stand in the calls
   static void write(Path file, int count, long expiresMillis) throws IOException {
     String key =
         "{'kind':'key','id':'%s|%d','key':'%s','fingerprint':'0','digest':{'by':'none'},'persisted':true,'expires':%d}";

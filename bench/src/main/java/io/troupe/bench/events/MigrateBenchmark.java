@@ -38,6 +38,8 @@ import picocli.CommandLine.Option;
 public final class MigrateBenchmark extends Benchmark {
   static final int EVENTS_EACH = 10;
   private static final int NODES = ClusterSpec.NODES;
+
+  @SuppressWarnings("InlineFormatString") // too long to stand in the call
   private static final String ON_TROUPE =
       """
       include required(classpath("troupe-switch.conf"))

@@ -128,7 +128,7 @@ public final class ViewsBenchmark extends Benchmark {
 
   private static void warmUp(List<DoubleSupplier> turns) {
     for (DoubleSupplier turn : turns) {
-      double unused = turn.getAsDouble();
+      var _ = turn.getAsDouble();
     }
   }
 

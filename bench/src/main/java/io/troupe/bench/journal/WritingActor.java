@@ -64,6 +64,7 @@ final class WritingActor extends AbstractPersistentActor {
   }
 
   /** Writes events in answer to a message, as a command does. */
+  @SuppressWarnings("ReferenceEquality") // an earlier event may equal the last
   private void writeNext() {
     if (!loop.goesOn()) {
       loop.ended();

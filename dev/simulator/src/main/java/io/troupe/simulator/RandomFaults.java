@@ -38,7 +38,7 @@ public final class RandomFaults {
     int count = most == 0 || random.nextBoolean() ? 0 : 1 + random.nextInt(most);
     List<Integer> all = new ArrayList<>(IntStream.range(0, nodes).boxed().toList());
     while (all.size() > count) {
-      all.remove(random.nextInt(all.size()));
+      all.remove(/* index */ random.nextInt(all.size()));
     }
     return all;
   }

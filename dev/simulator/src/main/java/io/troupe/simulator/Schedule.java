@@ -80,7 +80,7 @@ public sealed interface Schedule {
       List<Integer> order = new ArrayList<>(ranks);
       for (Change change : changes) {
         if (change.atNanos <= nowNanos) {
-          order.remove((Integer) change.node);
+          order.remove(/* element */ (Integer) change.node);
           order.add(change.node);
         }
       }

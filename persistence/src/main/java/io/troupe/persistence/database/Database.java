@@ -207,7 +207,7 @@ public final class Database implements AutoCloseable {
 
   private void awaitDueReopening() {
     try {
-      boolean unused = dueReopening.await(FREEZE_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = dueReopening.await(FREEZE_WAIT_MILLIS, TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

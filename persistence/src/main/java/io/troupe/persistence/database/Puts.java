@@ -97,6 +97,7 @@ public final class Puts {
     return CheckedValue.flags(values.get(index));
   }
 
+  @SuppressWarnings("ReferenceEquality") // an empty value is no deletion
   boolean deletes(int index) {
     return values.get(index) == DELETE;
   }

@@ -52,7 +52,7 @@ final class TableTree {
 
   /** Visits the tables that do not end before a key, in order, while the visitor returns true. */
   void visitFrom(byte[] key, Predicate<Table> visitor) {
-    boolean unused = visit(root, key, visitor);
+    var _ = visit(root, key, visitor);
   }
 
   /** Returns the size of the tables whose first keys pass a test that only the least keys pass. */

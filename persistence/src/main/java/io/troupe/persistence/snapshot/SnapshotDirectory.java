@@ -77,10 +77,10 @@ final class SnapshotDirectory implements Leases.Shared {
         }
       }
     } catch (NoSuchFileException e) {
-      return List.of();
+      return new ArrayList<>();
     }
     entries.sort(
-        Comparator.comparingLong(Entry::sequenceNr).thenComparing(Entry::timestamp).reversed());
+        Comparator.comparingLong(Entry::sequenceNr).thenComparingLong(Entry::timestamp).reversed());
     return entries;
   }
 

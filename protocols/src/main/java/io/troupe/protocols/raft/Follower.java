@@ -266,7 +266,7 @@ final class Follower implements RaftRole {
     if (request.frames().isEmpty()) {
       if (log.last().index() == 0 && request.commit() > 0) {
         // The leader reads its whole state before the first chunk. The permit must last that long.
-        boolean unused = context.catchUpPermit.tryAcquire(nowNanos);
+        var _ = context.catchUpPermit.tryAcquire(nowNanos);
       }
       long durable = Math.min(request.lastIndex(), context.durableLog.index());
       context.outbox.sendInParallel(from, accepted(from, request, durable, nowNanos));

@@ -41,8 +41,10 @@ final class Reconfiguration {
       return Optional.of(new ChangeInProgress(members));
     } else if (!change.from().isEmpty()
         && !Set.copyOf(change.from()).equals(Set.copyOf(members.next()))) {
-      String why = "the change starts from %s, but the members are %s; repeat it with those";
-      return Optional.of(new NoSuchChange(why.formatted(change.from(), members)));
+      return Optional.of(
+          new NoSuchChange(
+              "the change starts from %s, but the members are %s; repeat it with those"
+                  .formatted(change.from(), members)));
     } else if (change.renewed().isPresent() && hasOldLease) {
       // Settled members may follow a renewal at once. The shell tries again, and the lease ends.
       boolean isSettled = members.stage() == Members.Stage.SETTLED;
@@ -92,8 +94,10 @@ final class Reconfiguration {
     if (voters.isEmpty() || areHeard(members.changedTo(voters), nowNanos)) {
       return Optional.empty();
     }
-    String why = "no majority of %s is heard with its log: start or replace those nodes first";
-    return Optional.of(new NoSuchChange(why.formatted(voters)));
+    return Optional.of(
+        new NoSuchChange(
+            "no majority of %s is heard with its log: start or replace those nodes first"
+                .formatted(voters)));
   }
 
   private boolean areHeard(Members members, long nowNanos) {

@@ -306,31 +306,34 @@ final class Replication {
 
   /** Does the same for one follower. */
   void heartbeat(Peer peer, long nowNanos) {
-    if (peer.progress() instanceof Probing probing) {
-      long next =
-          isCompacted(probing.nextIndex()) && mayWaitForPermit(peer, nowNanos)
-              ? context.log().last().index() + 1
-              : probing.nextIndex();
-      peer.become(new Probing(next, true));
-      if (isCompacted(next)) {
-        startSnapshot(peer, nowNanos);
-      } else {
-        send(peer, context.log().before(next), List.of(), nowNanos);
+    switch (peer.progress()) {
+      case Probing probing -> {
+        long next =
+            isCompacted(probing.nextIndex()) && mayWaitForPermit(peer, nowNanos)
+                ? context.log().last().index() + 1
+                : probing.nextIndex();
+        peer.become(new Probing(next, true));
+        if (isCompacted(next)) {
+          startSnapshot(peer, nowNanos);
+        } else {
+          send(peer, context.log().before(next), List.of(), nowNanos);
+        }
       }
-    } else if (peer.progress() instanceof Replicating replicating) {
-      if (isCompacted(replicating.nextIndex())) {
-        startSnapshot(peer, nowNanos);
-      } else {
-        send(peer, context.log().before(replicating.nextIndex()), List.of(), nowNanos);
+      case Replicating replicating -> {
+        if (isCompacted(replicating.nextIndex())) {
+          startSnapshot(peer, nowNanos);
+        } else {
+          send(peer, context.log().before(replicating.nextIndex()), List.of(), nowNanos);
+        }
       }
-    } else if (peer.progress() instanceof Snapshotting snapshotting) {
-      send(peer, LogPosition.ORIGIN, List.of(), nowNanos);
-      long patience = context.settings.electionTimeoutNanos();
-      if (!isSilent(peer, nowNanos) && nowNanos - snapshotting.sentNanos() >= patience) {
-        sendSnapshot(peer, snapshotting.sent(nowNanos));
+      case Snapshotting snapshotting -> {
+        send(peer, LogPosition.ORIGIN, List.of(), nowNanos);
+        long patience = context.settings.electionTimeoutNanos();
+        if (!isSilent(peer, nowNanos) && nowNanos - snapshotting.sentNanos() >= patience) {
+          sendSnapshot(peer, snapshotting.sent(nowNanos));
+        }
       }
-    } else {
-      send(peer, LogPosition.ORIGIN, List.of(), nowNanos);
+      default -> send(peer, LogPosition.ORIGIN, List.of(), nowNanos);
     }
   }
 

@@ -14,6 +14,7 @@ final class DeterminismCheck<C, Q, R> {
   }
 
   /** Checks that every instance makes the same of the log, and returns that. */
+  @SuppressWarnings("ReferenceEquality") // two fresh instances may be equal
   Run<R> check() {
     StateMachine<C, Q, R> made = subject.factory().get();
     if (subject.factory().get() == made) {

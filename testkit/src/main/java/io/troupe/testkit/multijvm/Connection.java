@@ -116,7 +116,7 @@ final class Connection implements ProxyLoop.Handler {
       far.finishConnect();
       return;
     }
-    boolean nearSide = key == nearKey;
+    boolean nearSide = key.equals(nearKey);
     SocketChannel channel = nearSide ? near : far;
     if (key.isReadable()) {
       (nearSide ? there : back).read(channel, scratch);

@@ -85,11 +85,11 @@ public final class Callers<T extends Awaited, O> {
     if (encoded.size() <= bounds.maxRequestBytes()) {
       return admit(encoded.size(), done);
     }
-    String what = "the request takes %d bytes; %s is %d";
     return refused(
         done,
         Reason.TOO_LARGE,
-        what.formatted(encoded.size(), bounds.maxRequestKey(), bounds.maxRequestBytes()));
+        "the request takes %d bytes; %s is %d"
+            .formatted(encoded.size(), bounds.maxRequestKey(), bounds.maxRequestBytes()));
   }
 
   /** The same for a request that takes {@code size} bytes while it waits. */
@@ -105,9 +105,11 @@ public final class Callers<T extends Awaited, O> {
           "the requests that wait on this node have used up their share of"
               + " troupe.budget.request-bytes");
     }
-    String limit = "the limit of this node is %d requests or %d bytes at once";
     return refused(
-        done, Reason.OVERLOADED, limit.formatted(bounds.maxRequests(), bounds.maxBytes()));
+        done,
+        Reason.OVERLOADED,
+        "the limit of this node is %d requests or %d bytes at once"
+            .formatted(bounds.maxRequests(), bounds.maxBytes()));
   }
 
   private Optional<Caller<O>> refused(Consumer<O> done, Reason reason, String message) {

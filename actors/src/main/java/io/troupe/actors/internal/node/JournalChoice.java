@@ -23,7 +23,8 @@ final class JournalChoice {
   private JournalChoice() {}
 
   /**
-   * @return none for the embedded journal
+   * Returns none for the embedded journal.
+   *
    * @throws TroupeConfigurationException naming the key and the fix
    */
   static Optional<String> read(Config system) {
@@ -38,7 +39,7 @@ final class JournalChoice {
   private static String mode(Config system, String id) {
     try {
       Config plugin = system.getConfig(id);
-      String unused = plugin.getString("class");
+      var _ = plugin.getString("class");
       return (system.hasPath(FALLBACK) ? plugin.withFallback(system.getConfig(FALLBACK)) : plugin)
           .getString(MODE);
     } catch (ConfigException unusable) {

@@ -103,6 +103,7 @@ public final class RoleActor<M, E> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // an earlier event may equal the last
     public void persist(long write, List<E> events) {
       writesInFlight++;
       E last = events.get(events.size() - 1);

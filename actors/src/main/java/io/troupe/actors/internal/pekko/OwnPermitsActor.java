@@ -34,6 +34,7 @@ public abstract class OwnPermitsActor extends AbstractPersistentActorWithTimers 
    * @param takesTurns whether it waits for a permit of Troupe's own, of which there are as many as
    *     of Pekko's. If not, it recovers at once; an actor whose journal needs groups must do so
    */
+  @SuppressWarnings("this-escape") // Pekko has set the context before this constructor
   protected OwnPermitsActor(boolean takesTurns) {
     this.takesTurns = takesTurns;
     this.permitter = takesTurns ? OwnPermits.ID.get(context().system()).permitter() : self();
@@ -58,6 +59,7 @@ public abstract class OwnPermitsActor extends AbstractPersistentActorWithTimers 
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality") // a singleton; spares the equals of each message
   public final void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
     if (message == GRANTED) {
       if (!getSender().equals(permitter)) {

@@ -99,32 +99,20 @@ public final class GatewayActor extends AbstractBehavior<Object> implements Gate
 
   @Override
   public void handle(Object message) {
-    if (message instanceof Send send) {
-      envelopes.send(send.to(), send.item());
-    } else if (message instanceof Envelope envelope) {
-      envelopes.receive(envelope);
-    } else if (message instanceof GatewayCommand.AskSupport question) {
-      envelopes.ask(question);
-    } else if (message instanceof Hello hello) {
-      handshake.onHello(hello);
-    } else if (message instanceof OtherVersion other) {
-      handshake.onOtherVersion(other);
-    } else if (message instanceof Register register) {
-      recipients.register(register.addressee(), register.recipient());
-    } else if (message instanceof Forget forget) {
-      recipients.remove(forget.addressee());
-    } else if (message instanceof Found found) {
-      handshake.discover(found.address());
-    } else if (message instanceof GatewayCommand.Removed removed) {
-      handshake.forget(removed.address());
-    } else if (message instanceof Seek) {
-      seek();
-    } else if (message instanceof CheckSupport) {
-      liveness.checkSupport();
-    } else if (message instanceof ConnectionReset reset) {
-      liveness.onConnectionReset(reset.peer(), reset.incarnation());
-    } else {
-      getContext().getSystem().deadLetters().tell(message);
+    switch (message) {
+      case Send send -> envelopes.send(send.to(), send.item());
+      case Envelope envelope -> envelopes.receive(envelope);
+      case GatewayCommand.AskSupport question -> envelopes.ask(question);
+      case Hello hello -> handshake.onHello(hello);
+      case OtherVersion other -> handshake.onOtherVersion(other);
+      case Register register -> recipients.register(register.addressee(), register.recipient());
+      case Forget forget -> recipients.remove(forget.addressee());
+      case Found found -> handshake.discover(found.address());
+      case GatewayCommand.Removed removed -> handshake.forget(removed.address());
+      case Seek _ -> seek();
+      case CheckSupport _ -> liveness.checkSupport();
+      case ConnectionReset reset -> liveness.onConnectionReset(reset.peer(), reset.incarnation());
+      default -> getContext().getSystem().deadLetters().tell(message);
     }
   }
 

@@ -35,25 +35,22 @@ public record PaxosItem(GroupId synod, PaxosMessage message) implements Item {
   }
 
   private int valueBytes() {
-    if (message instanceof Promise promise) {
-      return promise.lastAccepted().proposal().map(PaxosItem::valueBytes).orElse(0);
-    } else if (message instanceof Accept accept) {
-      return valueBytes(accept.proposal());
-    } else if (message instanceof Accepted accepted) {
-      return valueBytes(accepted.proposal());
-    } else if (message instanceof Chosen chosen) {
-      return valueBytes(chosen.proposal());
-    } else if (message instanceof Introduce introduce) {
-      return bytesOf(introduce.who());
-    } else if (message instanceof Introduced introduced) {
-      return bytesOf(introduced.who())
-          + introduced
-              .state()
-              .flatMap(it -> it.lastAccepted().proposal())
-              .map(PaxosItem::valueBytes)
-              .orElse(0);
-    }
-    return 0;
+    return switch (message) {
+      case Promise promise ->
+          promise.lastAccepted().proposal().map(PaxosItem::valueBytes).orElse(0);
+      case Accept accept -> valueBytes(accept.proposal());
+      case Accepted accepted -> valueBytes(accepted.proposal());
+      case Chosen chosen -> valueBytes(chosen.proposal());
+      case Introduce introduce -> bytesOf(introduce.who());
+      case Introduced introduced ->
+          bytesOf(introduced.who())
+              + introduced
+                  .state()
+                  .flatMap(it -> it.lastAccepted().proposal())
+                  .map(PaxosItem::valueBytes)
+                  .orElse(0);
+      default -> 0;
+    };
   }
 
   private static int valueBytes(Proposal<Bytes> proposal) {

@@ -50,24 +50,27 @@ final class RaftRecorder extends EventRecorder {
 
   @Override
   MessageText text(NodeId from, NodeId to, Item item) {
-    if (item instanceof RaftItem raft) {
-      return raft.message().accept(new RaftMessageText(to, replica(from), replica(to)));
-    } else if (item instanceof ClientRequest request) {
-      String text =
-          "you lead: write \"" + new String(request.command().sharedArray(), UTF_8) + "\"";
-      return MessageText.of(request, text, text, Tone.PLAIN, Weight.NEWS);
-    } else if (item instanceof ClientReply reply) {
-      boolean good = reply.outcome() instanceof CarriedOutcome.Committed;
-      String text =
-          reply
-              .outcome()
-              .match(
-                  committed -> "committed as entry " + committed.index(),
-                  rejected -> "rejected: " + rejected.text(),
-                  unknown -> "unknown: " + unknown.text());
-      return MessageText.of(reply, text, text, good ? Tone.GOOD : Tone.BAD, Weight.NEWS);
-    }
-    throw new IllegalStateException("a Raft group does not send this: " + item);
+    return switch (item) {
+      case RaftItem raft ->
+          raft.message().accept(new RaftMessageText(to, replica(from), replica(to)));
+      case ClientRequest request -> {
+        String text =
+            "you lead: write \"" + new String(request.command().sharedArray(), UTF_8) + "\"";
+        yield MessageText.of(request, text, text, Tone.PLAIN, Weight.NEWS);
+      }
+      case ClientReply reply -> {
+        boolean good = reply.outcome() instanceof CarriedOutcome.Committed;
+        String text =
+            reply
+                .outcome()
+                .match(
+                    committed -> "committed as entry " + committed.index(),
+                    rejected -> "rejected: " + rejected.text(),
+                    unknown -> "unknown: " + unknown.text());
+        yield MessageText.of(reply, text, text, good ? Tone.GOOD : Tone.BAD, Weight.NEWS);
+      }
+      default -> throw new IllegalStateException("a Raft group does not send this: " + item);
+    };
   }
 
   @Override

@@ -67,7 +67,8 @@ final class FanIn implements Workload {
   public void exercise() {
     world.pass(LONGEST_PAUSE);
     probe(); // starts the entities
-    long usualNanos = Math.max(probe(), probe());
+    long firstNanos = probe();
+    long usualNanos = Math.max(firstNanos, probe());
     long limitNanos = TOLERANCE * usualNanos + SLACK_NANOS;
     store(Map.of("prober", "send " + RECEIVER + " open"));
     require("the send that ends the wait", timeUntil(() -> got().contains("open")), limitNanos);

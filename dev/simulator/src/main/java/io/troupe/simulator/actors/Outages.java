@@ -195,7 +195,7 @@ final class Outages {
     int count = random.nextInt(3) > 0 ? most : 1 + random.nextInt(most);
     List<Integer> all = new ArrayList<>(IntStream.range(0, nodes).boxed().toList());
     while (all.size() > count) {
-      all.remove(random.nextInt(all.size()));
+      all.remove(/* index */ random.nextInt(all.size()));
     }
     return all;
   }

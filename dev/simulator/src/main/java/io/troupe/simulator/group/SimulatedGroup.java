@@ -31,6 +31,7 @@ public class SimulatedGroup<N extends SimulatedNode<?, ?, M>, M>
   private final List<N> members = new ArrayList<>();
   private final SimulatedNetwork<SentMessage<M>> network;
 
+  @SuppressWarnings("this-escape") // nothing calls back before the simulation starts
   public SimulatedGroup(World world, FaultPlan plan, List<NodeId> ids, Founder<N, M> founder) {
     this.world = world;
     this.ids = ids;
@@ -51,14 +52,14 @@ public class SimulatedGroup<N extends SimulatedNode<?, ?, M>, M>
   }
 
   final void start() {
-    members.forEach(N::restart);
+    members.forEach(SimulatedNode::restart);
   }
 
   /** Ends all faults, as far as they can end. */
   public final void heal() {
     world.trace().record("-", "heal", "all faults end");
     network.heal();
-    members.forEach(N::heal);
+    members.forEach(SimulatedNode::heal);
   }
 
   public final List<N> members() {

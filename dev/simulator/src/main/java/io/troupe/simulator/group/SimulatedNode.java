@@ -54,6 +54,7 @@ public abstract class SimulatedNode<L extends Life<M>, E, M>
   private boolean running;
   private boolean wiped;
 
+  @SuppressWarnings("this-escape") // nothing calls back before the simulation starts
   protected SimulatedNode(World world, NodeId id, Sender<M> sender) {
     this.world = world;
     this.id = id;

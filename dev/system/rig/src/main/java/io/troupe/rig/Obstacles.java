@@ -48,7 +48,7 @@ final class Obstacles {
     if (!known.containsAll(members)) {
       obstacles.add(admin.self() + " knows the members " + known + ", not all of " + members);
     }
-    return obstacles;
+    return List.copyOf(obstacles);
   }
 
   private static int allowedLevel(ActorSystem<?> node) {

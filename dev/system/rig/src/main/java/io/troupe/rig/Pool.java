@@ -89,7 +89,7 @@ final class Pool implements AutoCloseable {
 
   private synchronized void keep(Loan loan) {
     returned.addFirst(loan);
-    var unused = timer.schedule(() -> closeIfIdle(loan), idleTime.toNanos(), TimeUnit.NANOSECONDS);
+    var _ = timer.schedule(() -> closeIfIdle(loan), idleTime.toNanos(), TimeUnit.NANOSECONDS);
   }
 
   /** Holds the lock, so that {@link #close} waits for a cluster that is just ending. */

@@ -19,7 +19,7 @@ final class BoundedBody implements HttpResponse.BodySubscriber<byte[]> {
   private final CompletableFuture<Flow.Subscription> subscription = new CompletableFuture<>();
 
   BoundedBody(long deadlineNanos) {
-    var unused =
+    var _ =
         body.orTimeout(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
             .whenComplete((whole, failure) -> {
               if (failure != null) {

@@ -14,6 +14,7 @@ public final class Launcher {
   }
 
   /** Returns whether standard output is a terminal. */
+  @SuppressWarnings("SystemConsoleNull") // Java 25 has no console without a terminal
   public static boolean hasTerminal() {
     String told = System.getenv("TROUPE_TTY");
     Console console = System.console();

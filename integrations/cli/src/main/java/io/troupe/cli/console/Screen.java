@@ -13,6 +13,7 @@ public final class Screen implements AutoCloseable {
   private static final String CLEAR_LINE = "\r\u001b[K";
 
   /** A line that wraps could not be cleared, so the terminal cuts it off. */
+  @SuppressWarnings("InlineFormatString") // the name explains the escape codes
   private static final String UNWRAPPED = "\u001b[?7l%s\u001b[?7h";
 
   private static final int BAR_WIDTH = 30;

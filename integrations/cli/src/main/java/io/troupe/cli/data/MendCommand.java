@@ -195,7 +195,7 @@ public final class MendCommand implements Callable<Integer> {
       throw new CommandFailure(
           ExitCode.NO, "no entity of type " + type + " is stored under TYPE|ID: check the name");
     }
-    return ids;
+    return List.copyOf(ids);
   }
 
   private static boolean isOne(Boolean... given) {

@@ -13,7 +13,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public final class ReplacementModule implements NodeModule {
   @Override
   public List<String> check(Config config) {
-    var unused = AutomaticReplacement.delayIn(config);
+    var _ = AutomaticReplacement.delayIn(config);
     return List.of();
   }
 

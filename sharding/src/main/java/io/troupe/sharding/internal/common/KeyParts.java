@@ -21,21 +21,14 @@ public final class KeyParts {
 
   /** Returns a String, a Long or an Instant for a part of a usual class, and any other as it is. */
   public static @Nullable Object plain(@Nullable Object part) {
-    if (part instanceof String || part instanceof Long) {
-      return part;
-    } else if (part instanceof Integer || part instanceof Short || part instanceof Byte) {
-      return ((Number) part).longValue();
-    } else if (part instanceof Enum<?> constant) {
-      return constant.name();
-    } else if (part instanceof Boolean
-        || part instanceof UUID
-        || part instanceof Character
-        || part instanceof scala.Enumeration.Value) {
-      return part.toString();
-    } else if (part instanceof scala.Product named && isCaseObject(named)) {
-      return named.productPrefix();
-    }
-    return plainTime(part);
+    return switch (part) {
+      case String _, Long _ -> part;
+      case Integer _, Short _, Byte _ -> ((Number) part).longValue();
+      case Enum<?> constant -> constant.name();
+      case Boolean _, UUID _, Character _, scala.Enumeration.Value _ -> part.toString();
+      case scala.Product named when isCaseObject(named) -> named.productPrefix();
+      case null, default -> plainTime(part);
+    };
   }
 
   /** {@code None} and {@code Nil} stay refused, as {@code Some} and other lists are. */
@@ -44,24 +37,17 @@ public final class KeyParts {
   }
 
   private static @Nullable Object plainTime(@Nullable Object part) {
-    if (part instanceof LocalDate date) {
-      return date.atStartOfDay().toInstant(ZoneOffset.UTC);
-    } else if (part instanceof YearMonth month) {
-      return plainTime(month.atDay(1));
-    } else if (part instanceof LocalDateTime time) {
-      return time.toInstant(ZoneOffset.UTC);
-    } else if (part instanceof OffsetDateTime time) {
-      return time.toInstant();
-    } else if (part instanceof ZonedDateTime time) {
-      return time.toInstant();
-    } else if (part instanceof Year year) {
-      return (long) year.getValue();
-    } else if (part instanceof LocalTime time) {
-      return time.toNanoOfDay();
-    } else if (part instanceof Duration duration) {
-      return nanosOf(duration);
-    }
-    return part;
+    return switch (part) {
+      case LocalDate date -> date.atStartOfDay().toInstant(ZoneOffset.UTC);
+      case YearMonth month -> plainTime(month.atDay(1));
+      case LocalDateTime time -> time.toInstant(ZoneOffset.UTC);
+      case OffsetDateTime time -> time.toInstant();
+      case ZonedDateTime time -> time.toInstant();
+      case Year year -> (long) year.getValue();
+      case LocalTime time -> time.toNanoOfDay();
+      case Duration duration -> nanosOf(duration);
+      case null, default -> part;
+    };
   }
 
   private static long nanosOf(Duration duration) {

@@ -91,7 +91,7 @@ public final class EntityHistory {
                   .thenApply(stored ->
                       new EntityHistory(new TrialStates(setup, stored, Optional.of(behavior))))
                   .thenCompose(which);
-          var unused =
+          var _ =
               steps
                   .atMost(limit, state)
                   .whenCompleteAsync((ended, failure) -> close(overflow), steps.io());

@@ -118,8 +118,7 @@ final class MigrationWorker implements Runnable {
             failures > 0
                 ? AFTER_FAILURE.pause(failures - 1L).toNanos()
                 : PAUSE.toNanos() - (record.nowNanos() - beganNanos);
-        var unused =
-            wakeUps.tryAcquire(Math.max(pause, PAUSE.toNanos() / 10), TimeUnit.NANOSECONDS);
+        var _ = wakeUps.tryAcquire(Math.max(pause, PAUSE.toNanos() / 10), TimeUnit.NANOSECONDS);
       }
     } catch (InterruptedException | RuntimeException ended) {
       LOG.debug("This node stops its work for the migration", ended);

@@ -285,7 +285,7 @@ public final class StoreNode implements Extension {
     } catch (CompletionException failed) {
       throw failed.getCause() instanceof RuntimeException cause ? cause : failed;
     }
-    var unused = steps.whenComplete((done, failure) -> endIfFailed(failure));
+    var _ = steps.whenComplete((done, failure) -> endIfFailed(failure));
   }
 
   private void endIfFailed(@Nullable Throwable failure) {

@@ -82,16 +82,14 @@ final class DurableStateHandlers implements CommandEffect.Classes {
 
   @Override
   public Optional<Kind> kindOf(Object effect) {
-    if (effect instanceof Persist) {
-      return Optional.of(Kind.PERSIST);
-    } else if (effect instanceof Delete) {
-      return Optional.of(Kind.DELETE);
-    } else if (effect instanceof PersistNothing$) {
-      return Optional.of(Kind.NONE);
-    } else if (effect instanceof Stash$) {
-      return Optional.of(Kind.STASH);
-    }
-    return effect instanceof Unhandled$ ? Optional.of(Kind.UNHANDLED) : Optional.empty();
+    return switch (effect) {
+      case Persist<?> _ -> Optional.of(Kind.PERSIST);
+      case Delete<?> _ -> Optional.of(Kind.DELETE);
+      case PersistNothing$ _ -> Optional.of(Kind.NONE);
+      case Stash$ _ -> Optional.of(Kind.STASH);
+      case Unhandled$ _ -> Optional.of(Kind.UNHANDLED);
+      case null, default -> Optional.empty();
+    };
   }
 
   @Override

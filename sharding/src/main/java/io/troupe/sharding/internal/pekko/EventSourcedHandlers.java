@@ -95,14 +95,14 @@ final class EventSourcedHandlers implements CommandEffect.Classes {
 
   @Override
   public Optional<Kind> kindOf(Object effect) {
-    if (effect instanceof Persist || effect instanceof PersistAll) {
-      return Optional.of(((EffectImpl) effect).events().isEmpty() ? Kind.NONE : Kind.PERSIST);
-    } else if (effect instanceof PersistNothing$) {
-      return Optional.of(Kind.NONE);
-    } else if (effect instanceof Stash$) {
-      return Optional.of(Kind.STASH);
-    }
-    return effect instanceof Unhandled$ ? Optional.of(Kind.UNHANDLED) : Optional.empty();
+    return switch (effect) {
+      case Persist<?, ?> _, PersistAll<?, ?> _ ->
+          Optional.of(((EffectImpl) effect).events().isEmpty() ? Kind.NONE : Kind.PERSIST);
+      case PersistNothing$ _ -> Optional.of(Kind.NONE);
+      case Stash$ _ -> Optional.of(Kind.STASH);
+      case Unhandled$ _ -> Optional.of(Kind.UNHANDLED);
+      case null, default -> Optional.empty();
+    };
   }
 
   @Override

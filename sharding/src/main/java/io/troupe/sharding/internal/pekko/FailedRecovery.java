@@ -70,15 +70,16 @@ public record FailedRecovery(String persistenceId, Position position, String cau
    * Returns the step that a message of a store begins; empty if the actor is not to blame for it.
    */
   static Optional<Position> positionOf(Object message) {
-    if (message instanceof JournalProtocol.ReplayedMessage replayed) {
-      return Optional.of(new Position(Step.EVENT, replayed.persistent().sequenceNr()));
-    } else if (message instanceof SnapshotProtocol.LoadSnapshotResult loaded) {
-      return OptionConverters.toJava(loaded.snapshot())
-          .map(it -> new Position(Step.SNAPSHOT, it.metadata().sequenceNr()));
-    } else if (message instanceof JournalProtocol.RecoverySuccess end) {
-      return Optional.of(new Position(Step.COMPLETION, end.highestSequenceNr()));
-    }
-    return failureIn(message).flatMap(FailedRecovery::unreadableIn);
+    return switch (message) {
+      case JournalProtocol.ReplayedMessage replayed ->
+          Optional.of(new Position(Step.EVENT, replayed.persistent().sequenceNr()));
+      case SnapshotProtocol.LoadSnapshotResult loaded ->
+          OptionConverters.toJava(loaded.snapshot())
+              .map(it -> new Position(Step.SNAPSHOT, it.metadata().sequenceNr()));
+      case JournalProtocol.RecoverySuccess end ->
+          Optional.of(new Position(Step.COMPLETION, end.highestSequenceNr()));
+      default -> failureIn(message).flatMap(FailedRecovery::unreadableIn);
+    };
   }
 
   static Optional<Throwable> failureIn(Object message) {

@@ -50,17 +50,17 @@ public final class PekkoAsks {
   }
 
   private static @Nullable PromiseActorRef search(@Nullable Object value, int depth) {
-    if (value instanceof ActorRefAdapter<?> typed) {
-      return search(typed.classicRef(), depth);
-    } else if (value instanceof PromiseActorRef ask) {
-      MarkingPromise.putInto(ask);
-      return ask;
-    } else if (value instanceof Optional<?> optional) {
-      return search(optional.orElse(null), depth);
-    } else if (value instanceof Some<?> some) {
-      return search(some.value(), depth);
-    }
-    return value == null || depth >= MAX_DEPTH ? null : searchFields(value, depth);
+    return switch (value) {
+      case ActorRefAdapter<?> typed -> search(typed.classicRef(), depth);
+      case PromiseActorRef ask -> {
+        MarkingPromise.putInto(ask);
+        yield ask;
+      }
+      case Optional<?> optional -> search(optional.orElse(null), depth);
+      case Some<?> some -> search(some.value(), depth);
+      case null -> null;
+      default -> depth >= MAX_DEPTH ? null : searchFields(value, depth);
+    };
   }
 
   private static @Nullable PromiseActorRef searchFields(Object value, int depth) {

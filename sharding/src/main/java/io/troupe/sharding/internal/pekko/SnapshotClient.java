@@ -64,16 +64,13 @@ public final class SnapshotClient {
   private CompletionStage<Object> ask(Object request) {
     return Patterns.ask(store, request, timeout)
         .thenApplyAsync(
-            answer -> {
-              if (answer instanceof SnapshotProtocol.LoadSnapshotFailed failed) {
-                throw failure(failed.cause());
-              } else if (answer instanceof SaveSnapshotFailure failed) {
-                throw failure(failed.cause());
-              } else if (answer instanceof DeleteSnapshotFailure failed) {
-                throw failure(failed.cause());
-              }
-              return answer;
-            },
+            answer ->
+                switch (answer) {
+                  case SnapshotProtocol.LoadSnapshotFailed failed -> throw failure(failed.cause());
+                  case SaveSnapshotFailure failed -> throw failure(failed.cause());
+                  case DeleteSnapshotFailure failed -> throw failure(failed.cause());
+                  default -> answer;
+                },
             Runnable::run);
   }
 

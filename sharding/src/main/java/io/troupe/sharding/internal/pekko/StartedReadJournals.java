@@ -29,6 +29,7 @@ public final class StartedReadJournals {
         .findFirst();
   }
 
+  @SuppressWarnings("ReferenceEquality") // asks for this very instance
   private static boolean isMadeBy(ExtensionId<?> plugin, ActorSystem system, Object readJournal) {
     try {
       return plugin.apply(system) instanceof PersistencePlugin.PluginHolder<?, ?> holder

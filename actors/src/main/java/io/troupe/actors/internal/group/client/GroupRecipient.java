@@ -25,15 +25,15 @@ public record GroupRecipient(ActorRef<ReplicaCommand> replica, Gateway gateway)
 
   @Override
   public void receive(NodeId from, Item item) {
-    if (item instanceof RaftItem raft) {
-      replica.tell(new PeerMessage.Raft(from, raft.header(), raft.message()));
-    } else if (item instanceof ClientRequest request) {
-      Forwarder forwarder = new Forwarder(gateway, from, request.group(), request.requestId());
-      replica.tell(new PeerMessage.Forwarded(forwarder, request.kind(), request.command()));
-    } else if (item instanceof ClientReply reply) {
-      replica.tell(new PeerMessage.Reply(from, reply.requestId(), reply.outcome()));
-    } else {
-      throw new IllegalArgumentException("this is not a message for a group: " + item);
+    switch (item) {
+      case RaftItem raft -> replica.tell(new PeerMessage.Raft(from, raft.header(), raft.message()));
+      case ClientRequest request -> {
+        Forwarder forwarder = new Forwarder(gateway, from, request.group(), request.requestId());
+        replica.tell(new PeerMessage.Forwarded(forwarder, request.kind(), request.command()));
+      }
+      case ClientReply reply ->
+          replica.tell(new PeerMessage.Reply(from, reply.requestId(), reply.outcome()));
+      default -> throw new IllegalArgumentException("this is not a message for a group: " + item);
     }
   }
 

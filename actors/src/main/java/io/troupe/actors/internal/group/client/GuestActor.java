@@ -88,22 +88,17 @@ public final class GuestActor extends AbstractBehavior<ReplicaCommand> {
   }
 
   private Behavior<ReplicaCommand> onCommand(ReplicaCommand command) {
-    if (command instanceof Request request) {
-      forwarding.forward(request, target());
-    } else if (command instanceof PeerMessage.Reply reply) {
-      onReply(reply);
-    } else if (command instanceof ReplicaCommand.Tick) {
-      onTick();
-    } else if (command instanceof ReplicaCommand.Happened happened) {
-      onInput(happened.input());
-    } else if (command instanceof ClientCommand.Retire retire) {
-      retire.done().complete(Done.getInstance());
-    } else if (command instanceof ClientCommand.AskForLeaderAt ask) {
-      search.follow(Optional.of(search.confirmed().orElse(ask.node())));
-    } else if (command instanceof PeerMessage.Forwarded misdirected) {
-      misdirected.from().refuse(noReplica(), search.confirmed());
-    } else {
-      command.giveUp(noReplica());
+    switch (command) {
+      case Request request -> forwarding.forward(request, target());
+      case PeerMessage.Reply reply -> onReply(reply);
+      case ReplicaCommand.Tick _ -> onTick();
+      case ReplicaCommand.Happened happened -> onInput(happened.input());
+      case ClientCommand.Retire retire -> retire.done().complete(Done.getInstance());
+      case ClientCommand.AskForLeaderAt ask ->
+          search.follow(Optional.of(search.confirmed().orElse(ask.node())));
+      case PeerMessage.Forwarded misdirected ->
+          misdirected.from().refuse(noReplica(), search.confirmed());
+      default -> command.giveUp(noReplica());
     }
     announceLeader();
     setAlarm();

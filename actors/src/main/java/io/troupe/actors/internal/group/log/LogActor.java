@@ -138,6 +138,7 @@ final class LogActor {
       super.postStop();
     }
 
+    @SuppressWarnings("ReferenceEquality") // an earlier event may equal the last
     private void append(LogCommand.Append command) {
       List<LogEvent> events = command.events();
       LogEvent last = events.get(events.size() - 1);

@@ -102,28 +102,26 @@ final class MachineActor {
 
   private Behavior<MachineCommand> handle(MachineCommand command) {
     try {
-      if (command instanceof MachineCommand.Apply apply) {
-        runner.apply(apply);
-      } else if (command instanceof MachineCommand.Query query) {
-        runner.query(query);
-      } else if (command instanceof MachineCommand.TakeSnapshot take) {
-        snapshots.take(take.position(), runner.applied());
-      } else if (command instanceof MachineCommand.CheckDurable) {
-        snapshots.onCheckDue(runner.applied());
-      } else if (command instanceof MachineCommand.Freeze freeze) {
-        snapshots.freeze(freeze.position(), runner.applied());
-      } else if (command instanceof MachineCommand.Compacted compacted) {
-        files.tell(compacted.what());
-      } else if (command instanceof MachineCommand.Restore restore) {
-        if (!snapshots.restore(restore.position())) {
-          return restoring();
+      switch (command) {
+        case MachineCommand.Apply apply -> runner.apply(apply);
+        case MachineCommand.Query query -> runner.query(query);
+        case MachineCommand.TakeSnapshot take -> snapshots.take(take.position(), runner.applied());
+        case MachineCommand.CheckDurable _ -> snapshots.onCheckDue(runner.applied());
+        case MachineCommand.Freeze freeze -> snapshots.freeze(freeze.position(), runner.applied());
+        case MachineCommand.Compacted compacted -> files.tell(compacted.what());
+        case MachineCommand.Restore restore -> {
+          if (!snapshots.restore(restore.position())) {
+            return restoring();
+          }
+          restoredAt(restore.position());
         }
-        restoredAt(restore.position());
-      } else if (command instanceof MachineCommand.Destroy) {
-        snapshots.destroy(runner.applied());
-        return Behaviors.receiveMessage(this::handleDestroyed);
-      } else {
-        return Behaviors.unhandled();
+        case MachineCommand.Destroy _ -> {
+          snapshots.destroy(runner.applied());
+          return Behaviors.receiveMessage(this::handleDestroyed);
+        }
+        default -> {
+          return Behaviors.unhandled();
+        }
       }
       return Behaviors.same();
     } catch (MachineFailure failure) {

@@ -59,18 +59,16 @@ final class MembersChange {
   }
 
   void refused(Refusal reason) {
-    if (reason instanceof Refusal.LeaderIsNew) {
-      isEarly = true;
-    } else if (reason instanceof Refusal.ChangeInProgress running) {
-      refuse("the members are being changed already: " + running.members());
-    } else if (reason instanceof Refusal.NoSuchChange impossible) {
-      refuse(impossible.why());
-    } else if (reason instanceof Refusal.TransferInProgress transfer) {
-      refuse("node " + transfer.target() + " is about to lead; try again");
-    } else if (reason instanceof Refusal.Overloaded overloaded) {
-      refuse("the leader has reached its limit of " + overloaded.limit() + "; try again");
-    } else {
-      refuse("the leader is changing; try again");
+    switch (reason) {
+      case Refusal.LeaderIsNew _ -> isEarly = true;
+      case Refusal.ChangeInProgress running ->
+          refuse("the members are being changed already: " + running.members());
+      case Refusal.NoSuchChange impossible -> refuse(impossible.why());
+      case Refusal.TransferInProgress transfer ->
+          refuse("node " + transfer.target() + " is about to lead; try again");
+      case Refusal.Overloaded overloaded ->
+          refuse("the leader has reached its limit of " + overloaded.limit() + "; try again");
+      default -> refuse("the leader is changing; try again");
     }
   }
 

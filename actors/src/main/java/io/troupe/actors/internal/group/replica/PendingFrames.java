@@ -57,7 +57,7 @@ final class PendingFrames {
         }
       }
     }
-    return waiting;
+    return List.copyOf(waiting);
   }
 
   /** Leadership is lost: whether these frames will be committed cannot be known here. */

@@ -152,38 +152,39 @@ final class Replica {
    */
   void handle(ReplicaCommand command) {
     reports.before(command);
-    if (command instanceof Request request) {
-      take(request);
-    } else if (command instanceof ReplicaTimer.Flush) {
-      timer.onFlush();
-      role.onFlush();
-    } else if (command instanceof LogReply.Persisted persisted) {
-      outputs.persisted(persisted.write());
-      progress(new RaftInput.Persisted(persisted.write()));
-    } else if (command instanceof PeerMessage.Raft message) {
-      if (message.message() instanceof RaftMessage.RequestPreVote) {
-        endElectionDelay(); // the one whose turn it is shall lead, not the one that was asked
+    switch (command) {
+      case Request request -> take(request);
+      case ReplicaTimer.Flush _ -> {
+        timer.onFlush();
+        role.onFlush();
       }
-      raft.setMachineFull(data.log().hasNoRoomFor(data.machine().framesToApply()));
-      if (!(message.message() instanceof RaftMessage.TimeoutNow
-          && data.machine().isUnfitToLead())) {
-        progress(new RaftInput.Received(message.from(), message.header(), message.message()));
+      case LogReply.Persisted persisted -> {
+        outputs.persisted(persisted.write());
+        progress(new RaftInput.Persisted(persisted.write()));
       }
-    } else if (command instanceof LeaderReads.Supported supported) {
-      reads.onSupported(supported);
-      role.onProgress();
-    } else if (command instanceof PeerMessage.Forwarded forwarded) {
-      received.decode(forwarded).ifPresent(this::take);
-    } else if (command instanceof PeerMessage.Reply reply) {
-      if (router.onReply(reply)) {
-        retryHeld();
+      case PeerMessage.Raft message -> {
+        if (message.message() instanceof RaftMessage.RequestPreVote) {
+          endElectionDelay(); // the one whose turn it is shall lead, not the one that was asked
+        }
+        raft.setMachineFull(data.log().hasNoRoomFor(data.machine().framesToApply()));
+        if (!(message.message() instanceof RaftMessage.TimeoutNow
+            && data.machine().isUnfitToLead())) {
+          progress(new RaftInput.Received(message.from(), message.header(), message.message()));
+        }
       }
-    } else if (command instanceof ReplicaCommand.Tick) {
-      tick();
-    } else if (command instanceof ClientCommand client) {
-      onClient(client);
-    } else {
-      onLocal(command);
+      case LeaderReads.Supported supported -> {
+        reads.onSupported(supported);
+        role.onProgress();
+      }
+      case PeerMessage.Forwarded forwarded -> received.decode(forwarded).ifPresent(this::take);
+      case PeerMessage.Reply reply -> {
+        if (router.onReply(reply)) {
+          retryHeld();
+        }
+      }
+      case ReplicaCommand.Tick _ -> tick();
+      case ClientCommand client -> onClient(client);
+      default -> onLocal(command);
     }
     followRole();
     copies.askForArrival();
@@ -191,35 +192,26 @@ final class Replica {
   }
 
   private void onClient(ClientCommand command) {
-    if (command instanceof ClientCommand.ConfirmLeader confirm) {
-      role.onConfirmLeader(confirm);
-    } else if (command instanceof ClientCommand.LocalRead read) {
-      readLocal(read);
-    } else if (command instanceof ClientCommand.GetStatus get) {
-      get.result().complete(status());
-    } else if (command instanceof ClientCommand.GetLag get) {
-      get.result().complete(raft.lag());
-    } else if (command instanceof ClientCommand.GetReport get) {
-      reports.answer(get, context.self(), raft, data.machine());
-    } else if (command instanceof ClientCommand.DropLog drop) {
-      if (raft.log().start().index() < drop.index()) {
-        step(new RaftInput.ShortenLog(0));
-      } else {
-        data.log().confirmDeletion();
+    switch (command) {
+      case ClientCommand.ConfirmLeader confirm -> role.onConfirmLeader(confirm);
+      case ClientCommand.LocalRead read -> readLocal(read);
+      case ClientCommand.GetStatus get -> get.result().complete(status());
+      case ClientCommand.GetLag get -> get.result().complete(raft.lag());
+      case ClientCommand.GetReport get -> reports.answer(get, context.self(), raft, data.machine());
+      case ClientCommand.DropLog drop -> {
+        if (raft.log().start().index() < drop.index()) {
+          step(new RaftInput.ShortenLog(0));
+        } else {
+          data.log().confirmDeletion();
+        }
+        drop.isDropped().complete(data.hasDropped(drop.index()));
       }
-      drop.isDropped().complete(data.hasDropped(drop.index()));
-    } else if (command instanceof ClientCommand.GoOnAlone alone) {
-      membersChange.begin(alone);
-    } else if (command instanceof ClientCommand.HandOver asked) {
-      handOver.begin(asked);
-    } else if (command instanceof ClientCommand.OfferLeadership offer) {
-      handOver.offer(offer.target());
-    } else if (command instanceof ClientCommand.AskForLeaderAt ask) {
-      router.askForLeaderAt(ask.node());
-    } else if (command instanceof ClientCommand.Retire retire) {
-      memberCheck.refuse(retire);
-    } else {
-      unexpected(command);
+      case ClientCommand.GoOnAlone alone -> membersChange.begin(alone);
+      case ClientCommand.HandOver asked -> handOver.begin(asked);
+      case ClientCommand.OfferLeadership offer -> handOver.offer(offer.target());
+      case ClientCommand.AskForLeaderAt ask -> router.askForLeaderAt(ask.node());
+      case ClientCommand.Retire retire -> memberCheck.refuse(retire);
+      default -> unexpected(command);
     }
   }
 
@@ -232,37 +224,33 @@ final class Replica {
   }
 
   private boolean isCatchingUp() {
-    return role != leader
+    return !role.equals(leader)
         && (!data.machine().answersSoon() || (raft.isBehind() && raft.leader().isPresent()));
   }
 
   /** Handles a message of a child actor, or of the node. */
   private void onLocal(ReplicaCommand command) {
-    if (command instanceof ReplicaCommand.Happened happened) {
-      onInput(happened.input());
-    } else if (command instanceof MachineReply.Durable durable) {
-      data.log().stateHas(durable.stateBytes());
-      limitLog();
-      LogPosition known = raft.log().snapshot();
-      boolean isNewer = durable.index() > known.index();
-      step(new RaftInput.SnapshotTaken(isNewer ? raft.log().before(durable.index() + 1) : known));
-    } else if (command instanceof LogReply.RoomChanged) {
-      limitLog();
-    } else if (command instanceof MachineReply.Restored) {
-      data.machine().onRestored();
-      data.catchUp().release();
-    } else if (command instanceof SnapshotCommand work) {
-      data.snapshots().tell(work);
-    } else if (command instanceof SnapshotReply.ChunkRead chunk) {
-      copies.add(chunk.to(), chunk.message());
-    } else if (command instanceof SnapshotReply.Installed installed) {
-      data.catchUp().onInstalled(installed.readBytes(), installed.allBytes());
-    } else if (command instanceof Copies.Granted granted) {
-      copies.onGranted(granted);
-    } else if (command instanceof HandOver.UsersFinished finished) {
-      handOver.onFinished(finished);
-    } else {
-      unexpected(command);
+    switch (command) {
+      case ReplicaCommand.Happened happened -> onInput(happened.input());
+      case MachineReply.Durable durable -> {
+        data.log().stateHas(durable.stateBytes());
+        limitLog();
+        LogPosition known = raft.log().snapshot();
+        boolean isNewer = durable.index() > known.index();
+        step(new RaftInput.SnapshotTaken(isNewer ? raft.log().before(durable.index() + 1) : known));
+      }
+      case LogReply.RoomChanged _ -> limitLog();
+      case MachineReply.Restored _ -> {
+        data.machine().onRestored();
+        data.catchUp().release();
+      }
+      case SnapshotCommand work -> data.snapshots().tell(work);
+      case SnapshotReply.ChunkRead chunk -> copies.add(chunk.to(), chunk.message());
+      case SnapshotReply.Installed installed ->
+          data.catchUp().onInstalled(installed.readBytes(), installed.allBytes());
+      case Copies.Granted granted -> copies.onGranted(granted);
+      case HandOver.UsersFinished finished -> handOver.onFinished(finished);
+      default -> unexpected(command);
     }
   }
 
@@ -365,7 +353,7 @@ final class Replica {
     router.onTick(now);
     operatorLog.notBegun(raft.missingToBegin(), now);
     role.onTick();
-    if (role == leader && data.machine().isUnfitToLead()) {
+    if (role.equals(leader) && data.machine().isUnfitToLead()) {
       handOver.leaveUnfitMachine(data.machine().isRestoring());
     }
     retryHeld();
@@ -393,7 +381,7 @@ final class Replica {
           case CANDIDATE -> candidate;
           case LEADER -> leader;
         };
-    if (next != role) {
+    if (!next.equals(role)) {
       role.leave();
       role = next;
       role.enter();

@@ -42,11 +42,9 @@ final class StoredState {
   /** Returns the failure of the only replica of a group, if it does not reach {@code position}. */
   ReplicaCommand.Failed lostForGood(LogPosition position) {
     String what =
-        "it ends at index %d, the log begins after %d, and there is no other replica: restore the"
-            + " data directory from a backup";
+        "it ends at index %d, the log begins after %d, and there is no other replica: restore the data directory from a backup"
+            .formatted(appliedIndex, position.index());
     return new ReplicaCommand.Failed(
-        "the state on disk is lost",
-        new JournalException.Damaged(what.formatted(appliedIndex, position.index())),
-        true);
+        "the state on disk is lost", new JournalException.Damaged(what), true);
   }
 }

@@ -150,7 +150,7 @@ public final class AuditedRequests {
 
   /** The task also runs if the ActorSystem ends earlier. */
   private void afterInterval(Runnable task) {
-    var unused =
+    var _ =
         Timeouts.within(system, SUM_INTERVAL, new CompletableFuture<>())
             .whenComplete((never, timeIsUp) -> task.run());
   }

@@ -104,7 +104,7 @@ public final class Doctor implements Extension {
   public void tick(boolean isReady) {
     notes();
     if (isReady) {
-      CompletionStage<Diagnosis> unused = diagnosis(FRESH_FOR_METRICS);
+      var _ = diagnosis(FRESH_FOR_METRICS);
     }
   }
 

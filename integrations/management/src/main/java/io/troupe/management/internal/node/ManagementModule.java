@@ -45,6 +45,6 @@ public final class ManagementModule implements NodeModule {
           .ifPresent(why -> gaps.add("Management " + why + fix));
     }
     AuditTrail.weakness(config).ifPresent(gaps::add);
-    return gaps;
+    return List.copyOf(gaps);
   }
 }

@@ -140,13 +140,11 @@ public final class ProjectionRoutes {
 
   private static Problem problemOf(Throwable cause) {
     String message = String.valueOf(cause.getMessage());
-    if (cause instanceof Problem.Raised raised) {
-      return raised.problem();
-    } else if (cause instanceof IllegalArgumentException) {
-      return Problem.badRequest(message);
-    } else if (cause instanceof UnsupportedOperationException) {
-      return new Problem(409, "Nothing changed", message);
-    }
-    return Problem.changeUnknown(message);
+    return switch (cause) {
+      case Problem.Raised raised -> raised.problem();
+      case IllegalArgumentException _ -> Problem.badRequest(message);
+      case UnsupportedOperationException _ -> new Problem(409, "Nothing changed", message);
+      default -> Problem.changeUnknown(message);
+    };
   }
 }

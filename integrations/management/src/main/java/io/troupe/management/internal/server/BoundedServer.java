@@ -52,6 +52,7 @@ public final class BoundedServer {
   private static final Duration STOP_POLL = Duration.ofMillis(20);
 
   /** Replaces the application's settings, which are meant for its own server. */
+  @SuppressWarnings("InlineFormatString") // too long to stand in the call
   private static final String SETTINGS =
       """
       pekko.http.server {

@@ -34,7 +34,7 @@ public final class Timeouts {
                   system
                       .dispatchers()
                       .lookup(DispatcherSelector.fromConfig(BoundedServer.DISPATCHER)));
-      var unused = result.whenComplete((value, failure) -> timer.cancel());
+      var _ = result.whenComplete((value, failure) -> timer.cancel());
     } catch (IllegalStateException systemHasEnded) {
       expire.run();
     }

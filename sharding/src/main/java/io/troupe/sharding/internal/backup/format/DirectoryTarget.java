@@ -219,21 +219,18 @@ final class DirectoryTarget implements BackupTarget {
 
   /** Many exceptions of files have only the path as their message. */
   private IOException failure(String action, IOException cause) {
-    String why;
-    if (cause instanceof AccessDeniedException denied) {
-      why =
-          "this process has no permission for "
-              + denied.getFile()
-              + ". If several users need the backups, give the directory to their group, and set"
-              + " troupe.persistence.file-access = group on the nodes";
-    } else if (cause instanceof FileAlreadyExistsException
-        || cause instanceof NotDirectoryException) {
-      why = ((FileSystemException) cause).getFile() + " is not a directory";
-    } else if (cause instanceof NoSuchFileException missing) {
-      why = missing.getFile() + " does not exist";
-    } else {
-      why = String.valueOf(cause.getMessage());
-    }
+    String why =
+        switch (cause) {
+          case AccessDeniedException denied ->
+              "this process has no permission for "
+                  + denied.getFile()
+                  + ". If several users need the backups, give the directory to their group, and"
+                  + " set troupe.persistence.file-access = group on the nodes";
+          case FileAlreadyExistsException _, NotDirectoryException _ ->
+              ((FileSystemException) cause).getFile() + " is not a directory";
+          case NoSuchFileException missing -> missing.getFile() + " does not exist";
+          default -> String.valueOf(cause.getMessage());
+        };
     return new IOException("cannot " + action + " " + this + ": " + why, cause);
   }
 

@@ -239,6 +239,6 @@ public final class ChainReader {
       bytes += event.getSerializedSize();
     }
     parts.add(BackupRecord.newBuilder().setHistory(part).build());
-    return parts;
+    return List.copyOf(parts);
   }
 }

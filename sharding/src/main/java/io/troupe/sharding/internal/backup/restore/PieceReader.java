@@ -51,7 +51,7 @@ final class PieceReader implements AutoCloseable {
     }
     try {
       List<BackupRecord> records = begun.element().get();
-      var unused = begun.remove();
+      var _ = begun.remove();
       return records;
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof IOException unreadable) {

@@ -194,17 +194,18 @@ public final class LocalBootstrap implements Extension {
   }
 
   private void onRingEvent(RingEvent event) {
-    if (event instanceof RingEvent.Status next) {
-      RingEvent.Status before = ring;
-      ring = next;
-      boolean hasOtherLeader = before == null || !before.leader().equals(next.leader());
-      tell((it, now) -> it.onRing(hasOtherLeader));
-    } else if (event instanceof RingEvent.StoreOfPeer told) {
-      tell((it, now) -> it.identity().onAnswer(now, told.peer(), told.store()));
-    } else if (event instanceof RingEvent.OtherStore other) {
-      tell((it, now) -> it.identity().onOtherStore(now, other.state()));
-    } else {
-      tell((it, now) -> it.onTick());
+    switch (event) {
+      case RingEvent.Status next -> {
+        RingEvent.Status before = ring;
+        ring = next;
+        boolean hasOtherLeader = before == null || !before.leader().equals(next.leader());
+        tell((it, now) -> it.onRing(hasOtherLeader));
+      }
+      case RingEvent.StoreOfPeer told ->
+          tell((it, now) -> it.identity().onAnswer(now, told.peer(), told.store()));
+      case RingEvent.OtherStore other ->
+          tell((it, now) -> it.identity().onOtherStore(now, other.state()));
+      default -> tell((it, now) -> it.onTick());
     }
   }
 

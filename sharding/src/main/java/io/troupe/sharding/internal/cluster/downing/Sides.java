@@ -39,7 +39,7 @@ record Sides(StoreView store, Map<NodeId, Report> reports) {
     Comparator<Map.Entry<NodeId, Set<NodeId>>> order =
         Comparator.<Map.Entry<NodeId, Set<NodeId>>, Boolean>comparing(
                 it -> againstQuorum.contains(it.getKey()))
-            .thenComparing(it -> it.getValue().size())
+            .thenComparingInt(it -> it.getValue().size())
             .thenComparing(it -> it.getValue().stream().anyMatch(by -> excludes(by, it.getKey())))
             .thenComparing(Map.Entry::getKey);
     while (true) {

@@ -57,22 +57,24 @@ public class HealthSerializer extends SerializerWithStringManifest {
   @Override
   public byte[] toBinary(Object message) {
     HealthEnvelope.Builder envelope;
-    if (message instanceof Question question) {
-      envelope = envelope(question.origin());
-      question.reserve().map(HealthSerializer::record).ifPresent(envelope::setReserve);
-      question.edition().ifPresent(envelope::setEdition);
-    } else if (message instanceof Answer answer) {
-      NodeReport report = answer.report();
-      envelope =
-          envelope(new Origin(report.node(), report.run(), answer.number()))
-              .setReport(record(report))
-              .setOtherReplicas(answer.otherReplicas());
-      answer.edition().ifPresent(envelope::setEdition);
-    } else if (message instanceof Note note) {
-      envelope =
-          envelope(new Origin(note.sender(), 0, 0)).setTopic(note.topic()).setText(note.text());
-    } else {
-      envelope = envelope(((Release) message).origin());
+    switch (message) {
+      case Question question -> {
+        envelope = envelope(question.origin());
+        question.reserve().map(HealthSerializer::record).ifPresent(envelope::setReserve);
+        question.edition().ifPresent(envelope::setEdition);
+      }
+      case Answer answer -> {
+        NodeReport report = answer.report();
+        envelope =
+            envelope(new Origin(report.node(), report.run(), answer.number()))
+                .setReport(record(report))
+                .setOtherReplicas(answer.otherReplicas());
+        answer.edition().ifPresent(envelope::setEdition);
+      }
+      case Note note ->
+          envelope =
+              envelope(new Origin(note.sender(), 0, 0)).setTopic(note.topic()).setText(note.text());
+      default -> envelope = envelope(((Release) message).origin());
     }
     return envelope.build().toByteArray();
   }

@@ -114,6 +114,7 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
   }
 
   /** Lists the value that was just written under a name. */
+  @SuppressWarnings("ReferenceEquality") // a context has only its identity
   void list(String suffix, String name) {
     Owner owner = owners.peek();
     if (owner == null) {
@@ -206,11 +207,13 @@ final class ClassNamingGenerator extends JsonGeneratorDelegate {
     }
   }
 
+  @SuppressWarnings("ReferenceEquality") // a context has only its identity
   private Optional<Part> partOfOpenObject() {
     return Optional.ofNullable(parts.peek())
         .filter(it -> it.context == getOutputContext().getParent());
   }
 
+  @SuppressWarnings("ReferenceEquality") // a context has only its identity
   private boolean isInOwner() {
     return !owners.isEmpty() && owners.element().context() == getOutputContext();
   }

@@ -130,7 +130,7 @@ final class ClassDefinition {
     List<Integer> parts = new ArrayList<>(constant.parts());
     if (constant.tag() == 17
         || constant.tag() == 18) { // begins with the index of a bootstrap method
-      int bootstrap = parts.remove(0);
+      int bootstrap = parts.removeFirst();
       parts.addAll(bootstraps.get(bootstrap));
     }
     return constant.value() + parts.stream().map(this::text).collect(Collectors.joining(" "));

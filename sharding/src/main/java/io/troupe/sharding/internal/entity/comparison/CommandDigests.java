@@ -105,9 +105,7 @@ public final class CommandDigests {
 
   private static final Rule OF_LEVEL_4 =
       new Rule(
-          (command, unused) -> valuesAtLevel4(command),
-          0,
-          new ClassHashes(CommandDigests::hashOfFile));
+          (command, _) -> valuesAtLevel4(command), 0, new ClassHashes(CommandDigests::hashOfFile));
 
   private CommandDigests() {}
 

@@ -108,6 +108,7 @@ final class CallStages {
      *
      * @param returned null if the function has thrown
      */
+    @SuppressWarnings("ReferenceEquality") // asks whether the stage is shared
     void take(@Nullable CompletionStage<?> returned) {
       List<CompletionStage<?>> unused = new ArrayList<>();
       synchronized (CallStages.this) {

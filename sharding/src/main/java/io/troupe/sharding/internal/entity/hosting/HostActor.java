@@ -387,16 +387,14 @@ final class HostActor implements ConfirmationRounds.Host {
 
   private void onEntityMessage(Object message) {
     Object stopMessage = setup.type().stopMessage();
-    if (message instanceof ShardRegion.Passivate passivate) {
-      passivate(classic.sender(), passivate.stopMessage());
-    } else if (message instanceof ClusterSharding.Passivate<?> passivate) {
-      passivate(Adapter.toClassic(passivate.entity()), stopMessage);
-    } else if (message
-        instanceof
-        org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding.Passivate<?> passivate) {
-      passivate(Adapter.toClassic(passivate.entity()), stopMessage);
-    } else {
-      classic.parent().forward(message, classic);
+    switch (message) {
+      case ShardRegion.Passivate passivate -> passivate(classic.sender(), passivate.stopMessage());
+      case ClusterSharding.Passivate<?> passivate ->
+          passivate(Adapter.toClassic(passivate.entity()), stopMessage);
+      case org.apache.pekko.cluster.sharding.typed.scaladsl.ClusterSharding.Passivate<?>
+              passivate ->
+          passivate(Adapter.toClassic(passivate.entity()), stopMessage);
+      default -> classic.parent().forward(message, classic);
     }
   }
 

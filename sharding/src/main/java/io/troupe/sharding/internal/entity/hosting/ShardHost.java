@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * twice on one node. Belongs to {@link Hosts}.
  */
 final class ShardHost {
-  private sealed interface State {}
+  sealed interface State {}
 
   private record Absent() implements State {}
 

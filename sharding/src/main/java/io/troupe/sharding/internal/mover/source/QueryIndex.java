@@ -220,7 +220,9 @@ public final class QueryIndex implements SourceIndex {
   }
 
   private void warnIfUnknown(Offset end) {
-    if (!(end instanceof Sequence || end instanceof TimeBasedUUID || end == Offset.noOffset())) {
+    if (!(end instanceof Sequence
+        || end instanceof TimeBasedUUID
+        || Offset.noOffset().equals(end))) {
       warnings.add(
           ("%s has offsets of %s, which Troupe cannot translate. Events of different ids may lose"
                   + " their order. Give each projection the offset of its tag's last event in"

@@ -13,6 +13,7 @@ final class R2dbcEventTable extends EventTable {
    * Finds, for each worker and type, the ids with an event shortly before the worker's offset for
    * which its projection has no row.
    */
+  @SuppressWarnings("InlineFormatString") // too long to stand in the call
   private static final String SKIPPED =
       """
       SELECT DISTINCT w.projection_name, e.{persistenceId}, (EXTRACT(EPOCH FROM w.reached) * 1000000)::bigint

@@ -42,7 +42,7 @@ public final class StoredOffsets {
         || offset instanceof String
         || offset instanceof Long
         || offset instanceof Integer
-        || offset == Offset.noOffset())) {
+        || Offset.noOffset().equals(offset))) {
       throw new IllegalArgumentException(
           ("Troupe cannot store an offset of %s: let the SourceProvider give a Sequence, a"
                   + " TimeBasedUUID, a String, a Long or an Integer")

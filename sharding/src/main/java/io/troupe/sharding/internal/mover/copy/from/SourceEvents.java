@@ -20,7 +20,7 @@ public interface SourceEvents {
   /** Returns the events as a journal has stored them, before any adapter. */
   static SourceEvents stored(JournalClient journal) {
     return new SourceEvents() {
-      /** The plugin can be called only once its actor has started. */
+      // The plugin can be called only once its actor has started.
       private volatile boolean hasAnswered;
 
       @Override

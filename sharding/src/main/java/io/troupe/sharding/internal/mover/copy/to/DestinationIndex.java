@@ -119,7 +119,7 @@ public final class DestinationIndex {
     CopyNotes notes = new CopyNotes(store, plugins.journal().get(), types);
     List<String> warnings = new ArrayList<>(tags.isEmpty() ? List.of() : scan(notes, job));
     warnings.addAll(notes.save(Optional.empty(), /* hasUntaggedEvents= */ false, run));
-    return warnings;
+    return List.copyOf(warnings);
   }
 
   /** Notes no end unless the scan is complete, and returns warnings. */

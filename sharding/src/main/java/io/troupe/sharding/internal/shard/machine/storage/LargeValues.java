@@ -187,7 +187,7 @@ final class LargeValues {
   /** Returns the ordinary entries of a frozen database, with their own values. */
   Frozen resolving(Frozen stored) {
     return new Frozen() {
-      /** A frozen database has one cursor, so its scan ends at each mark. */
+      // A frozen database has one cursor, so its scan ends at each mark.
       @Override
       public void scan(byte[] from, Visitor visitor) {
         Optional<byte[]> marked = scanToMark(stored, from, visitor);
