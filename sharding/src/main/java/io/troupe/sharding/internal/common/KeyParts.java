@@ -22,12 +22,13 @@ public final class KeyParts {
   /** Returns a String, a Long or an Instant for a part of a usual class, and any other as it is. */
   public static @Nullable Object plain(@Nullable Object part) {
     return switch (part) {
+      case null -> null;
       case String _, Long _ -> part;
       case Integer _, Short _, Byte _ -> ((Number) part).longValue();
       case Enum<?> constant -> constant.name();
       case Boolean _, UUID _, Character _, scala.Enumeration.Value _ -> part.toString();
       case scala.Product named when isCaseObject(named) -> named.productPrefix();
-      case null, default -> plainTime(part);
+      default -> plainTime(part);
     };
   }
 
@@ -36,7 +37,7 @@ public final class KeyParts {
     return part.productArity() == 0 && !(part instanceof scala.collection.IterableOnce<?>);
   }
 
-  private static @Nullable Object plainTime(@Nullable Object part) {
+  private static @Nullable Object plainTime(Object part) {
     return switch (part) {
       case LocalDate date -> date.atStartOfDay().toInstant(ZoneOffset.UTC);
       case YearMonth month -> plainTime(month.atDay(1));
@@ -46,7 +47,7 @@ public final class KeyParts {
       case Year year -> (long) year.getValue();
       case LocalTime time -> time.toNanoOfDay();
       case Duration duration -> nanosOf(duration);
-      case null, default -> part;
+      default -> part;
     };
   }
 
