@@ -77,11 +77,12 @@ final class MariaDbServer implements AutoCloseable {
   String create() throws SQLException {
     String server = "jdbc:mariadb://127.0.0.1:" + port + "/";
     String name = "ledgers" + UUID.randomUUID().toString().replace("-", "");
-    try (Connection connection = DriverManager.getConnection(server + "?user=bank");
+    try (Connection connection =
+            DriverManager.getConnection(server + "?user=bank&sslMode=disable");
         Statement statement = connection.createStatement()) {
       statement.execute("create database " + name + " collate utf8mb4_general_ci");
     }
-    return server + name + "?user=bank&allowMultiQueries=true";
+    return server + name + "?user=bank&sslMode=disable&allowMultiQueries=true";
   }
 
   @Override
