@@ -59,6 +59,24 @@ class RocksdbDataTest {
     assertThat(StateDatabase.engineOf(directory.resolve("node-1/shards"))).isEqualTo("rocksdb");
   }
 
+  /** A rollback also goes back to the release's version of RocksDB. */
+  @Test
+  @NeedsBuiltReleases
+  @Tag("ci")
+  void the_latest_release_opens_the_tables_that_this_build_writes_at_its_level() throws Exception {
+    List<Scenario> scenario = List.of(Scenario.ROCKSDB);
+    Path log = directory.resolve("release.log");
+    Build.todayWithoutArchive()
+        .withOptions("-Dtroupe.compatibility.max-level=" + Release.LATEST.level())
+        .run(
+            directory.resolve("today.log"),
+            Scenario.command("write", directory, NATIVE, 0, scenario));
+
+    Build.of(Release.LATEST).run(log, Scenario.command("check", directory, NATIVE, 0, scenario));
+
+    assertThat(log).content().doesNotContain("is damaged");
+  }
+
   @Test
   @NeedsBuiltReleases
   @Tag("soak")
