@@ -75,7 +75,7 @@
       <plugin>
         <groupId>net.alchim31.maven</groupId>
         <artifactId>scala-maven-plugin</artifactId>
-        <version>4.10.3</version>
+        <version>4.10.2</version>
         <configuration>
           <scalaVersion>${scala.version}</scalaVersion>
           <recompileMode>all</recompileMode>
