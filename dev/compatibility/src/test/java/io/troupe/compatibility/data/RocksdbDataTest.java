@@ -79,6 +79,18 @@ class RocksdbDataTest {
 
   @Test
   @NeedsBuiltReleases
+  @Tag("ci")
+  void the_latest_release_reads_each_key_of_large_tables_of_this_build() throws Exception {
+    Path state = directory.resolve("shards");
+    ManyTables.write(state);
+    assertThat(OnRocksdb.tablesOf(state)).hasSizeGreaterThan(3);
+
+    Build.of(Release.LATEST)
+        .run(directory.resolve("release.log"), List.of(ManyTables.class.getName(), state));
+  }
+
+  @Test
+  @NeedsBuiltReleases
   @Tag("soak")
   void a_release_without_rocksdb_refuses_it_and_has_all_data_after_the_change_back()
       throws Exception {

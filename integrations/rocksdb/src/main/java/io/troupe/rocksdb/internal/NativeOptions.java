@@ -149,8 +149,7 @@ final class NativeOptions implements AutoCloseable {
         .setMaxWriteBufferNumber(2)
         .setCompactionReadaheadSize(256 << 10)
         .setTableFormatConfig(
-            new BlockBasedTableConfig()
-                .setFormatVersion(TABLE_FORMAT)
+            tablesOfFixedFormat()
                 .setBlockSize(BLOCK_BYTES)
                 .setBlockCache(cache)
                 .setCacheIndexAndFilterBlocks(true)
@@ -159,6 +158,19 @@ final class NativeOptions implements AutoCloseable {
                 .setIndexType(IndexType.kTwoLevelIndexSearch)
                 .setPartitionFilters(true)
                 .setFilterPolicy(own(new BloomFilter(FILTER_BITS_PER_KEY))));
+  }
+
+  /**
+   * RocksDB 11.3 and later mark an index of evenly spread keys, whatever the format's version. To
+   * RocksDB 10, which earlier releases bring, such a table is corrupt. So that mark is turned off.
+   */
+  private static BlockBasedTableConfig tablesOfFixedFormat() {
+    BlockBasedTableConfig tables = new BlockBasedTableConfig().setFormatVersion(TABLE_FORMAT);
+    try {
+      return tables.setUniformCvThreshold(-1);
+    } catch (NoSuchMethodError earlierRocksdb) { // an application may bring its own
+      return tables;
+    }
   }
 
   private void setCompactions(DiskSpace disk) {
