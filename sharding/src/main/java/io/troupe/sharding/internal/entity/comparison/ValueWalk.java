@@ -38,8 +38,8 @@ import scala.jdk.javaapi.CollectionConverters;
 
 /**
  * Reads the values of a user's command, and has a {@link Form} make one result of them. The result
- * is the same in every JVM, which neither serialized bytes nor {@code hashCode} are. Stored digests
- * and the keys of calls rest on it, so what it reads never changes.
+ * is the same in every JVM from Java 19 on, which neither serialized bytes nor {@code hashCode}
+ * are. Stored digests and the keys of calls rest on it, so what it reads never changes.
  *
  * @param <T> the result for a command, and for each of its parts
  */
