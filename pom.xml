@@ -449,6 +449,8 @@
             <legacyMode>true</legacyMode>
             <!-- Links to other modules would be made of the home page, which need not have them. -->
             <detectOfflineLinks>false</detectOfflineLinks>
+            <!-- Only with this key does the legacy mode give Javadoc a source path, on which it finds the files that are left out. -->
+            <excludePackageNames>*.internal:*.internal.*</excludePackageNames>
             <sourceFileExcludes>${javadoc.internalSources}</sourceFileExcludes>
             <top><![CDATA[<p style="margin: 6px"><a href="${javadoc.manual}">The Troupe manual</a></p>]]></top>
           </configuration>
