@@ -39,8 +39,8 @@ class EntityHistoryTest {
   private static final int WARNING_MILLIS_MAX = 100;
 
   /**
-   * A run counts only if a node in trouble has answered a read. On a slow machine, short faults can
-   * end before that.
+   * A run counts only with {@link ReadsAfterTakeover}. On a slow machine, short faults can end
+   * before another node has taken over.
    */
   private static final int FURTHER_CUTS_MAX = 3;
 
@@ -86,12 +86,14 @@ class EntityHistoryTest {
     HistoryNodes.assumeAddressesFor(HistoryNodes.FOUNDERS);
     try {
       Findings findings = run(faults);
-      System.out.println("Entities, seed " + seed);
+      long readsAfterTakeover = ReadsAfterTakeover.count(findings.notes(), findings.troubles());
+      System.out.printf(
+          "Entities, seed %d: %,d reads after a takeover%n", seed, readsAfterTakeover);
 
       findings.assertLinearizable(directory);
       assertThat(Turns.ofReplacedActors(directory)).isEmpty();
       assertThat(findings.answersByNode()).containsOnlyKeys(HistoryNodes.FOUNDERS);
-      assertThat(findings.readsInTrouble()).isPositive();
+      assertThat(readsAfterTakeover).as("reads after a takeover").isPositive();
     } catch (IOException | RuntimeException | AssertionError e) {
       throw new AssertionError(howToRepeat(options), e);
     }
@@ -111,7 +113,7 @@ class EntityHistoryTest {
           .forEachOrdered(fault -> cause(fault, adversary, nodes, notebooks, random));
       for (int cuts = 0;
           cuts < FURTHER_CUTS_MAX
-              && new Findings(notebooks.all(), adversary.troubles()).readsInTrouble() == 0;
+              && ReadsAfterTakeover.count(notebooks.all(), adversary.troubles()) == 0;
           cuts++) {
         cause(cutOfFirst(nodes), adversary, nodes, notebooks, random);
       }

@@ -13,7 +13,6 @@ import io.troupe.testkit.linearizability.Verdict.NotLinearizable;
 import io.troupe.testkit.linearizability.models.KeyValueMap;
 import io.troupe.testkit.linearizability.models.KeyValueMap.Input;
 import io.troupe.testkit.linearizability.models.KeyValueMap.Output;
-import io.troupe.testkit.multijvm.Disruption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,9 +30,6 @@ import java.util.stream.Collectors;
 
 /** The notes of all clients of a run and its faults, and the checks and figures made of them. */
 record Findings(List<Note> notes, List<Trouble> troubles) {
-  /** So long after a fault, an answer comes from a node that may not know yet what it missed. */
-  private static final Duration AFTERWARDS = Duration.ofSeconds(1);
-
   /** The wait for an answer that never came. */
   static final long UNANSWERED = Long.MAX_VALUE;
 
@@ -65,20 +61,6 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
     return notes.stream()
         .filter(note -> !note.isInvocation())
         .collect(Collectors.groupingBy(Note::answeredBy, TreeMap::new, Collectors.counting()));
-  }
-
-  /**
-   * Returns the reads that nodes answered while they were cut off or paused, or just afterwards.
-   */
-  long readsInTrouble() {
-    return count(note -> note.isRead() && troubles.stream().anyMatch(each -> meets(each, note)));
-  }
-
-  private static boolean meets(Trouble trouble, Note note) {
-    return trouble.fault().kind() != Disruption.Kind.KILL
-        && trouble.fault().victims().contains(note.answeredBy())
-        && note.atNanos() - trouble.fromNanos() > 0
-        && note.atNanos() - trouble.toNanos() < AFTERWARDS.toNanos();
   }
 
   /**
@@ -183,7 +165,6 @@ record Findings(List<Note> notes, List<Trouble> troubles) {
             .formatted(answered, count(Note::isWrite), asked - answered, answersByNode());
     return troubles.isEmpty()
         ? operations
-        : "faults (by victims) %s; %s; %,d reads by nodes in trouble, or in the second after it"
-            .formatted(faults, operations, readsInTrouble());
+        : "faults (by victims) %s; %s".formatted(faults, operations);
   }
 }

@@ -46,6 +46,10 @@ record Note(
     return event.split(" ", -1)[2];
   }
 
+  boolean beginsRead() {
+    return event.startsWith("invoke get ");
+  }
+
   boolean isRead() {
     return event.startsWith("return value");
   }
