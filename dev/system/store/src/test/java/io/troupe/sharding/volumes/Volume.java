@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -111,6 +112,13 @@ record Volume(Path root) {
       if (mib > 0) {
         throw new UncheckedIOException(full);
       }
+    }
+  }
+
+  /** Has the neighbour give back what is lacking to so much room. */
+  void giveBackUpTo(int mib) throws IOException {
+    try (FileChannel neighbour = FileChannel.open(neighbour(), StandardOpenOption.WRITE)) {
+      neighbour.truncate(neighbour.size() - (Math.max(0, mib - freeMib()) << 20));
     }
   }
 

@@ -111,7 +111,7 @@ final class WayOutMain {
     awaitWrites("the clean-up");
   }
 
-  private void erase() {
+  private void erase() throws IOException {
     reachReserve(SHORT_MIB);
     ShardingAdmin admin = ShardingAdmin.get(cluster.system());
     IntStream.range(DELETED, 2 * DELETED)
@@ -138,8 +138,11 @@ final class WayOutMain {
     cluster.start(NODE, "troupe.sharding.disk-reserve = " + mib + " MiB");
   }
 
-  /** Merges and the logs give some room back for a while, which the neighbour takes. */
-  private void reachReserve(int freeMib) {
+  /**
+   * Leaves just so much room. Merges and the logs give some room back for a while, which the
+   * neighbour takes. Replicas that start again take some for temporary files, which it gives.
+   */
+  private void reachReserve(int freeMib) throws IOException {
     long[] takenNanos = {System.nanoTime()};
     until(
         "the disk is at rest",
@@ -150,6 +153,7 @@ final class WayOutMain {
           }
           return System.nanoTime() - takenNanos[0] > Duration.ofSeconds(7).toNanos();
         });
+    volume.giveBackUpTo(freeMib);
     awaitCodes("disk-reserve");
     assertThat(takesWrites()).isFalse();
   }
