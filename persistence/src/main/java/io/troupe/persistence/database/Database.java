@@ -399,7 +399,11 @@ public final class Database implements AutoCloseable {
       frozen.forEach(Frozen::release);
       replaced.closeAll();
       recent.close();
+      boolean wasOpen = db != null; // otherwise the files may be another opening's by now
       closeEngine();
+      if (wasOpen && !hasRoomToMerge()) {
+        UnusedTables.delete(path);
+      }
     } finally {
       use.writeLock().unlock();
     }

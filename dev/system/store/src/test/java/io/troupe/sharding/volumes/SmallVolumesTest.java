@@ -35,6 +35,14 @@ class SmallVolumesTest {
     Volume.inOwnJvm(DeletionMain.class, directory);
   }
 
+  @Tag("full")
+  @ParameterizedTest
+  @EnumSource(names = {"NATIVE", "JAVA"})
+  void leveldb_that_closes_below_the_floor_leaves_no_unused_tables(TestEngine engine)
+      throws Exception {
+    Volume.inOwnJvm(ClosedAtFloorMain.class, directory, engine.name());
+  }
+
   @Tag("soak")
   @ParameterizedTest
   @EnumSource(names = {"NATIVE", "ROCKSDB"})

@@ -1,0 +1,72 @@
+package io.troupe.persistence.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code SmallVolumesTest} has the closing on a full disk. */
+class UnusedTablesTest {
+  @TempDir Path directory;
+  private Path files;
+  private Map<Long, Path> live;
+  private Path unused;
+
+  @BeforeEach
+  void close_a_database_and_add_a_table() throws IOException {
+    try (StateDatabase database =
+        StateDatabase.open(directory, StateOptions.leveldb(true, 1 << 20))) {
+      for (int key = 0; key < 40; key++) {
+        database.write(
+            new StateDatabase.Changes().put(new byte[] {(byte) key}, new byte[64 << 10]));
+      }
+    }
+    files = directory.resolve("db");
+    live = Manifest.tablesIn(files);
+    live.keySet().retainAll(Manifest.read(Manifest.fileOf(files)).tables().keySet());
+    assertThat(live).isNotEmpty();
+    unused = Files.write(files.resolve("999999.sst"), new byte[100]);
+  }
+
+  @Test
+  void only_the_tables_that_the_manifest_names_are_left() throws IOException {
+    UnusedTables.delete(files);
+
+    assertThat(Manifest.tablesIn(files)).isEqualTo(live);
+  }
+
+  @Test
+  void nothing_is_deleted_if_the_manifest_ends_within_an_entry() throws IOException {
+    Files.write(Manifest.fileOf(files), new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
+
+    UnusedTables.delete(files);
+
+    assertThat(unused).exists();
+  }
+
+  @Test
+  void nothing_is_deleted_if_a_table_is_missing() throws IOException {
+    Files.delete(live.values().iterator().next());
+
+    UnusedTables.delete(files);
+
+    assertThat(unused).exists();
+  }
+
+  @Test
+  void nothing_is_deleted_if_the_log_is_missing() throws IOException {
+    for (Path log : Manifest.logsIn(files).values()) {
+      Files.delete(log);
+    }
+
+    UnusedTables.delete(files);
+
+    assertThat(unused).exists();
+  }
+}
