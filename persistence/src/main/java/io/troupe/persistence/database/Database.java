@@ -2,6 +2,7 @@ package io.troupe.persistence.database;
 
 import io.troupe.persistence.DiskGauge;
 import io.troupe.persistence.DiskSpace;
+import io.troupe.persistence.FilePlace;
 import io.troupe.persistence.JournalException;
 import io.troupe.persistence.engine.Leveldb;
 import java.io.IOException;
@@ -38,6 +39,7 @@ public final class Database implements AutoCloseable {
   private static final long FREEZE_WAIT_MILLIS = 1_000;
 
   private final Path path;
+  private final FilePlace place;
   private final Opener opener;
   private final DiskGauge gauge;
   private final LiveManifest manifest;
@@ -71,6 +73,12 @@ public final class Database implements AutoCloseable {
     this.gauge = new DiskGauge(path);
     requireRoom();
     this.db = opener.open();
+    try {
+      this.place = FilePlace.of(path);
+    } catch (IOException lost) {
+      db.close();
+      throw lost;
+    }
     this.manifest = new LiveManifest(path);
     this.replaced = new ReplacedTables(path, manifest);
     this.pace = new WritePace(db.writeBufferBytes(), manifest::levels, System::nanoTime);
@@ -401,8 +409,9 @@ public final class Database implements AutoCloseable {
       recent.close();
       boolean wasOpen = db != null; // otherwise the files may be another opening's by now
       closeEngine();
-      if (wasOpen && !hasRoomToMerge()) {
-        UnusedTables.delete(path);
+      DiskSpace disk = DiskSpace.of(path);
+      if (wasOpen && disk.freeBytes() < disk.floorBytes()) {
+        UnusedTables.delete(place);
       }
     } finally {
       use.writeLock().unlock();

@@ -1,8 +1,9 @@
 package io.troupe.persistence.database;
 
 import io.troupe.persistence.Directories;
-import io.troupe.persistence.JournalException;
+import io.troupe.persistence.FilePlace;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,27 +23,45 @@ final class UnusedTables {
 
   private UnusedTables() {}
 
-  /** Deletes nothing unless the manifest is whole and durable, and all its files are there. */
-  static void delete(Path database) {
+  /**
+   * Deletes nothing unless the directory is in its place, the manifest is whole and durable, and
+   * all its files are there.
+   */
+  static void delete(FilePlace directory) {
+    Path database = directory.path();
     try {
       Manifest manifest = Manifest.read(Manifest.fileOf(database));
       Map<Long, Path> tables = Manifest.tablesIn(database);
-      if (manifest.end() != Files.size(manifest.file())
+      if (directory.whyLost().isPresent()
+          || manifest.end() != Files.size(manifest.file())
           || !tables.keySet().containsAll(manifest.tables().keySet())
           || !Manifest.logsIn(database).containsKey(manifest.logNumber())) {
         return;
       }
-      try (FileChannel file = FileChannel.open(manifest.file(), StandardOpenOption.WRITE)) {
-        file.force(true);
-      }
+      writeAgain(manifest.file());
       Directories.sync(database);
       for (Map.Entry<Long, Path> table : tables.entrySet()) {
         if (!manifest.hasTable(table.getKey())) {
           Files.deleteIfExists(table.getValue());
         }
       }
-    } catch (IOException | JournalException failed) { // the next opening reports any damage
+    } catch (IOException | RuntimeException failed) { // the next opening reports any damage
       LOG.debug("The unused tables in {} could not be deleted", database, failed);
+    }
+  }
+
+  /** After a sync that has failed, a further sync succeeds without writing those bytes (R14). */
+  private static void writeAgain(Path file) throws IOException {
+    try (FileChannel channel =
+        FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+      ByteBuffer piece = ByteBuffer.allocate(64 << 10);
+      while (channel.read(piece.clear(), channel.position()) > 0) {
+        piece.flip();
+        while (piece.hasRemaining()) {
+          channel.write(piece);
+        }
+      }
+      channel.force(true);
     }
   }
 }

@@ -2,6 +2,7 @@ package io.troupe.persistence.database;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.troupe.persistence.FilePlace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UnusedTablesTest {
   @TempDir Path directory;
   private Path files;
+  private FilePlace place;
   private Map<Long, Path> live;
   private Path unused;
 
@@ -28,6 +30,7 @@ class UnusedTablesTest {
       }
     }
     files = directory.resolve("db");
+    place = FilePlace.of(files);
     live = Manifest.tablesIn(files);
     live.keySet().retainAll(Manifest.read(Manifest.fileOf(files)).tables().keySet());
     assertThat(live).isNotEmpty();
@@ -36,16 +39,43 @@ class UnusedTablesTest {
 
   @Test
   void only_the_tables_that_the_manifest_names_are_left() throws IOException {
-    UnusedTables.delete(files);
+    byte[] manifest = Files.readAllBytes(Manifest.fileOf(files));
+
+    UnusedTables.delete(place);
 
     assertThat(Manifest.tablesIn(files)).isEqualTo(live);
+    assertThat(Manifest.fileOf(files)).hasBinaryContent(manifest);
+  }
+
+  @Test
+  void nothing_is_deleted_in_a_directory_that_has_taken_the_place() throws IOException {
+    Path moved = Files.move(files, directory.resolve("moved"));
+    Files.createDirectory(files);
+    try (var all = Files.newDirectoryStream(moved)) {
+      for (Path file : all) {
+        Files.copy(file, files.resolve(file.getFileName()));
+      }
+    }
+
+    UnusedTables.delete(place);
+
+    assertThat(unused).exists();
+  }
+
+  @Test
+  void nothing_is_deleted_or_thrown_beside_a_stray_file() throws IOException {
+    Files.createFile(files.resolve("000012 (copy).sst"));
+
+    UnusedTables.delete(place);
+
+    assertThat(unused).exists();
   }
 
   @Test
   void nothing_is_deleted_if_the_manifest_ends_within_an_entry() throws IOException {
     Files.write(Manifest.fileOf(files), new byte[] {1, 2, 3}, StandardOpenOption.APPEND);
 
-    UnusedTables.delete(files);
+    UnusedTables.delete(place);
 
     assertThat(unused).exists();
   }
@@ -54,7 +84,7 @@ class UnusedTablesTest {
   void nothing_is_deleted_if_a_table_is_missing() throws IOException {
     Files.delete(live.values().iterator().next());
 
-    UnusedTables.delete(files);
+    UnusedTables.delete(place);
 
     assertThat(unused).exists();
   }
@@ -65,7 +95,7 @@ class UnusedTablesTest {
       Files.delete(log);
     }
 
-    UnusedTables.delete(files);
+    UnusedTables.delete(place);
 
     assertThat(unused).exists();
   }
