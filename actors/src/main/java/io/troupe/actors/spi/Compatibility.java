@@ -15,8 +15,11 @@ import java.util.Collection;
  * <p>Thread-safe.
  */
 public interface Compatibility {
-  /** The highest level that this release understands. {@link Feature} says what each one has. */
-  int NEWEST = 7;
+  /** The level of the latest release. No node runs below it. */
+  int OLDEST = 7;
+
+  /** The highest level that this release understands. {@link Feature} says what it adds. */
+  int NEWEST = 8;
 
   /** Returns the level that this node may use, which is durable. Does not block. */
   int level();

@@ -118,6 +118,7 @@ final class NodeStart {
             : Duration.ZERO;
     NodeLevel level =
         new NodeLevel(self, directory, settings.maxLevel(), met, surroundings::nanoTime, delay);
+    level.require(Compatibility.OLDEST);
     long incarnation;
     LeaseFile leaseFile;
     Witness witness;

@@ -115,9 +115,17 @@ record TroupeSettings(
   }
 
   private static int maxLevel(Config system) {
-    return system.getString(NodeLevel.MAX_LEVEL).equals("newest")
-        ? Compatibility.NEWEST
-        : Math.min(section(system, "").count(NodeLevel.MAX_LEVEL), Compatibility.NEWEST);
+    if (system.getString(NodeLevel.MAX_LEVEL).equals("newest")) {
+      return Compatibility.NEWEST;
+    }
+    Section root = section(system, "");
+    int level = root.count(NodeLevel.MAX_LEVEL);
+    root.require(
+        level >= Compatibility.OLDEST,
+        NodeLevel.MAX_LEVEL,
+        "this release runs at no level below %d; remove the key, or set it to %<d"
+            .formatted(Compatibility.OLDEST));
+    return Math.min(level, Compatibility.NEWEST);
   }
 
   /** Checks what is configured for single groups, synods and registers before any file is made. */
